@@ -183,7 +183,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     const status = await runStarling(['status', '--data', join(running.cluster.directory, 'gateway-1')]);
     expect(status, status.output).toMatchObject({
       exitCode: 0,
-      output: expect.stringMatching(/actors, \d\d shards, \d+ actors[\s\S]*network +(?:up to date|\d+ events behind)/),
+      output: expect.stringMatching(/actors, \d\d shards, \d+ actors?[\s\S]*network +(?:up to date|\d+ events? behind)/),
     });
   });
 
@@ -196,7 +196,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     ]);
     expect(status, status.output).toMatchObject({
       exitCode: 0,
-      output: expect.stringMatching(/256 of 256[\s\S]*actors, \d\d shards, \d+ actors[\s\S]*network +(?:up to date|\d+ events behind)/),
+      output: expect.stringMatching(/256 of 256[\s\S]*actors, \d\d shards, \d+ actors?[\s\S]*network +(?:up to date|\d+ events? behind)/),
     });
     const { nodes } = JSON.parse(json.output) as { nodes: { roles: string[] }[] };
     expect(nodes.map(({ roles }) => roles.join()).toSorted()).toEqual([

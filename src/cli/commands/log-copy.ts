@@ -18,6 +18,7 @@ import { addressForms, isSameLog, openLogToRead, parseLogAddress } from '../../o
 import type { LogAddress, LogPorts } from '../../operations/log-copy/log-address.ts';
 import type { JobContext } from '../../operations/jobs/context.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
+import { counted } from '../../text/counted.ts';
 
 export const spec: CommandSpec = {
   name: 'log',
@@ -127,8 +128,8 @@ function describeCopy({ copied, commits, id }: CopiedSystem, sourceId: LogId, fo
       : `The copy has a new log id (${id}) and new positions. It rejects cursors from FROM, and its read models must be rebuilt.`;
   const summary =
     copied === 0
-      ? `Nothing to copy: TO already has all ${count(commits)} commits.`
-      : `Copied ${count(copied)} commits; TO now has ${count(commits)}.`;
+      ? `Nothing to copy: TO already has all ${counted(commits, 'commit')}.`
+      : `Copied ${counted(copied, 'commit')}; TO now has ${count(commits)}.`;
   const advice = forget ? 'stop it and copy again to an empty target' : 'stop it and run this command again';
   const erased = forget
     ? ['Deleted content was erased from the copy, except for content under an open report. --verify compares everything else.']
@@ -142,7 +143,7 @@ function describeCopy({ copied, commits, id }: CopiedSystem, sourceId: LogId, fo
 }
 
 function describeComparison({ commits, events, different, missing, added, first }: LogComparison): string[] {
-  const compared = `Compared ${count(commits)} commits with ${count(events)} events`;
+  const compared = `Compared ${counted(commits, 'commit')} with ${counted(events, 'event')}`;
   const more = added === 0 ? [] : [`TO has ${count(added)} more commits, which were written after the copy.`];
   if (different + missing === 0) return [`${compared}: all are equal.`, ...more];
   return [`${compared}: ${count(different)} DIFFER, ${count(missing)} are missing in TO. First mismatch: ${first}.`, ...more];

@@ -8,6 +8,7 @@ import { duration } from '../terminal/progress.ts';
 import type { ProjectionReplay } from '../../projections/replay/replay.ts';
 import { existingSystem, systemSettings } from '../command.ts';
 import { replayJob, rollbackJob } from '../../operations/replay/jobs.ts';
+import { counted } from '../../text/counted.ts';
 
 export const spec: CommandSpec = {
   name: 'replay',
@@ -45,7 +46,7 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const report = await context.doJob(replayJob, { projection, force: given.switches.has('force') }, system);
   const count = (value: number): string => Math.round(value).toLocaleString('en-US');
   terminal.print(
-    `${count(report.events)} events in ${duration(report.seconds)}, ${count(report.events / Math.max(report.seconds, 0.001))} events/s`,
+    `${counted(report.events, 'event')} in ${duration(report.seconds)}, ${count(report.events / Math.max(report.seconds, 0.001))} events/s`,
   );
   for (const each of report.projections) for (const line of describe(each, count)) terminal.print(line);
   const swapped = report.projections.every((each) => each.swapped);
@@ -62,7 +63,7 @@ function describe(result: ProjectionReplay, count: (value: number) => string): s
   }[result.outcome];
   const tables = result.tables.map(
     ({ table, liveRows, rebuiltRows, equal }) =>
-      `  ${equal ? 'equal    ' : 'DIFFERENT'} ${table}: ${count(liveRows)} rows live, ${count(rebuiltRows)} rebuilt`,
+      `  ${equal ? 'equal    ' : 'DIFFERENT'} ${table}: ${counted(liveRows, 'row')} live, ${count(rebuiltRows)} rebuilt`,
   );
   return [`${result.projection}: ${outcome}${result.swapped ? ', swapped' : ''}`, ...tables];
 }

@@ -22,7 +22,7 @@ export const spec: CommandSpec = {
 export async function run(given: Arguments, { terminal, clock }: CommandContext): Promise<number> {
   const { manifest, dataDirectory, media } = await restoreBackup(resolve(given.positionals[0]!), readConfig(given.flags), clock);
   terminal.print(
-    `Restored ${manifest.commits.toLocaleString('en-US')} commits and ${manifest.sessions.toLocaleString('en-US')} sessions from the backup of ${manifest.createdAt} to ${dataDirectory}.`,
+    `Restored ${counted(manifest.commits, 'commit')} and ${counted(manifest.sessions, 'session')} from the backup of ${manifest.createdAt} to ${dataDirectory}.`,
   );
   if (manifest.pictures) terminal.print(`Restored ${counted(manifest.pictures, 'image')} to ${nameOfStore(media)}.`);
   return 0;

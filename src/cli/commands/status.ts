@@ -95,10 +95,13 @@ function nodeTable(report: StatusReport): string[] {
   const { node, gateway, transport, log, actors } = report;
   const rows: (readonly [string, string])[] = [
     ['node', `${node.id}, pid ${node.pid}, ${node.roles.join(' + ') || 'no role'}, up ${duration(node.uptimeSeconds)}`],
-    ['gateway', gateway === null ? 'none' : `${gateway.url}, ${count(gateway.subscribers)} subscriptions`],
+    ['gateway', gateway === null ? 'none' : `${gateway.url}, ${counted(gateway.subscribers, 'subscription')}`],
     ['transport', `${transport.name}${transport.connected ? '' : ', not connected'}`],
     ['event log', describeLog(log)],
-    ['actors', `${count(actors.active)} active, ${count(actors.waiting)} commands waiting, ${count(actors.commandsPerSecond)} commands/s`],
+    [
+      'actors',
+      `${count(actors.active)} active, ${counted(actors.waiting, 'command')} waiting, ${count(actors.commandsPerSecond)} commands/s`,
+    ],
   ];
   return table(rows, report);
 }
@@ -146,7 +149,7 @@ function table(rows: readonly (readonly [string, string])[], report: Omit<Cluste
           ? 'being rebuilt'
           : projection.lagEvents === 0
             ? 'up to date'
-            : `${count(projection.lagEvents)} events behind`;
+            : `${counted(projection.lagEvents, 'event')} behind`;
     const holder = projection.heldBy === null ? 'not running on any node' : `running on ${nameOfHolder(report.nodes, projection.heldBy)}`;
     return [projection.name, `${state}, ${count(projection.eventsPerSecond)} events/s, ${holder}`] as const;
   });
@@ -155,7 +158,7 @@ function table(rows: readonly (readonly [string, string])[], report: Omit<Cluste
   const sorted = report.nodes.toSorted((a, b) => nameOf(a).localeCompare(nameOf(b), 'en', { numeric: true }));
   const nodes = sorted.map((node) => {
     const actors = node.roles.includes('actors')
-      ? `, ${node.shards} shards, ${count(node.activeActors)} actors, ${count(node.commandsPerSecond)} commands/s`
+      ? `, ${node.shards} shards, ${counted(node.activeActors, 'actor')}, ${count(node.commandsPerSecond)} commands/s`
       : '';
     return [
       nameOf(node),

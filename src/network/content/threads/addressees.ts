@@ -19,7 +19,7 @@ const priorityAncestorsMax = 40;
 const addresseesGeneration = 4;
 
 const loadNotified = createPostLoader<{ readonly ids: readonly UserId[] }>(
-  'told-of-posts',
+  'thread-addressees',
   `select array(
     with recursive speakers (id, parent_id, number) as (
       select parent_author_id, in_reply_to, 1 from ${live}.posts where id = wanted.id and in_reply_to is not null
@@ -27,13 +27,13 @@ const loadNotified = createPostLoader<{ readonly ids: readonly UserId[] }>(
       select next.*, number + 1 from speakers
         cross join lateral (select parent_author_id, in_reply_to from ${live}.posts where id = speakers.parent_id limit 1) next
         where number < ${priorityAncestorsMax})
-    select told.id::text from (
+    select notified.id::text from (
       select id, 0 as rank from speakers where number = 1
       union all select recipient, 0 from ${live}.notifications
         where about = wanted.id and (kind = 'CONVERSATION' or kind = 'QUOTE' and exists (select from speakers))
       union all select users.id, mentions.number + 1 from ${live}.mentions join ${live}.users using (handle) where post_id = wanted.id
-    ) told where not ${isBlocked('$2::uuid', 'told.id')}
-    group by told.id order by (select min(number) from speakers where speakers.id = told.id), min(rank), told.id) as ids
+    ) notified where not ${isBlocked('$2::uuid', 'notified.id')}
+    group by notified.id order by (select min(number) from speakers where speakers.id = notified.id), min(rank), notified.id) as ids
   from unnest($1::uuid[]) with ordinality as wanted (id, at) order by at`,
 );
 

@@ -13,22 +13,22 @@ export const starterOf = (post: string): string =>
   `(select opening.author_id from ${live}.posts opening where opening.id = ${threadOf(post)})`;
 
 /**
- * Whether the `answer_rules` row with the alias `said` lets the user reply. `isFollowed` is true if the thread's starter follows the user.
+ * Whether the `answer_rules` row with the alias `reply_rule` lets the user reply. `isFollowed` is true if the thread's starter follows the user.
  */
-export const ruleAllows = (user: UserSql, isFollowed: string): string => `(said.rule = 'everybody' or said.starter = ${user}
-  or (said.rule = 'followed' and ${isFollowed})
-  or (said.rule <> 'nobody' and exists (select from ${live}.mentions named
-    where named.post_id = said.thread_id and named.handle = (select who.handle from ${live}.users who where who.id = ${user}))))`;
+export const ruleAllows = (user: UserSql, isFollowed: string): string => `(reply_rule.rule = 'everybody' or reply_rule.starter = ${user}
+  or (reply_rule.rule = 'followed' and ${isFollowed})
+  or (reply_rule.rule <> 'nobody' and exists (select from ${live}.mentions named
+    where named.post_id = reply_rule.thread_id and named.handle = (select who.handle from ${live}.users who where who.id = ${user}))))`;
 
 /**
  * Whether a reply violates the reply controls that applied at its log position. This happens if a gateway accepted the reply just before it
  * saw the new rule. Past follows are not stored, so the gateway's check of `followed` is trusted. Imported replies are exempt.
  */
 const violatesReplyRule = (post: string): string => `(
-  select not ${ruleAllows(`(select late.author_id from ${live}.posts late where late.id = answer.post_id)`, 'true')}
-  from ${live}.thread_links answer cross join lateral (
-    select * from ${live}.answer_rules where thread_id = answer.thread_id and place < answer.place order by place desc limit 1) said
-  where answer.post_id = ${post} and not exists (select from ${live}.history_dates dated where dated.place = answer.place))`;
+  select not ${ruleAllows(`(select late.author_id from ${live}.posts late where late.id = reply.post_id)`, 'true')}
+  from ${live}.thread_links reply cross join lateral (
+    select * from ${live}.answer_rules where thread_id = reply.thread_id and place < reply.place order by place desc limit 1) reply_rule
+  where reply.post_id = ${post} and not exists (select from ${live}.history_dates dated where dated.place = reply.place))`;
 
 /** Whether the reply is collapsed for everyone. A reply that violates the reply controls is collapsed until someone unhides it. */
 export const isHiddenReply = (post: string): string =>

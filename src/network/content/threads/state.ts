@@ -15,12 +15,12 @@ export interface ThreadState {
 
 export const loadThreadState = createPostLoader<ThreadState>(
   'thread-standing',
-  `select thread.id as "threadId", coalesce(said.rule, 'everybody') as rule,
-    $2::uuid is not null and (said.rule is null
-      or ${ruleAllows('$2', `exists (select from ${live}.follows where follower = said.starter and followee = $2)`)}) as "mayReply",
+  `select thread.id as "threadId", coalesce(reply_rule.rule, 'everybody') as rule,
+    $2::uuid is not null and (reply_rule.rule is null
+      or ${ruleAllows('$2', `exists (select from ${live}.follows where follower = reply_rule.starter and followee = $2)`)}) as "mayReply",
     coalesce(${starterOf('wanted.id')} = $2, false) as began,
     exists (select from ${live}.left_threads where user_id = $2 and thread_id = thread.id) as left
   from unnest($1::uuid[]) with ordinality as wanted (id, number) cross join lateral (select ${threadOf('wanted.id')} as id offset 0) thread
-  left join lateral (select * from ${live}.answer_rules where thread_id = thread.id order by place desc limit 1) said on true
+  left join lateral (select * from ${live}.answer_rules where thread_id = thread.id order by place desc limit 1) reply_rule on true
   order by wanted.number`,
 );

@@ -54,9 +54,9 @@ const threadLinks = readModelTable({
           (select thread_id from schema.thread_links parent where parent.post_id = batch.parent_id and parent.place < batch.place), parent_id), place, closed
         from batch where coalesce(((select by_post from places) ->> parent_id::text)::bigint >= place, true)
       union all
-      select answer.post_id, linked.post_id, linked.thread_id, answer.place, answer.closed
-        from linked, jsonb_to_recordset((select by_parent from answers) -> linked.post_id::text) as answer (post_id uuid, place bigint, closed boolean)
-        where answer.place > linked.place)
+      select reply.post_id, linked.post_id, linked.thread_id, reply.place, reply.closed
+        from linked, jsonb_to_recordset((select by_parent from answers) -> linked.post_id::text) as reply (post_id uuid, place bigint, closed boolean)
+        where reply.place > linked.place)
     select * from linked`,
   onAccountDeletion: { keepBecause: 'it does not identify any user' },
 });

@@ -35,7 +35,7 @@ export const notificationsSql = (
         and (kind <> 'FOLLOW' or not exists (select from ${live}.follow_requests request
           where (request.follower, request.followee) = (notifications.actor, ${recipient}) and ${isRenewedRequest} offset 0))
         ${exceptGroups ? `and kind || '-' || about <> all(${exceptGroups}::text[])` : ''}
-        and (not ${isAboutActorsPost} or (select ${isInAudience(recipient, 'told')} from ${live}.posts told where told.id = notifications.about) is not false)
+        and (not ${isAboutActorsPost} or (select ${isInAudience(recipient, 'notified')} from ${live}.posts notified where notified.id = notifications.about) is not false)
         and not (${isAboutActorsPost} and ${hasMutedWord(recipient, 'notifications.about')})
         and not ${isNotificationSuppressed(recipient, 'notifications.kind', 'notifications.about', 'notifications.place')} and ${condition})
     union all

@@ -39,14 +39,14 @@ export const postUpdates = readModelTable({
   indexes: { post_news_by_place: '(recipient, place)', post_news_by_cause: '(cause, post_id, recipient)' },
   addedBy: { PostEdited: (edit, about) => (edit.history ? [] : templateRow('EDIT')(edit, about)), PollEnded: templateRow('POLL') },
   completedBy: `
-    select distinct on (1, 2, 3) batch.post_id, told.id, told.cause, kind, actor, batch.place, notified_at from batch cross join lateral (
+    select distinct on (1, 2, 3) batch.post_id, notified.id, notified.cause, kind, actor, batch.place, notified_at from batch cross join lateral (
       select user_id as id, 'repost' as cause, place from schema.reposts where kind = 'EDIT' and post_id = batch.post_id and user_id <> actor
       union all select author_id, post_id::text, place from schema.quotes where kind = 'EDIT' and quoted_id = batch.post_id and author_id <> actor
       union all select user_id, 'poll', place from schema.votes where kind = 'POLL' and post_id = batch.post_id
       union all select user_id, '#' || batch.place, place from schema.votes where kind = 'EDIT' and post_id = batch.post_id and user_id <> actor
         and batch.place in (${rewordingsOf('schema', 'batch.post_id')})
-      union all select actor, 'poll', 0 where kind = 'POLL') told
-    where told.place < batch.place and not exists (select from schema.absences where user_id = told.id and state <> 'suspended')
+      union all select actor, 'poll', 0 where kind = 'POLL') notified
+    where notified.place < batch.place and not exists (select from schema.absences where user_id = notified.id and state <> 'suspended')
     order by 1, 2, 3, batch.place`,
   removedBy: {
     PostDeleted: ({ postId }) => [{ post_id: postId }, { cause: postId }],
@@ -61,7 +61,7 @@ export const postUpdates = readModelTable({
 /** The users who may be notified about the edit or poll end at `position`. */
 export async function findPostUpdateRecipients(session: Session, post: PostId, position: Position): Promise<UserId[]> {
   const found = await session.query<{ recipient: UserId }>({
-    name: 'told-of-post',
+    name: 'post-update-recipients',
     text: `select distinct recipient from ${live}.post_news where post_id = $1 and place = $2`,
     values: [post, placeText(position)],
   });

@@ -45,14 +45,14 @@ export async function searchHashtags(
 
 /** Selects `CountedTag` rows. It counts all uses from the index, then subtracts those of inactive and limited accounts. */
 export const countedTags = (condition: string): string => `
-  with of_away as materialized (
+  with hidden_posts as materialized (
     select tag, count(*) as post_count from ${live}.hashtags join unnest(array(
-      select id from (select user_id from ${live}.absences where state <> 'gone' union select user_id from ${live}.limitations) away,
-        lateral (select id from ${live}.posts where author_id = away.user_id offset 0) theirs
+      select id from (select user_id from ${live}.absences where state <> 'gone' union select user_id from ${live}.limitations) hidden_user,
+        lateral (select id from ${live}.posts where author_id = hidden_user.user_id offset 0) theirs
     )) hidden (post_id) using (post_id) where ${condition} group by tag)
-  select tag, all_posts.post_count - coalesce(of_away.post_count, 0) as post_count
-  from (select tag, count(*) as post_count from ${live}.hashtags where ${condition} group by tag) all_posts left join of_away using (tag)
-  where all_posts.post_count > coalesce(of_away.post_count, 0)`;
+  select tag, all_posts.post_count - coalesce(hidden_posts.post_count, 0) as post_count
+  from (select tag, count(*) as post_count from ${live}.hashtags where ${condition} group by tag) all_posts left join hidden_posts using (tag)
+  where all_posts.post_count > coalesce(hidden_posts.post_count, 0)`;
 
 /** The newest visible post supplies the hashtag's spelling, and confirms that it is still in use. */
 const rankHashtags = (counted: string) => `

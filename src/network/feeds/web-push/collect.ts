@@ -71,13 +71,13 @@ async function advance(ports: Ports, from: Position, to: Position, commits: read
   const moved = await database.query({
     name: 'collect-pushes',
     text: `with moved as (update starling.push_checkpoints set place = $3 where log_id = $1 and place = $2 returning place),
-      told as (select user_id, place, bool_or(on_site) as on_site
+      notified as (select user_id, place, bool_or(on_site) as on_site
         from (select *, true from unnest($4::uuid[], $5::bigint[]) union all select *, false from unnest($6::uuid[], $7::bigint[]))
           as concerned (user_id, place, on_site) group by user_id, place),
       queued as (insert into starling.pushes (token_hash, place)
-        select token_hash, told.place from told
+        select token_hash, notified.place from notified
         join starling.sessions using (user_id) join starling.push_subscriptions using (token_hash)
-        where (on_site or subscription ? 'app') and exists (select from moved) order by told.place for key share of push_subscriptions)
+        where (on_site or subscription ? 'app') and exists (select from moved) order by notified.place for key share of push_subscriptions)
       select place from moved`,
     values: [log.id, placeText(from), placeText(to), ...columnsOf(recipients), ...columnsOf(inApps)],
   });

@@ -26,15 +26,15 @@ export async function findNewFollowers(session: Session, logId: LogId, events: r
     name: 'follows-begun',
     text: `
       select (select place from starling.checkpoints where projection = '${live}') as read_at, case
-          when said.is_wish then array(select said.follower::text where held.place is null)
-          when said.follower is null then array(select follower::text from ${live}.follows
-            where followee = said.followee and place between held.place and said.place)
+          when change.is_request then array(select change.follower::text where held.place is null)
+          when change.follower is null then array(select follower::text from ${live}.follows
+            where followee = change.followee and place between held.place and change.place)
           else array(select follower::text from ${live}.follows
-            where (follower, followee) = (said.follower, said.followee) and place between held.place and said.place)
+            where (follower, followee) = (change.follower, change.followee) and place between held.place and change.place)
         end as followers
-      from unnest($1::boolean[], $2::uuid[], $3::uuid[], $4::bigint[]) with ordinality as said (is_wish, follower, followee, place, number)
+      from unnest($1::boolean[], $2::uuid[], $3::uuid[], $4::bigint[]) with ordinality as change (is_request, follower, followee, place, number)
       left join lateral (select place from ${live}.locks
-        where user_id = said.followee and place < said.place and (ended is null or ended >= said.place) limit 1) held on true
+        where user_id = change.followee and place < change.place and (ended is null or ended >= change.place) limit 1) held on true
       order by number`,
     values: [
       events.map(({ event }) => event.type === 'UserFollowed'),

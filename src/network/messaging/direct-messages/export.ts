@@ -27,15 +27,15 @@ interface Message {
 
 /** An import delivers a message to everyone in `to`, so that leaves out the members who were suspended when it was sent. */
 const select = `
-  select got.place, messages.id, got.conversation, sent_at::float8 as at, text, media::json, content_warning as "contentWarning", sensitive,
+  select delivery.place, messages.id, delivery.conversation, sent_at::float8 as at, text, media::json, content_warning as "contentWarning", sensitive,
     exists (select from ${live}.message_likes liked where (liked.message_id, liked.user_id) = (messages.id, $1)) as liked,
-    (select handle from ${live}.users where users.id = got.sender) as "from",
+    (select handle from ${live}.users where users.id = delivery.sender) as "from",
     array(select handle from ${live}.users
-      where users.id = any(mine.people::uuid[]) and users.id <> got.sender and not ${isInactive('users.id')}
-        and not ${wasSuspended(live, 'users.id', 'got.place')} order by handle) as "to"
-  from ${live}.deliveries got join ${live}.messages on messages.id = got.message_id
-    join ${live}.conversations mine on (mine.user_id, mine.id) = (got.user_id, got.conversation)
-  where got.user_id = $1 and (got.sender = $1 or ${isReadable})`;
+      where users.id = any(mine.people::uuid[]) and users.id <> delivery.sender and not ${isInactive('users.id')}
+        and not ${wasSuspended(live, 'users.id', 'delivery.place')} order by handle) as "to"
+  from ${live}.deliveries delivery join ${live}.messages on messages.id = delivery.message_id
+    join ${live}.conversations mine on (mine.user_id, mine.id) = (delivery.user_id, delivery.conversation)
+  where delivery.user_id = $1 and (delivery.sender = $1 or ${isReadable})`;
 
 /**
  * Exports sent and received messages, with the user's own images. They are not in the ActivityPub outbox, because an import would publish

@@ -32,36 +32,36 @@ export interface ConversationRow {
 const unreadMax = 100;
 
 /**
- * Sending a message marks all earlier ones as read. `source` is SQL for rows shaped like `conversations`. The result column `heard` lists
+ * Sending a message marks all earlier ones as read. `source` is SQL for rows shaped like `conversations`. The result column `accepted_senders` lists
  * the accepted senders, most recent first.
  */
 const statesOf = (source: string) => `
-  select mine.user_id, mine.id, mine.people, talk.*, marks.archived, coalesce(marks.muted, false) as muted, greatest(marks.read, talk.own, 0) as read
+  select mine.user_id, mine.id, mine.people, activity.*, marks.archived, coalesce(marks.muted, false) as muted, greatest(marks.read, activity.own, 0) as read
   from ${source} mine
   left join starling.conversation_marks marks on (marks.user_id, marks.conversation) = (mine.user_id, mine.id)
   cross join lateral (
-    select max(said.place) as place, max(said.place) filter (where person.id = mine.user_id) as own,
-      coalesce(array_agg(person.id order by said.place desc), '{}') as heard,
+    select max(latest.place) as place, max(latest.place) filter (where person.id = mine.user_id) as own,
+      coalesce(array_agg(person.id order by latest.place desc), '{}') as accepted_senders,
       coalesce(not bool_or(person.id = mine.user_id or ${doesFollow('mine.user_id', 'person.id')}), false) as is_request
-    from ${latestAcceptedMessages}) talk`;
+    from ${latestAcceptedMessages}) activity`;
 
 export const conversationStates = statesOf(`${live}.conversations`);
 
 /** Only each sender's newest request is listed, so that one sender cannot flood the list. */
 const listed = (viewer: string, requests: boolean) => `
-  select ${requests ? 'distinct on (heard[1])' : ''} * from (${conversationStates} where mine.user_id = ${viewer}) states
+  select ${requests ? 'distinct on (accepted_senders[1])' : ''} * from (${conversationStates} where mine.user_id = ${viewer}) states
   where is_request = ${requests} and place > coalesce(archived, 0) and not (muted and archived is not null)
-  ${requests ? 'order by heard[1], place desc' : ''}`;
+  ${requests ? 'order by accepted_senders[1], place desc' : ''}`;
 
 const isReachable = `person.id <> mine.user_id and not ${isBlocked('mine.user_id', 'person.id')}`;
 
 /** Expects a `conversationStates` row aliased as `mine`. */
-const columns = `mine.id, mine.place, mine.muted, mine.is_request as "isRequest", mine.heard::text[] as "acceptedSenderIds",
+const columns = `mine.id, mine.place, mine.muted, mine.is_request as "isRequest", mine.accepted_senders::text[] as "acceptedSenderIds",
   array_remove(mine.people, mine.user_id::text) as "otherIds",
   array(select person.id::text from unnest(mine.people::uuid[]) person (id) where ${isReachable}) as reachable,
   exists (select from ${live}.conversations where conversations.id = mine.id) as "hasBegun",
   (select count(*)::int from (
-    select from ${ownDeliveries} and got.place > mine.read and got.sender = any(mine.heard) limit ${unreadMax}) counted) as unread,
+    select from ${ownDeliveries} and delivery.place > mine.read and delivery.sender = any(mine.accepted_senders) limit ${unreadMax}) counted) as unread,
   (select coalesce(json_agg(json_build_object('userId', person.id, 'place', shown::text)), '[]')
     from unnest(mine.people::uuid[]) person (id) join starling.conversation_marks marks on (marks.user_id, marks.conversation) = (person.id, mine.id)
     where shown is not null and ${isReachable}

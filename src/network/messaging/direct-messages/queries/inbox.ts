@@ -9,7 +9,7 @@ import { ownDeliveries } from './rules.ts';
 
 const lists = {
   accepted: listOf('accepted messages', 'true'),
-  notifying: listOf('notifying messages', 'got.sender <> $3 and not mine.is_request and not mine.muted'),
+  notifying: listOf('notifying messages', 'delivery.sender <> $3 and not mine.is_request and not mine.muted'),
 };
 
 export type InboxFilter = keyof typeof lists;
@@ -25,6 +25,6 @@ function listOf(name: string, isWanted: string): List {
     schema: live,
     with: `own as materialized (${conversationStates} where mine.user_id = $3),`,
     entries: (condition) => `select * from (select newest.* from own mine cross join lateral (
-      select * from ${ownDeliveries} and got.sender = any(mine.heard) and ${isWanted} and ${condition}) newest) inbox where ${condition}`,
+      select * from ${ownDeliveries} and delivery.sender = any(mine.accepted_senders) and ${isWanted} and ${condition}) newest) inbox where ${condition}`,
   };
 }

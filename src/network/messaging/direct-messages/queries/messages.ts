@@ -37,12 +37,12 @@ export interface MessageRow {
 type Columns = UserColumns & { readonly place: string; readonly message: Omit<MessageRow, 'position' | 'sender'> };
 
 export const rows: Rows<Columns, MessageRow> = {
-  columns: `got.place, ${userColumns}, json_build_object(
-    'id', messages.id, 'conversationId', got.conversation, 'createdAt', sent_at, 'text', messages.text, 'media', messages.media::json,
+  columns: `delivery.place, ${userColumns}, json_build_object(
+    'id', messages.id, 'conversationId', delivery.conversation, 'createdAt', sent_at, 'text', messages.text, 'media', messages.media::json,
     'contentWarning', messages.content_warning, 'sensitive', messages.sensitive, 'inReplyTo', messages.in_reply_to,
     'likerIds', array(select liked.user_id from ${live}.message_likes liked
-      where liked.message_id = messages.id and not ${isBlocked('got.user_id', 'liked.user_id')} order by liked.place)) as message`,
-  from: `got join ${live}.messages on messages.id = got.message_id join ${live}.users on users.id = got.sender`,
+      where liked.message_id = messages.id and not ${isBlocked('delivery.user_id', 'liked.user_id')} order by liked.place)) as message`,
+  from: `delivery join ${live}.messages on messages.id = delivery.message_id join ${live}.users on users.id = delivery.sender`,
   toRow: (logId, found) => ({
     ...found.message,
     createdAt: timeOfMessage(found.message.id, found.message.createdAt),
@@ -55,7 +55,7 @@ const list: List = {
   name: 'messages',
   schema: live,
   entries: (condition) =>
-    `select * from ${live}.deliveries got where user_id = $4 and conversation = owner.id and ${isReadable} and ${condition}`,
+    `select * from ${live}.deliveries delivery where user_id = $4 and conversation = owner.id and ${isReadable} and ${condition}`,
 };
 
 export function readMessages(
@@ -76,7 +76,7 @@ export async function findMessage(
   const [column, value] = typeof wanted === 'string' ? ['id', wanted] : ['place', placeText(wanted)];
   const [found] = await database.query<Columns>({
     name: `message by ${column}`,
-    text: `select ${rows.columns} from ${live}.deliveries ${rows.from} where got.user_id = $1 and messages.${column} = $2 and ${isReadable}`,
+    text: `select ${rows.columns} from ${live}.deliveries ${rows.from} where delivery.user_id = $1 and messages.${column} = $2 and ${isReadable}`,
     values: [viewer, value],
   });
   return found && rows.toRow(logId, found);

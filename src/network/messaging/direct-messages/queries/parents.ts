@@ -13,13 +13,13 @@ export interface MessageParent {
   readonly authorId: UserId;
 }
 
-const readable = `select got.place, got.sender from ${live}.deliveries got where got.user_id = $1 and ${isReadable}`;
+const readable = `select delivery.place, delivery.sender from ${live}.deliveries delivery where delivery.user_id = $1 and ${isReadable}`;
 
 const select = `
   select (
     select json_build_object('place', place::text, 'authorId', sender) from (
-      (${readable} and wanted.parent is null and got.conversation = wanted.conversation and got.place < wanted.place order by got.place desc limit 1)
-      union all ${readable} and got.message_id = wanted.parent
+      (${readable} and wanted.parent is null and delivery.conversation = wanted.conversation and delivery.place < wanted.place order by delivery.place desc limit 1)
+      union all ${readable} and delivery.message_id = wanted.parent
       union all select posts.place, posts.author_id from ${live}.posts where posts.id = wanted.parent and ${canViewPost('$1')}) found
     limit 1) as parent
   from unnest($2::uuid[], $3::uuid[], $4::bigint[]) with ordinality as wanted (parent, conversation, place, number) order by number`;

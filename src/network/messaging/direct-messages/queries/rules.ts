@@ -2,7 +2,7 @@ import { doesFollow, isInactive, isLimited } from '../../../visibility/accounts-
 import type { UserSql } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/live-schema.ts';
 
-// The delivery rules, as SQL. `got` is a row of `deliveries`, and `mine` is a row of `conversations`.
+// The delivery rules, as SQL. `delivery` is a row of `deliveries`, and `mine` is a row of `conversations`.
 //
 // - Blocking someone hides their messages from you. They keep the messages you already sent, so that they can report them.
 // - You do not *accept* messages from someone you have muted, or from a limited account that you do not follow. Those messages appear in their
@@ -12,16 +12,16 @@ import { live } from '../../../model/live-schema.ts';
 const canReadFrom = (user: UserSql, sender: UserSql): string =>
   `not (${isInactive(sender)} or exists (select from ${live}.blocks where (blocker, blocked) = (${user}, ${sender})))`;
 
-export const isReadable = canReadFrom('got.user_id', 'got.sender');
+export const isReadable = canReadFrom('delivery.user_id', 'delivery.sender');
 
 export function acceptsMessagesFrom(user: UserSql, sender: UserSql): string {
   const isMuted = `exists (select from ${live}.mutes where (muter, muted) = (${user}, ${sender}))`;
   return `(${user} = ${sender} or ${canReadFrom(user, sender)} and not ${isMuted} and (not ${isLimited(sender)} or ${doesFollow(user, sender)}))`;
 }
 
-export const ownDeliveries = `${live}.deliveries got where got.user_id = mine.user_id and got.conversation = mine.id`;
+export const ownDeliveries = `${live}.deliveries delivery where delivery.user_id = mine.user_id and delivery.conversation = mine.id`;
 
 /** The latest message of each accepted sender in `mine`. The cost does not depend on the number of messages. */
 export const latestAcceptedMessages = `unnest(mine.people::uuid[]) person (id)
-  cross join lateral (select got.place from ${ownDeliveries} and got.sender = person.id order by got.place desc limit 1) said
+  cross join lateral (select delivery.place from ${ownDeliveries} and delivery.sender = person.id order by delivery.place desc limit 1) latest
   where ${acceptsMessagesFrom('mine.user_id', 'person.id')}`;
