@@ -1,4 +1,4 @@
-import type { Database, Session, Statement } from '../src/projections/postgres/database.ts';
+import type { Database, Queryable, Statement } from '../src/projections/postgres/database.ts';
 import { followeeExponent } from './population.ts';
 
 export interface FollowsSize {
@@ -20,7 +20,7 @@ export function createGeneratedFollows({ users, followsPerUser }: FollowsSize): 
     const next = text.startsWith('fetch') ? rows?.next() : undefined;
     return next?.done === false ? next.value : [];
   };
-  const session: Session = { query: <Row extends object>(statement: Statement) => Promise.resolve(query(statement) as Row[]) };
+  const session: Queryable = { query: <Row extends object>(statement: Statement) => Promise.resolve(query(statement) as Row[]) };
   return {
     ...session,
     transaction: (_, work) => work(session),

@@ -26,7 +26,7 @@ const concurrentStarts = 12;
 /** The timeout for all sign-ups. Hashing one password takes a server about 50 ms. */
 const signUpMs = 600_000;
 const drainMs = 120_000;
-const progressEveryMs = 5_000;
+const progressIntervalMs = 5_000;
 
 /** The results of all clients with the same link settings. */
 export interface LinkResult {
@@ -154,7 +154,7 @@ async function startClients(hosts: readonly LabHost[], { options, scenario, port
 /** Prints progress, because signing up a thousand users takes minutes. */
 async function reportSignUps(users: number, { network, log }: DrivePorts, finished: AbortSignal): Promise<void> {
   for (;;) {
-    await clock.sleep(progressEveryMs, finished);
+    await clock.sleep(progressIntervalMs, finished);
     if (finished.aborted) return;
     log(
       `${signedUp(network.processes.map(({ output }) => output)).toLocaleString('en-US')} of ${users.toLocaleString('en-US')} have signed up`,

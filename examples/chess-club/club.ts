@@ -1,5 +1,5 @@
 import { accept, deciderOf, parsed, reject } from '../../src/actors/decider.ts';
-import type { ActorState, CommandEntry } from '../../src/actors/decider.ts';
+import type { ActorState, CommandDefinition } from '../../src/actors/decider.ts';
 import { eventAbout, engineEvents } from '../../src/events/event-types.ts';
 import { parseHandle, userIdOf } from '../../src/events/ids.ts';
 import { sendCommand } from '../../src/gateway/send-command.ts';
@@ -20,7 +20,7 @@ declare module '../../src/platform/registered.ts' {
   }
 }
 
-const join: CommandEntry<Join, Player, string> = {
+const join: CommandDefinition<Join, Player, string> = {
   type: 'Join',
   format: 3,
   parse: (body) => parsed(body['name'], (name) => ({ type: 'Join', name })),

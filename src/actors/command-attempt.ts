@@ -42,7 +42,7 @@ export type SendOnce = (userId: UserId, commands: NonEmpty<CommandRequest>, time
 export function createSendOnce(ports: AttemptPorts): SendOnce {
   const { membership, logger, decider } = ports;
   const request = createRequests(ports);
-  const isSupported = (commands: readonly CommandRequest[]) => formatOf(commands, decider) <= membership.understood().messages;
+  const isSupported = (commands: readonly CommandRequest[]) => formatOf(commands, decider) <= membership.supportedVersions().messages;
 
   return async function sendOnce(userId, commands, timeoutMs) {
     // During a rolling upgrade, hold back the commands that some node does not support. The others are retried without them.

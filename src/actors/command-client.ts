@@ -70,7 +70,7 @@ export function createCommandClient(ports: CommandClientPorts): CommandClient {
   /** Returns the outcome if commands cannot be sent now, and otherwise undefined. It is synchronous in the common case. */
   function checkCanSend(deadline: number): Outcome | undefined | Promise<Outcome | undefined> {
     // Fail fast instead of letting the transport wait for a connection, so that the client can try another node.
-    if (membership.isCutOff()) return 'not-handled';
+    if (membership.isPartitioned()) return 'not-handled';
     const allowed = canAppend();
     if (typeof allowed === 'boolean') return allowed ? undefined : logUnavailable;
     // If the check does not finish before the command's deadline, treat it as failed.
@@ -105,7 +105,7 @@ export function createCommandClient(ports: CommandClientPorts): CommandClient {
       if (attempts > 0 && deadline - clock.monotonicMs() < commandBackOffMinMs) return mayHaveExecuted ? { outcome: 'unknown' } : last;
       const { startedAt, endsAt, change, outcome } = (attempts === 0 && first) || (await attemptAll(userId, [request], deadline))[0]!;
       let pauseMs = 0;
-      stuckSince = isStuck(outcome) || membership.isCutOff() ? (stuckSince ?? clock.monotonicMs()) : undefined;
+      stuckSince = isStuck(outcome) || membership.isPartitioned() ? (stuckSince ?? clock.monotonicMs()) : undefined;
 
       if (outcome === 'lost') {
         mayHaveExecuted = true;

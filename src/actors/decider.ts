@@ -9,7 +9,7 @@ import type { UserId } from '../events/ids.ts';
 //   evolve(state, event)    applies an event to the state that later decisions depend on
 //
 // The engine has no rules of its own. An application supplies them as a list of concerns, each with its own commands, state fields and
-// event handlers, and `deciderOf` combines them. To add a command, add a `CommandEntry` to a concern.
+// event handlers, and `deciderOf` combines them. To add a command, add a `CommandDefinition` to a concern.
 
 /** A request to change the state of a user. */
 export type Command = RegisteredAs<'command', { readonly type: string }>;
@@ -27,7 +27,7 @@ export interface ActorState {
   readonly userId: UserId;
 }
 
-/** The message format that each command type requires. See `CommandEntry.format`. */
+/** The message format that each command type requires. See `CommandDefinition.format`. */
 export type CommandFormats = Readonly<Record<string, number>>;
 
 export interface Decider<State extends ActorState = ActorState> {
@@ -49,7 +49,7 @@ export interface Concern<State> {
   readonly initial: Partial<State>;
   readonly commands: readonly AnyEntry[];
   readonly rejections: readonly Rejection[];
-  readonly changes: Changes<State>;
+  readonly changes: EventHandlers<State>;
   /** Replaces the decider's default guard for this concern's commands. */
   readonly guard?: Guard<State>;
 }
@@ -57,7 +57,7 @@ export interface Concern<State> {
 /** A precondition that is checked before each command. If it returns a rejection, the command's `decide` is not called. */
 type Guard<State> = (command: Command, state: State) => Rejection | undefined;
 
-type AnyEntry = CommandEntry<Command, unknown, Rejection>;
+type AnyEntry = CommandDefinition<Command, unknown, Rejection>;
 
 export function deciderOf<State extends ActorState>(concerns: readonly Concern<State>[], defaultGuard?: Guard<State>): Decider<State> {
   const entries = new Map(concerns.flatMap(({ commands }) => commands.map((entry) => [entry.type, entry] as const)));
@@ -96,7 +96,7 @@ export type Decision<Reason extends string> =
   | { readonly accepted: false; readonly rejection: Reason };
 
 /** The complete definition of a command type: how it is parsed, deduplicated, batched and decided. */
-export interface CommandEntry<Handled extends { readonly type: string }, State, Reason extends string> {
+export interface CommandDefinition<Handled extends { readonly type: string }, State, Reason extends string> {
   readonly type: Handled['type'];
   /**
    * The oldest message format (see `messages.ts`) that supports this command. For a new command, use the latest released format plus one.
@@ -136,7 +136,7 @@ export interface CommandEntry<Handled extends { readonly type: string }, State, 
 }
 
 /** Handlers that apply events to the state, by event type. An event that no decision depends on needs no handler. */
-export type Changes<State> = {
+export type EventHandlers<State> = {
   readonly [Type in UserEvent['type']]?: (state: State, event: Extract<UserEvent, { readonly type: Type }>) => void;
 };
 

@@ -74,7 +74,8 @@ export async function runCommandLine(argv: readonly string[]): Promise<number> {
       clock: systemClock,
       interrupts,
       // Injected rather than imported by each command, so that the code is loaded only when a command runs a job.
-      doJob: async ({ name }, args, where) => (await import('./do-job.ts')).doJob({ job: name, arguments: args }, where, context) as never,
+      doJob: async ({ name }, args, where) =>
+        (await import('./run-job.ts')).runJob({ job: name, arguments: args }, where, context) as never,
     };
     try {
       return await module.run(given, context);

@@ -16,7 +16,7 @@ export interface CommandContext {
   readonly clock: Clock;
   readonly interrupts: Interrupts;
   /** Runs a job in the node that owns the data directory. @throws {JobFailed}, or a startup error if a temporary node cannot start. */
-  doJob<Result>(job: Job<Result>, given: ControlRequest['arguments'], where: JobTarget): Promise<Result>;
+  doJob<Result>(job: Job<Result>, args: ControlRequest['arguments'], where: JobTarget): Promise<Result>;
 }
 
 export interface JobTarget {
@@ -30,7 +30,7 @@ export interface JobTarget {
 export interface CommandModule {
   readonly spec: CommandSpec;
   /** Returns the exit code: 0 success, 1 failure, 2 invalid arguments, 130 interrupted. */
-  run(given: Arguments, context: CommandContext): Promise<number>;
+  run(args: Arguments, context: CommandContext): Promise<number>;
 }
 
 /** A command with subcommands, such as `user list`. */
@@ -54,8 +54,8 @@ export async function existingSystem({ flags }: Arguments, defaults?: { readonly
 }
 
 /** Like `existingSystem`, for jobs that manage users, posts and reports. Only warnings are logged, so that the result stands out. */
-export async function adminJobTarget(given: Arguments): Promise<JobTarget> {
-  return { ...(await existingSystem(given, { logLevel: 'warn' })), roles: ['actors', 'projections'] };
+export async function adminJobTarget(args: Arguments): Promise<JobTarget> {
+  return { ...(await existingSystem(args, { logLevel: 'warn' })), roles: ['actors', 'projections'] };
 }
 
 /** Prints `sentence`, or `result` if --json was given. Returns the exit code. */

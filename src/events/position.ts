@@ -24,12 +24,12 @@ export function lastPositionOf(logId: LogId, commit: { readonly commit: number; 
 const placesPerCommit = BigInt(limits.eventsPerCommitMax);
 
 /** Packs a position into a "place": a single number that has the same order and fits a signed 64-bit integer. SQL tables store places. */
-export function placeOf(position: Position): bigint {
+export function packPosition(position: Position): bigint {
   return BigInt(position.commit) * placesPerCommit + BigInt(position.index);
 }
 
-/** The inverse of `placeOf`. SQL drivers return 64-bit integers as text. */
-export function positionOf(logId: LogId, place: bigint | string): Position {
+/** The inverse of `packPosition`. SQL drivers return 64-bit integers as text. */
+export function unpackPosition(logId: LogId, place: bigint | string): Position {
   const whole = BigInt(place);
   return { logId, commit: Number(whole / placesPerCommit), index: Number(whole % placesPerCommit) };
 }
@@ -75,27 +75,27 @@ const numberOfStart = 10n ** 17n;
  * Derives a numeric id from a position, for URLs and for clients that support only numeric ids. It always has 18 digits, so numeric and
  * string order agree. It is a string because a JavaScript number would lose the last digits.
  */
-export function numberOf(position: Position): string {
-  return (numberOfStart + placeOf(position)).toString();
+export function toNumericId(position: Position): string {
+  return (numberOfStart + packPosition(position)).toString();
 }
 
-/** The inverse of `numberOf`. Returns undefined for invalid input. */
-export function positionOfNumber(logId: LogId, text: string): Position | undefined {
-  return /^[1-9]\d{17}$/.test(text) ? positionOf(logId, BigInt(text) - numberOfStart) : undefined;
+/** The inverse of `toNumericId`. Returns undefined for invalid input. */
+export function parseNumericId(logId: LogId, text: string): Position | undefined {
+  return /^[1-9]\d{17}$/.test(text) ? unpackPosition(logId, BigInt(text) - numberOfStart) : undefined;
 }
 
-/** Like `placeOf`, but avoids BigInt for bulk processing. Exact below 8 * 10^12 commits. */
-export function placeOfEvent(commit: number, index: number): number {
+/** Like `packPosition`, but avoids BigInt for bulk processing. Exact below 8 * 10^12 commits. */
+export function packEventPosition(commit: number, index: number): number {
   return commit * limits.eventsPerCommitMax + index;
 }
 
 /** Returns a position's place as an SQL parameter. */
-export function placeText(position: Position): string {
-  return placeOf(position).toString();
+export function positionParameter(position: Position): string {
+  return packPosition(position).toString();
 }
 
 export function positionOrNull(logId: LogId, place: string | null): Position | null {
-  return place === null ? null : positionOf(logId, place);
+  return place === null ? null : unpackPosition(logId, place);
 }
 
 /** Returns the commit number of a place. */

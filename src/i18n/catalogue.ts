@@ -1,7 +1,7 @@
 import { aboutTexts } from './catalogue/about.ts';
 import { appTexts } from './catalogue/app.ts';
 import { blocksTexts } from './catalogue/blocks.ts';
-import { commonTexts } from './catalogue/common.ts';
+import { generalTexts } from './catalogue/general.ts';
 import { composerTexts } from './catalogue/composer.ts';
 import { dashboardTexts } from './catalogue/dashboard.ts';
 import { decisionsTexts } from './catalogue/decisions.ts';
@@ -42,7 +42,7 @@ export const catalogue = {
   ...aboutTexts,
   ...appTexts,
   ...blocksTexts,
-  ...commonTexts,
+  ...generalTexts,
   ...composerTexts,
   ...dashboardTexts,
   ...decisionsTexts,

@@ -36,7 +36,7 @@ export interface Activity {
 /** Monitoring endpoints, which do not count as user traffic. */
 const probes: ReadonlySet<unknown> = new Set(['/healthz', '/readyz', '/metrics']);
 
-const reportEveryMs = 1_000;
+const reportIntervalMs = 1_000;
 const type = 'ActivityReport';
 const format = 1;
 
@@ -110,7 +110,7 @@ export function startActivityReports(options: {
   const run = async () => {
     let lastPublished = '';
     while (!stopping.signal.aborted) {
-      await clock.sleep(reportEveryMs, stopping.signal);
+      await clock.sleep(reportIntervalMs, stopping.signal);
       const body = await readActivity(metrics, nodeId);
       const serialized = JSON.stringify(body);
       if (serialized !== lastPublished) transport.publish(metersSubject(space), { type, format, body });

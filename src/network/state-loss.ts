@@ -3,7 +3,7 @@ import type { EventLog } from '../events/event-log.ts';
 import { runsStream } from '../events/ids.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { StateTableSql } from '../projections/migrate.ts';
-import type { Session } from '../projections/postgres/database.ts';
+import type { Queryable } from '../projections/postgres/database.ts';
 import { describeState } from './state-tables.ts';
 
 // A new database beside an old log looks healthy once its read models are rebuilt, although the tables outside the log are empty. One row records
@@ -27,26 +27,26 @@ export const stateOriginTable: StateTableSql = {
 };
 
 /** Records that the tables were filled from a backup or a copy. */
-export async function markStateRestored(session: Session): Promise<void> {
-  await session.query({
+export async function markStateRestored(db: Queryable): Promise<void> {
+  await db.query({
     text: 'insert into starling.state_origin default values on conflict (single) do update set lost_at = null, store_scanned = false',
   });
 }
 
 /** Call this at every start, after loading saved tables and before serving. */
-export async function detectStateLoss(session: Session, log: EventLog, logger: Logger): Promise<void> {
-  if ((await session.query({ text: 'select from starling.state_origin' })).length === 0)
-    await session.query({
+export async function detectStateLoss(db: Queryable, log: EventLog, logger: Logger): Promise<void> {
+  if ((await db.query({ text: 'select from starling.state_origin' })).length === 0)
+    await db.query({
       text: 'insert into starling.state_origin (lost_at) values (case when $1 then now() end) on conflict do nothing',
       values: [await hasContent(log)],
     });
-  for (const warning of await stateLossWarnings(session)) logger.warn({}, warning);
+  for (const warning of await stateLossWarnings(db)) logger.warn({}, warning);
 }
 
-export async function stateLossWarnings(session: Session): Promise<string[]> {
+export async function stateLossWarnings(db: Queryable): Promise<string[]> {
   // `status` may look at the database of an earlier version.
-  if ((await session.query({ text: `select where to_regclass('starling.state_origin') is null` })).length > 0) return [];
-  const [origin] = await session.query<{ day: string | null; isRecent: boolean | null }>({
+  if ((await db.query({ text: `select where to_regclass('starling.state_origin') is null` })).length > 0) return [];
+  const [origin] = await db.query<{ day: string | null; isRecent: boolean | null }>({
     text: `select to_char(lost_at, 'YYYY-MM-DD') as day, lost_at > now() - interval '${warningDays} days' as "isRecent" from starling.state_origin`,
   });
   if (origin && !origin.isRecent) return [];

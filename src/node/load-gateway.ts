@@ -11,7 +11,7 @@ export async function loadGateway(application: Application) {
     const { membership, transport, database, log } = ports;
     const cluster = {
       nodes: () => membership.members(),
-      understands: (generation: number) => generation <= membership.understood().events,
+      understands: (generation: number) => generation <= membership.supportedVersions().events,
       transport: transport.name,
       eventLog: config.logEngine,
       projections: () => readProjectionStatuses(database, log, application.projections),

@@ -181,7 +181,7 @@ export async function startNode(application: Application, config: Config, option
 
   function readSidePorts() {
     const onApplied = meters.count.bind(meters, 'eventsProjected');
-    const isClusterUpToDate = () => (membership.understood().tables ?? 0) >= projections[0].version;
+    const isClusterUpToDate = () => (membership.supportedVersions().tables ?? 0) >= projections[0].version;
     const { databaseConnections = limits.databaseConnections, natsUrl } = config;
     return {
       ...ports,
@@ -191,7 +191,7 @@ export async function startNode(application: Application, config: Config, option
       isSingleNode: natsUrl === undefined,
       databaseConnections: workers?.plan.connections.main ?? databaseConnections,
       onApplied,
-      isCutOff: () => membership.isCutOff(),
+      isPartitioned: () => membership.isPartitioned(),
       isClusterUpToDate,
     };
   }

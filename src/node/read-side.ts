@@ -65,7 +65,7 @@ export interface ReadSidePorts {
   /** Reports whether requests in this node's other processes are waiting for a projection. */
   readonly isAwaited?: CaughtUp['isAwaited'];
   /** Returns whether this node is partitioned from the cluster. */
-  readonly isCutOff: () => boolean;
+  readonly isPartitioned: () => boolean;
   /** Returns whether every node uses this read model version or a later one. */
   readonly isClusterUpToDate: () => boolean;
   /** Called after the database has been migrated and before any request is served. */

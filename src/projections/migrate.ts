@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFile, readdir } from 'node:fs/promises';
 import { transferOwnership } from './owner.ts';
-import type { Database, Session } from './postgres/database.ts';
+import type { Database, Queryable } from './postgres/database.ts';
 
 const folder = new URL('./migrations/', import.meta.url);
 // Serializes migrations across processes. The value is arbitrary, but must never change.
@@ -42,13 +42,13 @@ const sessionApps: StateTableSql = {
 export async function migrate(database: Database, stateMigrations: readonly StateTableSql[] = []): Promise<void> {
   const migrations = await readMigrations();
   // Disable timeouts, because indexing a large table can take a long time.
-  await database.transaction({ unlimited: true }, async (session) => {
-    await session.query({ text: 'select pg_advisory_xact_lock($1)', values: [advisoryLock] });
-    await session.query({ text: 'create schema if not exists starling' });
-    await session.query({
+  await database.transaction({ unlimited: true }, async (db) => {
+    await db.query({ text: 'select pg_advisory_xact_lock($1)', values: [advisoryLock] });
+    await db.query({ text: 'create schema if not exists starling' });
+    await db.query({
       text: 'create table if not exists starling.migrations (number integer primary key, name text not null, checksum text not null)',
     });
-    const applied = await session.query<{ number: number; name: string; checksum: string }>({
+    const applied = await db.query<{ number: number; name: string; checksum: string }>({
       text: 'select * from starling.migrations order by number',
     });
     const newest = applied.at(-1)?.number ?? 0;
@@ -61,31 +61,31 @@ export async function migrate(database: Database, stateMigrations: readonly Stat
     for (const migration of migrations) {
       const before = applied.find(({ number }) => number === migration.number);
       if (before === undefined) {
-        await session.query({ text: migration.sql });
+        await db.query({ text: migration.sql });
         const { number, name, checksum } = migration;
-        await session.query({ text: 'insert into starling.migrations values ($1, $2, $3)', values: [number, name, checksum] });
+        await db.query({ text: 'insert into starling.migrations values ($1, $2, $3)', values: [number, name, checksum] });
       } else if (before.checksum !== migration.checksum) {
         throw new Error(
           `migration ${migration.name} differs from the one that was applied to this database: run the version of Starling that applied it, or use a different database`,
         );
       }
     }
-    await applyStateMigrations(session, [sessionDetails, sessionApps, ...stateMigrations]);
-    if (newest < known) await transferOwnership(session, 'starling');
+    await applyStateMigrations(db, [sessionDetails, sessionApps, ...stateMigrations]);
+    if (newest < known) await transferOwnership(db, 'starling');
   });
 }
 
-async function applyStateMigrations(session: Session, stateMigrations: readonly StateTableSql[]): Promise<void> {
-  await session.query({ text: 'create table if not exists starling.additions (name text primary key, schema text not null)' });
+async function applyStateMigrations(db: Queryable, stateMigrations: readonly StateTableSql[]): Promise<void> {
+  await db.query({ text: 'create table if not exists starling.additions (name text primary key, schema text not null)' });
   // If a schema was dropped, its migrations run again.
-  const applied = await session.query<{ name: string }>({
+  const applied = await db.query<{ name: string }>({
     text: 'select name from starling.additions where to_regnamespace(schema) is not null',
   });
   for (const { name, schema, sql } of stateMigrations) {
     if (applied.some((addition) => addition.name === name)) continue;
-    await session.query({ text: sql });
-    await session.query({ text: 'insert into starling.additions values ($1, $2) on conflict do nothing', values: [name, schema] });
-    await transferOwnership(session, schema);
+    await db.query({ text: sql });
+    await db.query({ text: 'insert into starling.additions values ($1, $2) on conflict do nothing', values: [name, schema] });
+    await transferOwnership(db, schema);
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Session } from './postgres/database.ts';
+import type { Queryable } from './postgres/database.ts';
 import type { Projection, SchemaName } from './projection.ts';
 
 /**
@@ -6,8 +6,8 @@ import type { Projection, SchemaName } from './projection.ts';
  * be run by another role, such as an administrator's, and the nodes could not otherwise read the new tables.
  * If the current role cannot transfer ownership, it grants all privileges instead.
  */
-export async function transferOwnership(session: Session, schema: string): Promise<void> {
-  await session.query({
+export async function transferOwnership(db: Queryable, schema: string): Promise<void> {
+  await db.query({
     text: `
       do $$
       declare
@@ -35,8 +35,8 @@ export async function transferOwnership(session: Session, schema: string): Promi
 }
 
 /** Checks that the current role owns the schemas that a replay will replace. @throws {Error} with a suggested fix. */
-export async function assertOwnsSchemas(session: Session, live: SchemaName): Promise<void> {
-  const [other] = await session.query<{ schema: string; owner: string; self: string }>({
+export async function assertOwnsSchemas(db: Queryable, live: SchemaName): Promise<void> {
+  const [other] = await db.query<{ schema: string; owner: string; self: string }>({
     text: `select nspname as schema, pg_get_userbyid(nspowner) as owner, current_user as self from pg_namespace
            where nspname = any($1) and not pg_has_role(nspowner, 'usage')`,
     values: [[live, `${live}_old`]],
@@ -56,8 +56,8 @@ export interface MissingPrivilege {
 }
 
 /** Returns the first table on which the current role lacks a privilege that it needs to serve requests. */
-export async function findMissingPrivilege(session: Session, projections: readonly Projection[]): Promise<MissingPrivilege | undefined> {
-  const [missing] = await session.query<MissingPrivilege>({
+export async function findMissingPrivilege(db: Queryable, projections: readonly Projection[]): Promise<MissingPrivilege | undefined> {
+  const [missing] = await db.query<MissingPrivilege>({
     name: 'find missing right',
     text: `select nspname || '.' || relname as table, pg_get_userbyid(relowner) as owner, current_user as role
            from pg_class join pg_namespace on pg_namespace.oid = relnamespace

@@ -1,8 +1,8 @@
 import type { LogId } from '../events/ids.ts';
 import { limits } from '../config/limits.ts';
-import { placeText, positionOrNull } from '../events/position.ts';
+import { positionParameter, positionOrNull } from '../events/position.ts';
 import { plainArray } from './postgres/database.ts';
-import type { Session } from './postgres/database.ts';
+import type { Queryable } from './postgres/database.ts';
 import type { Position } from '../events/position.ts';
 import type { SchemaName } from './projection.ts';
 
@@ -55,7 +55,7 @@ function rangeSql(range: PageRange): RangeSql {
   const limit = rowLimits.find((rows) => rows > range.count) ?? range.count + 1;
   return {
     variant: `${range.take} ${limit}${range.after ? ' after' : ''}${range.before ? ' before' : ''}`,
-    bounds: [range.after ? placeText(range.after) : beyondAll, range.before ? placeText(range.before) : beforeAll],
+    bounds: [range.after ? positionParameter(range.after) : beyondAll, range.before ? positionParameter(range.before) : beforeAll],
     order,
     limit,
     condition: `place < $1 and place > $2 order by place ${order} limit ${limit}`,
@@ -64,7 +64,7 @@ function rangeSql(range: PageRange): RangeSql {
 
 /** Reads one page. `values` are bound to the parameters from `$3` onward. */
 export async function readPage<Found extends object, Row>(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   list: List,
   rows: Rows<Found, Row>,
@@ -72,7 +72,7 @@ export async function readPage<Found extends object, Row>(
   values: readonly unknown[] = [],
 ): Promise<Page<Row>> {
   const sql = rangeSql(range);
-  const found = await session.query<Found & PageColumns>({
+  const found = await db.query<Found & PageColumns>({
     name: `${list.name} ${sql.variant}`,
     text: `
       with ${list.with ?? ''} page as materialized (${entriesOfPage(list, sql)})
@@ -90,7 +90,7 @@ export async function readPage<Found extends object, Row>(
  * `values` are bound to the parameters from `$4` onward.
  */
 export async function readPages<Found extends object, Row>(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   list: List,
   rows: Rows<Found, Row>,
@@ -100,7 +100,7 @@ export async function readPages<Found extends object, Row>(
 ): Promise<Page<Row>[]> {
   if (owners.length === 0) return [];
   const sql = rangeSql(range);
-  const found = await session.query<Found & PageColumns & { number: string }>({
+  const found = await db.query<Found & PageColumns & { number: string }>({
     name: `${list.name} ${sql.variant}`,
     text: `
       select owner.number, ${pageColumns(list, range)}, rows.*

@@ -1,6 +1,6 @@
 import type { RecordedCommit } from '../events/event-log.ts';
 import type { EventType } from '../events/event-types.ts';
-import type { Session } from './postgres/database.ts';
+import type { Queryable } from './postgres/database.ts';
 
 /** The schema that a projection writes to: the live one, the shadow that a replay builds, or the one kept for a roll-back. */
 export type SchemaName = string;
@@ -25,7 +25,7 @@ export interface Projection {
   readonly version: number;
   readonly tables: readonly TableSql[];
   /** Applies commits to a schema in log order. Must be idempotent. */
-  write(session: Session, schema: SchemaName, commits: readonly RecordedCommit[]): Promise<void>;
+  write(db: Queryable, schema: SchemaName, commits: readonly RecordedCommit[]): Promise<void>;
   readonly cleanUp?: CleanUp;
   /** An optional bulk loader for replays, which write to a schema that has no readers yet. Without it, a replay uses `write`. */
   startLoad?(schema: SchemaName): Loader;
@@ -34,9 +34,9 @@ export interface Projection {
 /** Long-running work triggered by an event. It runs in small steps between batches. */
 export interface CleanUp {
   readonly after: EventType;
-  isNeeded(session: Session, schema: SchemaName): Promise<boolean>;
+  isNeeded(db: Queryable, schema: SchemaName): Promise<boolean>;
   /** Returns false when there was nothing to do. */
-  step(session: Session, schema: SchemaName): Promise<boolean>;
+  step(db: Queryable, schema: SchemaName): Promise<boolean>;
 }
 
 /** The DDL of a table. Prefix each table name with `schema.`, which `inSchema` replaces. */
@@ -62,7 +62,7 @@ export interface Loader {
   afterLoad(): readonly string[];
 }
 
-export type WriteRows = (session: Session) => Promise<void>;
+export type WriteRows = (db: Queryable) => Promise<void>;
 
 /** Returns the complete DDL of a table. */
 export function tableSql({ create, indexes, key }: TableSql): string {

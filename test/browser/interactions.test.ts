@@ -52,7 +52,7 @@ describe.skipIf((await findBrowser()) === undefined)('replies, edits, messages a
   async function open(user: UserClient | null, path: string): Promise<Window> {
     await system.caughtUp();
     const window = await windows.open({ viewport: phone });
-    if (user) await window.signIn(system.urls[0], user.token);
+    if (user) await window.logInWithToken(system.urls[0], user.token);
     await window.goto(new URL(path, system.urls[0]).href);
     return window;
   }

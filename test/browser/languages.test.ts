@@ -50,7 +50,7 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
 
   async function signUp(window: Window, handle: string): Promise<void> {
     const { token } = await register(system.urls[0], handle);
-    await window.signIn(proxy.url, token);
+    await window.logInWithToken(proxy.url, token);
   }
   async function write(text: string): Promise<string> {
     return (await gql(system.urls[0], `mutation { createPost(input: { text: "${text}" }) { post { url } } }`, {}, friend)).createPost.post

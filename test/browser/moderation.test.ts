@@ -28,7 +28,7 @@ describe.skipIf((await findBrowser()) === undefined)('moderation and self-protec
 
   async function open({ token }: Member, path: string): Promise<Window> {
     const window = await windows.open();
-    await window.signIn(site.system.urls[0], token);
+    await window.logInWithToken(site.system.urls[0], token);
     await window.goto(site.system.urls[0] + path);
     return window;
   }

@@ -101,7 +101,7 @@ describe.skipIf((await findBrowser()) === undefined)('all pages (skipped without
   test.for([...open.filter((path) => !withSession.includes(path)), '/nowhere'])('a stranger: %s', (path) => walk('stranger', path));
 
   describe('an operator', () => {
-    beforeAll(() => window.signIn(proxy.url, scene.token));
+    beforeAll(() => window.logInWithToken(proxy.url, scene.token));
     test.for(['/', ...withSession, ...own, ...named])('%s', (path) => walk('operator', path));
 
     test('by night only the colours are others', async () => {

@@ -51,7 +51,7 @@ describe.skipIf(chromium === undefined)('signing up on the site (skipped without
 
   async function open(path: string, token?: string): Promise<Window> {
     const window = await windows.open();
-    if (token) await window.signIn(system.urls[0], token);
+    if (token) await window.logInWithToken(system.urls[0], token);
     await window.goto(`${system.urls[0]}${path}`);
     return window;
   }

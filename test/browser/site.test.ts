@@ -82,7 +82,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
       await own.getByRole('article').filter({ hasText: 'Who I am' }).first().getByRole('button', { name: 'More' }).click();
       await own.getByText(name, { exact: true }).click();
     };
-    await own.signIn(proxy.url, pia);
+    await own.logInWithToken(proxy.url, pia);
     await own.goto(`${proxy.url}/@pia`);
     await choose('Pin to profile');
     await own.getByText('Pinned', { exact: true }).waitFor();
@@ -169,7 +169,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     const create = 'mutation { createPost(input: { text: "Soon gone" }) { post { id } position } }';
     const { post } = (await gql(starling.url, create, {}, author)).createPost;
     const fritz = await windows.open();
-    await fritz.signIn(proxy.url, token);
+    await fritz.logInWithToken(proxy.url, token);
     await fritz.goto(`${proxy.url}/`);
     const text = fritz.getByLabel('What’s happening?');
     const button = (name: string) => fritz.getByRole('main').getByRole('button', { name, exact: true });
@@ -232,7 +232,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   test('a post waits while it reaches a gateway that does not know all fields of the page', async () => {
     const { token } = await register(starling.url, 'olga');
     const olga = await windows.open();
-    await olga.signIn(proxy.url, token);
+    await olga.logInWithToken(proxy.url, token);
     await olga.goto(`${proxy.url}/`);
     let tries = 0;
     await olga.route('**/graphql', (route) => {
@@ -252,7 +252,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await joris.goto(`${proxy.url}/@joris`);
     await joris.getByText('0 posts · 0 followers · 0 following').waitFor();
     await joris.unroute('**/assets/*.js');
-    await joris.signIn(proxy.url, token);
+    await joris.logInWithToken(proxy.url, token);
     await joris.route('**/graphql', (route) => route.abort());
     await joris.goto(`${proxy.url}/`);
     await joris.getByText('Cannot connect to Starling.').waitFor();
@@ -313,7 +313,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   test('going back closes a dialog first, posts open in tabs, and links are copied without HTTPS', async () => {
     const { token } = await register(starling.url, 'mia');
     const mia = await windows.open();
-    await mia.signIn(proxy.url, token);
+    await mia.logInWithToken(proxy.url, token);
     await mia.addInitScript({ content: `Object.defineProperty(navigator, 'clipboard', { value: undefined })` });
     // A name is found among posts too.
     await mia.goto(`${proxy.url}/search`);
@@ -350,7 +350,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   test('one reads and acts on a page that a translator has changed', async () => {
     const { token } = await register(starling.url, 'nele');
     const nele = await windows.open();
-    await nele.signIn(proxy.url, token);
+    await nele.logInWithToken(proxy.url, token);
     await nele.goto(`${proxy.url}/@zoe`);
     await nele.getByRole('feed').waitFor();
     await nele.evaluate(translator);
@@ -383,7 +383,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     const answer = await publish(kind, 'I like it', id);
     await publish(lars, 'Thank you', answer.id);
     const window = await windows.open({ viewport: { width: 1280, height: 800 } });
-    await window.signIn(proxy.url, ilse);
+    await window.logInWithToken(proxy.url, ilse);
     await window.goto(`${proxy.url}/`);
 
     // Where the button to follow the next one was, there is no post now.
@@ -445,7 +445,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     const { id } = await publish(levi, 'A song');
     const window = await windows.open({ viewport: { width: 1280, height: 800 }, reducedMotion: 'no-preference' });
     await window.clock.install();
-    await window.signIn(proxy.url, levi);
+    await window.logInWithToken(proxy.url, levi);
     await window.goto(`${proxy.url}/`);
     await window.getByRole('feed').getByText('A song').waitFor();
     await gql(starling.url, 'mutation ($id: ID!) { like(input: { id: $id }) { position } }', { id }, karl);

@@ -30,7 +30,7 @@ describe.skipIf((await findBrowser()) === undefined)('timelines on the site (ski
     await cyd.post('Unrelated', { inReplyTo: unlisted.id, visibility: 'PUBLIC' });
     await ben.post('Thanks', { inReplyTo: reply.id });
     window = await windows.open({ viewport: { width: 1280, height: 800 } });
-    await window.signIn(url, ada.token);
+    await window.logInWithToken(url, ada.token);
   });
   afterAll(async () => {
     await windows?.close();

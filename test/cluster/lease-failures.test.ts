@@ -48,10 +48,10 @@ async function start(
   log: EventLog,
   database: Database,
   nodeId = newNodeId(),
-  isCutOff = () => false,
+  isPartitioned = () => false,
   logger = silentLogger,
 ) {
-  const running = await startProjection({ ...common, projection, nodeId, log, database, isCutOff, logger });
+  const running = await startProjection({ ...common, projection, nodeId, log, database, isPartitioned, logger });
   postgres.cleanUp(() => running.stop());
   return running;
 }
@@ -69,7 +69,7 @@ test('a node that only runs jobs accepts an outdated read model, so that it can 
     nodeId: newNodeId(),
     log: writer.log,
     onApplied: () => undefined,
-    isCutOff: () => false,
+    isPartitioned: () => false,
     isClusterUpToDate: () => true,
     projections,
     isSingleNode: true,
@@ -91,7 +91,7 @@ test('a PostgreSQL connection error names DATABASE_URL and explains the fix', as
     nodeId: newNodeId(),
     log,
     onApplied: () => undefined,
-    isCutOff: () => false,
+    isPartitioned: () => false,
     isClusterUpToDate: () => true,
     projections,
     isSingleNode: true,
@@ -115,7 +115,7 @@ test('a node opens no more connections than configured', async () => {
     nodeId: newNodeId(),
     log: createWriter().log,
     onApplied: () => undefined,
-    isCutOff: () => false,
+    isPartitioned: () => false,
     isClusterUpToDate: () => true,
     projections,
     isSingleNode: true,

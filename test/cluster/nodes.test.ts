@@ -140,7 +140,11 @@ test('two clusters on one NATS do not see each other', async () => {
 test('uses new events and commands only once every node supports them', { timeout: 60_000 }, async () => {
   const { log, start, userOf, registerCommand, nameOn } = await startCluster();
   const newer = await start('young', nextVersion);
-  await eventually(() => newer.membership.understood().events === nextGeneration, 'nobody else is there', limits.memberSilentMs * 10);
+  await eventually(
+    () => newer.membership.supportedVersions().events === nextGeneration,
+    'nobody else is there',
+    limits.memberSilentMs * 10,
+  );
   const old = await start('old');
   const share = (node: typeof old) => everyShard.filter((shard) => node.membership.owns(shard)).length;
   await eventually(() => share(old) > 0 && share(newer) > 0 && share(old) + share(newer) === shardCount, 'they share the users');
@@ -164,7 +168,7 @@ test('uses new events and commands only once every node supports them', { timeou
   await old.stop();
   await eventually(() => memberIds(newer).length === 1, 'the old one is gone');
   await eventually(
-    () => newer.membership.understood().events === nextGeneration,
+    () => newer.membership.supportedVersions().events === nextGeneration,
     'all nodes understand the new event',
     limits.memberSilentMs * 10,
   );

@@ -77,9 +77,9 @@ describe('the site description', () => {
     ];
     for (const more of invalid) expect(await save(more), JSON.stringify(more)).toBe('BAD_USER_INPUT');
     const { membership } = system.node;
-    const older = { ...membership.understood(), events: 3 };
-    const understood = vi.spyOn(membership, 'understood').mockReturnValue(older);
-    expect(await save({}).finally(() => understood.mockRestore())).toBe('OVERLOADED');
+    const older = { ...membership.supportedVersions(), events: 3 };
+    const supportedVersions = vi.spyOn(membership, 'supportedVersions').mockReturnValue(older);
+    expect(await save({}).finally(() => supportedVersions.mockRestore())).toBe('OVERLOADED');
     expect(await read(otherUrl)).toMatchObject({ name: 'Starling', rules: [], version: 0 });
   });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { positionOf } from '../../src/events/position.ts';
+import { unpackPosition } from '../../src/events/position.ts';
 import type { RecordedCommit } from '../../src/events/event-log.ts';
 import { userStreamOf } from '../../src/events/ids.ts';
 import type { PostId } from '../../src/network/model/post-id.ts';
@@ -66,7 +66,7 @@ describe('the network projection', () => {
       (await readModel.userTimelines(null, [writer.userId(2)], { replies: true, reposts: true }, newest()))[0]!.rows.map(({ id }) => id),
     ).toEqual([postIdOf(1)]);
     expect(await readModel.postsById([postIdOf(2), postIdOf(3)].map((id) => ({ id, viewer: null })))).toEqual([null, home.rows[0]]);
-    expect(registered).toEqual(positionOf(writer.log.id, 1024n));
+    expect(registered).toEqual(unpackPosition(writer.log.id, 1024n));
   });
 
   it('removes only the follows and posts that a later batch undoes', async () => {

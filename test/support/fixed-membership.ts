@@ -18,10 +18,10 @@ export function fixedMembership(clock: Clock, nodeId = 'only'): Membership {
       return serves ? { id: nodeId, clockOffset: { monotonicMs: 0, wallMs: wallMs - monotonicMs } } : undefined;
     },
     owns: () => serves,
-    isCutOff: () => false,
+    isPartitioned: () => false,
     isReachable: () => true,
     lossesOf: () => 0,
-    understood: () => ({ events: newestGeneration(eventTypes), messages: newestFormat(decider.formats) }),
+    supportedVersions: () => ({ events: newestGeneration(eventTypes), messages: newestFormat(decider.formats) }),
     onChange: () => () => {},
     nextChange: () => never,
     settled: () => Promise.resolve(),

@@ -42,7 +42,7 @@ export async function startWholeSystem({
   const stack = createShutdownStack(silentLogger);
   const cluster = {
     nodes: () => node.membership.members(),
-    understands: (generation: number) => generation <= node.membership.understood().events,
+    understands: (generation: number) => generation <= node.membership.supportedVersions().events,
     transport: node.transport.name,
     eventLog: config.logEngine,
     projections: () => readProjectionStatuses(readSide.database, node.log, projections),

@@ -25,7 +25,7 @@ export interface Window extends Page {
   /** The origins that the page has sent requests to. */
   readonly origins: ReadonlySet<string>;
   /** Logs in from the next page load onward. `site` is the website's root URL. */
-  signIn(site: string, token: string | undefined): Promise<void>;
+  logInWithToken(site: string, token: string | undefined): Promise<void>;
   /** Navigates by clicking a link, so that client-side routing applies. */
   follow(url: string): Promise<void>;
 }
@@ -80,7 +80,7 @@ async function newWindow(browser: Browser, options: BrowserContextOptions) {
       scripts.push(await addScript(script));
       return scripts.at(-1)!;
     },
-    async signIn(site: string, token: string | undefined) {
+    async logInWithToken(site: string, token: string | undefined) {
       await window.addInitScript(`localStorage['starling:${new URL(`${site}/`).pathname}:token'] ??= '"${token}"'`);
     },
     async follow(url: string) {

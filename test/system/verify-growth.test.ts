@@ -12,7 +12,7 @@ import type { Handle } from '../../src/platform/handle.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { live } from '../../src/network/model/live-schema.ts';
 import { networkProjection } from '../../src/network/tables.ts';
-import type { Database, Session } from '../../src/projections/postgres/database.ts';
+import type { Database, Queryable } from '../../src/projections/postgres/database.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { writeGrowingLog } from '../support/growing-log.ts';
 import { tempDir } from '../support/temp-dir.ts';
@@ -71,7 +71,7 @@ test('verify needs no more memory for ten times the users, posts, follows and re
 });
 
 /** Counts a statement's sequential scans of the posts table, which has no index during a rebuild. */
-async function scansOfPosts(session: Session, sql: string): Promise<number> {
+async function scansOfPosts(session: Queryable, sql: string): Promise<number> {
   await session.query({ text: 'set local enable_seqscan = on' });
   const plan = JSON.stringify(await session.query({ text: `explain (analyze, timing off) ${sql}` }));
   return Math.max(0, ...[...plan.matchAll(/Seq Scan on posts[^"]*loops=(\d+)/g)].map(([, loops]) => Number(loops)));
@@ -83,8 +83,8 @@ test('verify fetches no more rows for a larger network, and scans the posts only
     const { database, reach } = await postgres.project(log, [networkProjection]);
     await reach((await log.tail())!.position);
     let [rows, scans] = [0, 0];
-    const counting = (session: Session): Session => ({
-      async query<Row extends object>(statement: Parameters<Session['query']>[0]) {
+    const counting = (session: Queryable): Queryable => ({
+      async query<Row extends object>(statement: Parameters<Queryable['query']>[0]) {
         const deleteSql = /delete from pg_temp\.\w+ new [^;]*/.exec(statement.text)?.[0];
         if (deleteSql) scans = Math.max(scans, await scansOfPosts(session, deleteSql));
         const found = await session.query<Row>(statement);
@@ -120,7 +120,7 @@ test('cleaning up one deleted account does not scan the others in the queue', as
 
 test.runIf(process.platform === 'linux')("lowers the priority of the embedded PostgreSQL's backends only", async () => {
   const database = await postgres.createDatabase();
-  const selectValue = async (session: Session, sql: string) =>
+  const selectValue = async (session: Queryable, sql: string) =>
     (await session.query<{ value: string }>({ text: `select ${sql} as value` }))[0]!.value;
   const priorityWith = (cluster: string) =>
     withLowPriorityBackends(database, cluster).transaction({}, async (session) =>

@@ -9,7 +9,7 @@ const database = 'postgresql://starling@127.0.0.1/starling';
 test('uses one process for up to two cores, and separate gateway processes for more', () => {
   const gateways = [undefined, '1', '2', '3', '4', '8', '128'].map((cores) => planProcesses(configOf({ cores }))?.gateways);
   expect(gateways).toEqual([undefined, undefined, undefined, 2, 2, 4, 8]);
-  expect(() => configOf({ cores: '0' })).toThrow('--cores: "0" is not a number of cores');
+  expect(() => configOf({ cores: '0' })).toThrow('--cores: "0" is not a valid number of cores');
   expect(() => planProcesses(configOf({ cores: '4', nats: 'nats://127.0.0.1:4222' }))).toThrow('start more nodes');
 });
 

@@ -80,7 +80,7 @@ export class MemberTable {
   }
 
   /** Returns the newest versions that every node supports. */
-  understood(self: Generations): Generations {
+  supportedVersions(self: Generations): Generations {
     let { events, messages, tables = 0 } = self;
     for (const { heartbeat } of this.#others.values()) {
       events = Math.min(events, heartbeat.understands.events);

@@ -26,7 +26,7 @@ export interface Membership {
   /** Returns whether this node should currently serve the shard. */
   owns(shard: number): boolean;
   /** Returns whether this node is partitioned, which it infers from not receiving its own heartbeats. */
-  isCutOff(): boolean;
+  isPartitioned(): boolean;
   /** Returns whether a node is alive and reports that it is receiving messages. */
   isReachable(nodeId: string): boolean;
   /**
@@ -37,7 +37,7 @@ export interface Membership {
   /**
    * Returns the newest versions that every node supports. While this node's view may be incomplete, returns the oldest released versions.
    */
-  understood(): Generations;
+  supportedVersions(): Generations;
   /** Registers a listener for changes in membership or shard ownership. Returns a function that unregisters it. */
   onChange(listener: () => void): () => void;
   /** Aborts at the next change. */
@@ -57,7 +57,7 @@ export interface Membership {
 /** The part of `Membership` that is needed to send commands. */
 export type MembersView = Pick<
   Membership,
-  'members' | 'ownerOf' | 'isCutOff' | 'isReachable' | 'lossesOf' | 'understood' | 'onChange' | 'nextChange'
+  'members' | 'ownerOf' | 'isPartitioned' | 'isReachable' | 'lossesOf' | 'supportedVersions' | 'onChange' | 'nextChange'
 >;
 
 export interface Load {

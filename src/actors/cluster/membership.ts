@@ -68,11 +68,11 @@ export async function startMembership(ports: MembershipPorts): Promise<Membershi
     members: () => [table.memberOf(own.heartbeat(), clock.now()), ...table.others(clocksOf(clock))],
     ownerOf: (shard) => table.ownerOf(shard),
     owns: (shard) => table.ownerOf(shard) === cluster.self && !own.isEchoOverdue,
-    isCutOff: () => own.isEchoOverdue,
+    isPartitioned: () => own.isEchoOverdue,
     isReachable: (id) => id === node.id || table.get(id)?.deaf === false,
     lossesOf: (id) => table.get(id)?.losses ?? 0,
     // With the local transport, there are no other nodes to miss.
-    understood: () => (transport.name !== 'local' && cluster.mayMissNodes() ? oldest : table.understood(ports.understands)),
+    supportedVersions: () => (transport.name !== 'local' && cluster.mayMissNodes() ? oldest : table.supportedVersions(ports.understands)),
     onChange(listener) {
       cluster.listeners.add(listener);
       return () => cluster.listeners.delete(listener);

@@ -6,17 +6,17 @@ import type { StreamName, UserId } from '../../events/ids.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { userStreamOf } from '../../events/ids.ts';
 import type { Decider } from '../decider.ts';
-import { versionOf, apply } from './memory.ts';
-import type { ActorMemory } from './memory.ts';
+import { versionOf, apply } from './cached-stream.ts';
+import type { CachedStream } from './cached-stream.ts';
 
 export interface ActorStreamPorts {
   readonly log: EventLog;
   readonly decider: Decider;
   readonly clock: Clock;
   /** Loads a user's state from the log. If `known` is given, reads only the commits after it. */
-  readonly recover: (userId: UserId, known?: ActorMemory) => Promise<ActorMemory>;
+  readonly recover: (userId: UserId, known?: CachedStream) => Promise<CachedStream>;
   /** Called after every append and recovery. */
-  readonly saveSnapshotIfDue: (memory: ActorMemory) => void;
+  readonly saveSnapshotIfDue: (memory: CachedStream) => void;
   readonly observeAppend: (seconds: number) => void;
 }
 
@@ -24,7 +24,7 @@ export interface ActorStreamPorts {
 export class ActorStream {
   readonly #userId: UserId;
   readonly #ports: ActorStreamPorts;
-  #memory: ActorMemory | undefined;
+  #memory: CachedStream | undefined;
   /** `stale`: the stream may have newer commits. `refreshed`: they have been read, but the log has not yet confirmed the new head. */
   #freshness: 'current' | 'stale' | 'refreshed' = 'current';
 
@@ -38,7 +38,7 @@ export class ActorStream {
   }
 
   /** Returns the cached state, after loading or refreshing it if necessary. */
-  async load(): Promise<ActorMemory> {
+  async load(): Promise<CachedStream> {
     const known = this.#memory;
     if (known !== undefined && this.#freshness !== 'stale') return known;
     const memory = await this.#ports.recover(this.#userId, known);
@@ -64,7 +64,7 @@ export class ActorStream {
   }
 
   /** Appends the commits atomically and applies them to the cached state. Log errors propagate to the caller. */
-  async append(memory: ActorMemory, commits: NonEmpty<CommandCommit>): Promise<NonEmpty<StreamHead>> {
+  async append(memory: CachedStream, commits: NonEmpty<CommandCommit>): Promise<NonEmpty<StreamHead>> {
     const { log, decider, clock, observeAppend, saveSnapshotIfDue } = this.#ports;
     const [first, ...others] = commits;
     const startedAt = clock.monotonicMs();
@@ -87,7 +87,7 @@ export class ActorStream {
   }
 
   /** Confirms that the cached state is current. @throws {WrongExpectedVersion} if the stream has newer commits. Log errors propagate. */
-  async confirmHead(memory: ActorMemory): Promise<void> {
+  async confirmHead(memory: CachedStream): Promise<void> {
     const head = await this.#ports.log.head(this.name);
     if (!isExpected(memory.head, head === 'no-stream' ? undefined : head)) throw new WrongExpectedVersion(this.name);
     this.#freshness = 'current';

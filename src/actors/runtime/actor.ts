@@ -7,7 +7,7 @@ import type { Logger } from '../../platform/logger.ts';
 import { hasExpired } from '../deadline.ts';
 import type { CommandReply, CommandEnvelope } from '../messages.ts';
 import { ActorStream } from './actor-stream.ts';
-import { hashOfCommandId } from './remembered-commands.ts';
+import { hashCommandId } from './recent-commands.ts';
 import type { ActorStreamPorts } from './actor-stream.ts';
 import { Mailbox } from './mailbox.ts';
 import { acceptedAt, commitOf, decideCommand, findOriginalReply } from './decide.ts';
@@ -80,7 +80,7 @@ export class Actor {
   }
 
   /** Queues commands and resolves with one reply for each, in the same order. Never rejects. */
-  tell(envelopes: NonEmpty<CommandEnvelope>): Promise<readonly CommandReply[]> {
+  ask(envelopes: NonEmpty<CommandEnvelope>): Promise<readonly CommandReply[]> {
     return new Promise((complete) => {
       for (const pending of pendingCommands(envelopes, complete)) this.#enqueue(pending);
       if (!this.#isBusy) void this.#drainMailbox();
@@ -149,7 +149,7 @@ export class Actor {
   async #decideAndAppend({ envelope, isOutcomeUnknown }: PendingCommand): Promise<CommandReply> {
     const { clock, log, decider, canWrite } = this.#ports;
     const memory = await this.#stream.load();
-    const idHash = hashOfCommandId(envelope.commandId, log.namespace);
+    const idHash = hashCommandId(envelope.commandId, log.namespace);
     const originalReply = findOriginalReply(envelope, idHash, memory, log, decider);
     const decision = (originalReply && (await originalReply)) ?? decideCommand(envelope, memory, decider);
     if ('outcome' in decision) {

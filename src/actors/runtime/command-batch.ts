@@ -3,11 +3,11 @@ import type { UserEvent } from '../../events/event-types.ts';
 import type { CommandReply } from '../messages.ts';
 import type { Decider } from '../decider.ts';
 import { entryOf } from '../decider.ts';
-import type { ActorMemory } from './memory.ts';
+import type { CachedStream } from './cached-stream.ts';
 import type { CommandCommit } from './actor-stream.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { hasExpired } from '../deadline.ts';
-import { hashOfCommandId } from './remembered-commands.ts';
+import { hashCommandId } from './recent-commands.ts';
 import type { Mailbox } from './mailbox.ts';
 import type { PendingCommand } from './pending-command.ts';
 import { decideCommand, commitOf } from './decide.ts';
@@ -45,7 +45,7 @@ export function takeBatch(mailbox: Mailbox<PendingCommand>, decider: Decider): r
 
 export function decideBatch(
   batch: readonly PendingCommand[],
-  memory: ActorMemory,
+  memory: CachedStream,
   ports: {
     readonly log: EventLog;
     readonly decider: Decider;
@@ -60,7 +60,7 @@ export function decideBatch(
   const now = clock.now();
   for (const pending of batch) {
     const { envelope } = pending;
-    const idHash = hashOfCommandId(envelope.commandId, log.namespace);
+    const idHash = hashCommandId(envelope.commandId, log.namespace);
     const isNew = memory.remembered.commitsOf(idHash).length === 0 && !hasExpired(envelope.deadline, clock);
     const decision = isNew ? decideCommand(envelope, memory, decider) : undefined;
     if (decision === undefined) individual.push(pending);

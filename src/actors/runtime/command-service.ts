@@ -15,7 +15,7 @@ import type { ActorTable } from './actor-table.ts';
 export interface CommandServicePorts {
   readonly actors: ActorTable;
   readonly namespace: string;
-  readonly membership: Pick<Membership, 'owns' | 'isCutOff'>;
+  readonly membership: Pick<Membership, 'owns' | 'isPartitioned'>;
   readonly decider: Decider;
   readonly commandsPerNodeMax: number;
   readonly retryAfterMs: () => number;
@@ -73,10 +73,10 @@ export function createCommandService(ports: CommandServicePorts): CommandService
     const actor = hasCapacity ? actors.activate(envelopes[0].userId) : undefined;
     if (actor === undefined) return envelopes.map(() => ({ outcome: 'overloaded', retryAfterMs: ports.retryAfterMs() }));
     metrics.mailboxDepth.set((waiting += envelopes.length));
-    const replies = await actor.tell(envelopes);
+    const replies = await actor.ask(envelopes);
     metrics.mailboxDepth.set((waiting -= envelopes.length));
     // The shard may have moved while the actor was busy.
-    if (!membership.owns(shard) && !membership.isCutOff()) actors.evict(actor);
+    if (!membership.owns(shard) && !membership.isPartitioned()) actors.evict(actor);
     return replies;
   }
 

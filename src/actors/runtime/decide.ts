@@ -5,7 +5,7 @@ import type { Position } from '../../events/position.ts';
 import type { CommandReply, CommandEnvelope } from '../messages.ts';
 import type { Command, Decider } from '../decider.ts';
 import { entryOf, fingerprintOf } from '../decider.ts';
-import type { ActorMemory } from './memory.ts';
+import type { CachedStream } from './cached-stream.ts';
 import { LogUnavailable } from '../../events/event-log.ts';
 import { userStreamOf } from '../../events/ids.ts';
 import { lastPositionOf } from '../../events/position.ts';
@@ -13,7 +13,7 @@ import { lastPositionOf } from '../../events/position.ts';
 /** Returns the events to append for a command, or its reply if there is nothing to append. */
 export function decideCommand(
   { command, clientChose }: CommandEnvelope,
-  memory: ActorMemory,
+  memory: CachedStream,
   decider: Decider,
 ): CommandReply | NonEmpty<UserEvent> {
   const decision = decider.decide(command, memory.state);
@@ -51,7 +51,7 @@ export function acceptedAt(position: Position, command: Command, decider: Decide
 export function findOriginalReply(
   envelope: CommandEnvelope,
   idHash: number,
-  memory: ActorMemory,
+  memory: CachedStream,
   log: EventLog,
   decider: Decider,
 ): Promise<CommandReply | undefined> | undefined {

@@ -17,8 +17,8 @@ import { createLogLimiter } from '../../platform/log-limiter.ts';
 import type { ActorBounds, ActorPorts } from './actor.ts';
 import { recover } from './recovery.ts';
 import { createInFlight } from '../../platform/in-flight.ts';
-import { versionOf } from './memory.ts';
-import type { ActorMemory } from './memory.ts';
+import { versionOf } from './cached-stream.ts';
+import type { CachedStream } from './cached-stream.ts';
 import { encodeSnapshot } from './snapshot-format.ts';
 import type { Decider } from '../decider.ts';
 import { ActorTable } from './actor-table.ts';
@@ -105,7 +105,7 @@ export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> 
   const stopResponding = await transport.respond(commandSubject(ports.space, membership.nodeId, '*'), undefined, service.handle);
   const stopWatching = membership.onChange(() => {
     // Keep the actors during a partition. If it is brief, this node gets its shards back and need not reload their streams.
-    if (!membership.isCutOff()) void actors.evictMoved(membership.owns, stopped.signal);
+    if (!membership.isPartitioned()) void actors.evictMoved(membership.owns, stopped.signal);
   });
   const passivation = passivate();
   membership.serve();
@@ -165,7 +165,7 @@ function actorPortsOf(
     canWrite: (events) =>
       events
         .map((event) => generationOf(event, types))
-        .every((generation) => generation === 1 || generation <= membership.understood().events),
+        .every((generation) => generation === 1 || generation <= membership.supportedVersions().events),
     observeAppend: (seconds) => metrics.appendSeconds.observe(seconds),
     onLogError: (actor, error) =>
       limitLog((skipped) =>
@@ -178,7 +178,7 @@ function actorPortsOf(
 export function createSnapshotWriter(ports: { store: SnapshotStore; everyEvents: number; decider: Decider; logger: Logger }) {
   const saving = createInFlight();
 
-  function saveIfDue(memory: ActorMemory): void {
+  function saveIfDue(memory: CachedStream): void {
     const version = versionOf(memory.head);
     if (version - memory.snapshotVersion < ports.everyEvents) return;
     const stream = userStreamOf(memory.state.userId);

@@ -5,8 +5,8 @@ import { userStreamOf } from '../../events/ids.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { SnapshotStore } from '../snapshots/snapshots.ts';
-import { applyRecorded, emptyMemory, versionOf } from './memory.ts';
-import type { ActorMemory } from './memory.ts';
+import { applyRecorded, emptyMemory, versionOf } from './cached-stream.ts';
+import type { CachedStream } from './cached-stream.ts';
 import { decodeSnapshot } from './snapshot-format.ts';
 import type { Decider } from '../decider.ts';
 
@@ -23,7 +23,7 @@ export interface RecoveryPorts {
  * Rebuilds an actor's state by replaying its stream, starting from `known` or from a valid snapshot if there is one.
  * The result may lack another node's latest append. The next append or head check detects that. Log errors propagate to the caller.
  */
-export async function recover(userId: UserId, ports: RecoveryPorts, known?: ActorMemory): Promise<ActorMemory> {
+export async function recover(userId: UserId, ports: RecoveryPorts, known?: CachedStream): Promise<CachedStream> {
   const stream = userStreamOf(userId);
   const head = await ports.log.head(stream, { allowStale: true });
   if (head === 'no-stream') return known ?? emptyMemory(userId, ports.decider);
@@ -38,7 +38,7 @@ export async function recover(userId: UserId, ports: RecoveryPorts, known?: Acto
 }
 
 /** Returns the snapshot if it is intact and the log still contains its last commit, which may not be the case after a restore. */
-async function loadValidSnapshot(userId: UserId, stream: StreamName, ports: RecoveryPorts): Promise<ActorMemory | undefined> {
+async function loadValidSnapshot(userId: UserId, stream: StreamName, ports: RecoveryPorts): Promise<CachedStream | undefined> {
   try {
     const bytes = await ports.snapshots.load(stream);
     if (bytes === undefined) return undefined;
@@ -52,7 +52,7 @@ async function loadValidSnapshot(userId: UserId, stream: StreamName, ports: Reco
   return undefined;
 }
 
-async function isInLog(memory: ActorMemory, stream: StreamName, log: EventLog): Promise<boolean> {
+async function isInLog(memory: CachedStream, stream: StreamName, log: EventLog): Promise<boolean> {
   for await (const batch of log.read(stream, versionOf(memory.head))) {
     const last = batch[0];
     if (last === undefined) continue;

@@ -1,8 +1,8 @@
 import { crc32 } from 'node:zlib';
 import type { LogId, UserId } from '../../events/ids.ts';
 import { IdSet } from '../id-set.ts';
-import type { ActorMemory, LogIdentity } from './memory.ts';
-import { RememberedCommands } from './remembered-commands.ts';
+import type { CachedStream, LogIdentity } from './cached-stream.ts';
+import { RecentCommands } from './recent-commands.ts';
 import type { ActorState, Decider } from '../decider.ts';
 
 // A snapshot consists of a checksum, a length-prefixed JSON header, and binary parts. Snapshots are disposable: if one cannot be used, the
@@ -39,7 +39,7 @@ function fieldsOf(initial: ActorState) {
 }
 
 /** @throws {TypeError} if the stream is empty. */
-export function encodeSnapshot(memory: ActorMemory, decider: Decider): Uint8Array {
+export function encodeSnapshot(memory: CachedStream, decider: Decider): Uint8Array {
   if (memory.head === 'no-stream') throw new TypeError('an empty stream has no snapshot');
   const { plainFields, setFields } = fieldsOf(decider.initial(memory.state.userId));
   const state = memory.state as unknown as Readonly<Record<string, IdSet | undefined>>;
@@ -69,7 +69,7 @@ export function encodeSnapshot(memory: ActorMemory, decider: Decider): Uint8Arra
 }
 
 /** Returns undefined if the snapshot is damaged, has a different format, or belongs to another log or user. */
-export function decodeSnapshot(bytes: Uint8Array, userId: UserId, log: LogIdentity, decider: Decider): ActorMemory | undefined {
+export function decodeSnapshot(bytes: Uint8Array, userId: UserId, log: LogIdentity, decider: Decider): CachedStream | undefined {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (buffer.length < checksumBytes + lengthBytes) return undefined;
   if (crc32(buffer.subarray(checksumBytes)) !== buffer.readUInt32LE(0)) return undefined;
@@ -90,7 +90,7 @@ export function decodeSnapshot(bytes: Uint8Array, userId: UserId, log: LogIdenti
   });
   return {
     state: Object.assign(initial, Object.fromEntries([...plain, ...sets])),
-    remembered: new RememberedCommands(new Uint32Array(remembered!.buffer)),
+    remembered: new RecentCommands(new Uint32Array(remembered!.buffer)),
     head: { version: header.version, position: { logId: header.logId, commit: header.commit, index: header.index } },
     time: header.time,
     snapshotVersion: header.version,

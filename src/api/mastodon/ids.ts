@@ -1,4 +1,4 @@
-import { numberOf, positionOf, positionOfNumber } from '../../events/position.ts';
+import { toNumericId, unpackPosition, parseNumericId } from '../../events/position.ts';
 import type { Context } from '../../network/model/context.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
 import type { UserRow } from '../../network/model/user-row.ts';
@@ -10,7 +10,7 @@ import { getAnyUserAt, getUserAt } from '../../network/identity/accounts/by-posi
 
 // Apps treat ids as 64-bit numbers and sort by them, so an id is a log position written as 18 digits.
 
-export const numberOfPlace = (place: string, { services }: Context): string => numberOf(positionOf(services.logId, place));
+export const numberOfPlace = (place: string, { services }: Context): string => toNumericId(unpackPosition(services.logId, place));
 
 export const userAt = byNumber(getUserAt);
 /** Also finds suspended and deleted accounts. */
@@ -30,7 +30,7 @@ export const requirePost = async ({ params, context }: Call): Promise<PostRow> =
 
 function byNumber<Row>(get: (context: Context, position: Position) => Promise<Row | null>) {
   return async (number: string, context: Context): Promise<Row | null> => {
-    const position = positionOfNumber(context.services.logId, number);
+    const position = parseNumericId(context.services.logId, number);
     return position ? get(context, position) : null;
   };
 }

@@ -1,4 +1,4 @@
-import { positionOfNumber } from '../../events/position.ts';
+import { parseNumericId } from '../../events/position.ts';
 import type { MessageRow } from '../../network/messaging/direct-messages/queries/messages.ts';
 import { loadMessage, loadNotifyingMessage, pageInbox } from '../../network/messaging/direct-messages/service/read.ts';
 import type { Context } from '../../network/model/context.ts';
@@ -6,7 +6,7 @@ import { fromPages } from './readers.ts';
 import type { Reader } from './readers.ts';
 
 export async function messageAt(number: string, context: Context): Promise<MessageRow | undefined> {
-  const position = positionOfNumber(context.services.logId, number);
+  const position = parseNumericId(context.services.logId, number);
   return position && context.viewerId ? loadMessage(context, position) : undefined;
 }
 
@@ -17,6 +17,6 @@ export function notifyingMessages(context: Context): Reader<MessageRow> {
 
 /** Finds a message only if it is among the viewer's notifications. */
 export async function notifyingMessageAt(number: string, context: Context): Promise<MessageRow | undefined> {
-  const position = positionOfNumber(context.services.logId, number);
+  const position = parseNumericId(context.services.logId, number);
   return position && loadNotifyingMessage(context, position);
 }

@@ -1,4 +1,4 @@
-import { numberOf, positionOfNumber } from '../../events/position.ts';
+import { toNumericId, parseNumericId } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { startOfLog } from '../../gateway/connections.ts';
 import type { Call } from './route.ts';
@@ -64,12 +64,12 @@ export function parseBound(name: string, { params, context: { services } }: Call
   const bound = params.text(name);
   if (bound === undefined) return undefined;
   if (!/^-?\d+$/.test(bound)) throw new MastodonError(400, `"${name}" must be a numeric id.`);
-  return positionOfNumber(services.logId, /^[1-9]\d{18}/.test(bound) ? '9'.repeat(18) : bound) ?? startOfLog(services.logId);
+  return parseNumericId(services.logId, /^[1-9]\d{18}/.test(bound) ? '9'.repeat(18) : bound) ?? startOfLog(services.logId);
 }
 
 function linkTo({ request, context }: Call, relation: string, name: string, position: Position): string {
   const { pathname, searchParams } = new URL(request.url, 'http://localhost');
   for (const other of ['max_id', 'min_id', 'since_id', 'access_token']) searchParams.delete(other);
-  searchParams.set(name, numberOf(position));
+  searchParams.set(name, toNumericId(position));
   return `<${context.clientInfo.publicUrl}${pathname}?${searchParams.toString()}>; rel="${relation}"`;
 }

@@ -1,4 +1,4 @@
-import { placeOf, positionOfNumber } from '../../events/position.ts';
+import { packPosition, parseNumericId } from '../../events/position.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
 
 // Mastodon's status ids are milliseconds shifted left by 16 bits, so clients such as Mastodon.py paginate by date with ids that they compute. Starling's ids
@@ -12,8 +12,8 @@ const unambiguousPositionMax = 2n ** 40n;
 /** The time that a pagination id stands for, in milliseconds since the epoch. Undefined for Starling's own ids. */
 export async function timeOfId(id: string | undefined, services: NetworkServices): Promise<number | undefined> {
   if (id === undefined || !/^\d{1,18}$/.test(id)) return undefined;
-  const position = positionOfNumber(services.logId, id);
-  if (position && placeOf(position) < unambiguousPositionMax) return undefined;
+  const position = parseNumericId(services.logId, id);
+  if (position && packPosition(position) < unambiguousPositionMax) return undefined;
   // Twice the tail, which may have been read from a server that is behind.
   if (position && position.commit <= 2 * ((await services.logTail())?.commit ?? 0)) return undefined;
   const time = Number(BigInt(id) >> 16n);

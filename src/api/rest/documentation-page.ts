@@ -44,13 +44,13 @@ function uploadSection(site: string): string {
 }
 
 /** Builds an example curl command. */
-function curlOf({ method, path, signedIn, input = {} }: Endpoint, site: string): string {
+function curlOf({ method, path, loggedIn, input = {} }: Endpoint, site: string): string {
   const given = Object.entries(input)
     .filter(([, { required }]) => required)
     .map(([name, { example }]) => `${name}=${example}`);
   const data = given.map((each) => ` --data-urlencode '${each}'`).join('');
   const methodOption = method === 'GET' ? (data === '' ? '' : ' -G') : ` -X ${method}`;
-  const token = signedIn ? ' -H "Authorization: Bearer $TOKEN"' : '';
+  const token = loggedIn ? ' -H "Authorization: Bearer $TOKEN"' : '';
   return `curl${methodOption} ${site}/rest${path.replaceAll(/:\w+/g, 'ada')}${token}${data}`;
 }
 

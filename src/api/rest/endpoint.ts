@@ -8,7 +8,7 @@ export interface Endpoint {
   readonly path: string;
   readonly description: string;
   /** For the documentation. The use case enforces it. */
-  readonly signedIn: boolean;
+  readonly loggedIn: boolean;
   /** Clients may still send their old token when they log in or register. */
   readonly ignoresInvalidToken?: true;
   readonly input?: Inputs;

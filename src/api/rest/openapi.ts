@@ -76,7 +76,7 @@ const statusOperation = {
 };
 
 function operationOf(endpoint: Endpoint): object {
-  const { method, path, description, signedIn, isList, example } = endpoint;
+  const { method, path, description, loggedIn, isList, example } = endpoint;
   const inputs = Object.entries(endpoint.input ?? {});
   const row = schemaOf(example);
   const names = [...path.matchAll(/:(\w+)/g)].map(([, name]) => parameter(name!, name === 'tweet_id' ? tweetInPath : userInput, 'path'));
@@ -85,7 +85,7 @@ function operationOf(endpoint: Endpoint): object {
   return {
     operationId: `${method.toLowerCase()}${path.split('/')[1]!.replace(/^./, (letter) => letter.toUpperCase())}`,
     summary: description,
-    ...(signedIn && { security: [{ token: [] }] }),
+    ...(loggedIn && { security: [{ token: [] }] }),
     parameters: [
       ...names,
       ...queryInputs.map(([name, input]) => parameter(name, input, 'query')),

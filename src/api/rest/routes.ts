@@ -16,7 +16,7 @@ import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { parseForm, tooManyFields } from '../../gateway/http/forms.ts';
 import type { Routes } from '../../gateway/http/server.ts';
 import { findSession } from '../../gateway/sessions/find-session.ts';
-import type { SignedIn } from '../../gateway/sessions/sessions.ts';
+import type { LoggedIn } from '../../gateway/sessions/sessions.ts';
 import { createNetworkContext } from '../context.ts';
 import type { RestRoute } from './call.ts';
 import type { Endpoint } from './endpoint.ts';
@@ -69,7 +69,7 @@ export async function addRestRoutes(
   );
 }
 
-async function authenticate({ sessions }: NetworkServices, endpoint: Endpoint, { headers }: FastifyRequest): Promise<SignedIn | null> {
+async function authenticate({ sessions }: NetworkServices, endpoint: Endpoint, { headers }: FastifyRequest): Promise<LoggedIn | null> {
   try {
     return await findSession(sessions, headers.authorization);
   } catch (error) {

@@ -19,7 +19,7 @@ export const spec: CommandSpec = {
   notes: ['On Ctrl-C or SIGTERM, the node hands its shards over to the other nodes, finishes its queued commands and exits.'],
 };
 
-export async function run(given: Arguments, context: CommandContext): Promise<number> {
-  const config = readConfig(given.flags, undefined, undefined, { log: 'jetstream' });
+export async function run(args: Arguments, context: CommandContext): Promise<number> {
+  const config = readConfig(args.flags, undefined, undefined, { log: 'jetstream' });
   return runUntilStopped({ ...config, roles: ['actors'] }, context);
 }

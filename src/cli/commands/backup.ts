@@ -23,14 +23,14 @@ export const spec: CommandSpec = {
   ],
 };
 
-export async function run(given: Arguments, context: CommandContext): Promise<number> {
-  const file = resolve(given.positionals[0]!);
-  const system = { ...(await existingSystem(given)), beforeTemporaryNode: requireSessions };
+export async function run(args: Arguments, context: CommandContext): Promise<number> {
+  const file = resolve(args.positionals[0]!);
+  const system = { ...(await existingSystem(args)), beforeTemporaryNode: requireSessions };
   // The argument is omitted unless it is set, because a running node of an older version would reject it.
-  const withoutMedia = given.switches.has('without-media') && { withoutMedia: true };
+  const withoutMedia = args.switches.has('without-media') && { withoutMedia: true };
   const { commits, sessions, pictures, lacking } = await context.doJob(
     backupJob,
-    { file, force: given.switches.has('force'), ...withoutMedia },
+    { file, force: args.switches.has('force'), ...withoutMedia },
     system,
   );
   context.terminal.print(

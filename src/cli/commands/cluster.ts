@@ -57,15 +57,15 @@ export const spec: CommandSpec = {
   ],
 };
 
-export async function run(given: Arguments, { terminal, clock, interrupts }: CommandContext): Promise<number> {
+export async function run(args: Arguments, { terminal, clock, interrupts }: CommandContext): Promise<number> {
   const { environment, unused } = narrowEnvironment([...settings, 'siteKey']);
-  const config = readConfig(given.flags, environment, undefined, { data: './data-cluster' });
+  const config = readConfig(args.flags, environment, undefined, { data: './data-cluster' });
   if (unused.length > 0) terminal.notice(`ignoring settings that "starling cluster" does not use: ${unused.join(', ')}`);
-  const count = (name: string, fallback: number): number => wholeNumber(given, name, fallback, 1, limits.clusterNodesMax);
+  const count = (name: string, fallback: number): number => wholeNumber(args, name, fallback, 1, limits.clusterNodesMax);
   const counts = { gateway: count('gateways', 2), actors: count('actors', 3), projections: count('projections', 2) };
-  const demo = given.switches.has('demo');
-  const natsPort = wholeNumber(given, 'nats-port', 4222, 0, 65_533);
-  const nats = chooseNatsServers(given, config.dataDirectory);
+  const demo = args.switches.has('demo');
+  const natsPort = wholeNumber(args, 'nats-port', 4222, 0, 65_533);
+  const nats = chooseNatsServers(args, config.dataDirectory);
 
   const logger = createLogger(config.logLevel);
   const stack = createShutdownStack(logger);
@@ -116,9 +116,9 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
  * Determines the number of NATS servers, and finds a suitable executable. @throws {UsageError} if the existing log uses a different number,
  * or if no executable is suitable.
  */
-function chooseNatsServers(given: Arguments, dataDirectory: string): { readonly count: number; readonly path: string } {
+function chooseNatsServers(args: Arguments, dataDirectory: string): { readonly count: number; readonly path: string } {
   const existingCount = countNatsServers(dataDirectory);
-  const count = wholeNumber(given, 'nats-servers', existingCount ?? 3, 1, 3);
+  const count = wholeNumber(args, 'nats-servers', existingCount ?? 3, 1, 3);
   if (count === 2) throw new UsageError('--nats-servers: use 1 or 3, because two servers tolerate no more failures than one');
   if (existingCount !== undefined && count !== existingCount)
     throw new UsageError(

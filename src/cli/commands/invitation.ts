@@ -19,31 +19,31 @@ const create: CommandModule = {
       ...jsonOption,
     },
   },
-  async run(given, context) {
-    const uses = wholeNumber(given, 'uses', 1, 1, limits.invitationUsesMax);
-    const days = wholeNumber(given, 'days', 7, 1, limits.invitationDaysMax);
-    const target = await adminJobTarget(given);
+  async run(args, context) {
+    const uses = wholeNumber(args, 'uses', 1, 1, limits.invitationUsesMax);
+    const days = wholeNumber(args, 'days', 7, 1, limits.invitationDaysMax);
+    const target = await adminJobTarget(args);
     const { isClosed, ...invitation } = await context.doJob(
       createInvitationJob,
-      { uses, days, note: given.text['note'], publicUrl: target.config.publicUrl },
+      { uses, days, note: args.text['note'], publicUrl: target.config.publicUrl },
       target,
     );
     if (isClosed)
       context.terminal.notice('Registration is closed, so the link will not work until you run "starling registration invited".');
-    return printResult(given, context, invitation, invitation.url);
+    return printResult(args, context, invitation, invitation.url);
   },
 };
 
 const list: CommandModule = {
   spec: { ...systemSettings, name: 'invitation list', summary: 'List the active invitations.', options: jsonOption },
-  async run(given, context) {
-    const found = await context.doJob(listInvitationsJob, {}, await adminJobTarget(given));
+  async run(args, context) {
+    const found = await context.doJob(listInvitationsJob, {}, await adminJobTarget(args));
     const lines = found.invitations.map(
       (each) =>
         `${each.code}  until ${minuteOf(each.expiresAt)} UTC  ${each.used} of ${each.uses} used  ${sanitizeLine(each.note)}${each.createdBy ? `  by ${each.createdBy}` : ''}`,
     );
     const invitations = found.invitations.map((each) => ({ ...each, expiresAt: new Date(each.expiresAt).toISOString() }));
-    return printResult(given, context, { invitations }, lines.join('\n') || 'There are no invitations.');
+    return printResult(args, context, { invitations }, lines.join('\n') || 'There are no invitations.');
   },
 };
 
@@ -54,11 +54,11 @@ const end: CommandModule = {
     summary: 'Revoke an invitation. People who have already used it keep their accounts.',
     positionals: [{ name: 'CODE', description: 'the invitation code, or the whole link' }],
   },
-  run: async (given, context) =>
+  run: async (args, context) =>
     printResult(
-      given,
+      args,
       context,
-      await context.doJob(endInvitationJob, { code: given.positionals[0] }, await adminJobTarget(given)),
+      await context.doJob(endInvitationJob, { code: args.positionals[0] }, await adminJobTarget(args)),
       'Revoked the invitation.',
     ),
 };

@@ -47,24 +47,24 @@ export const spec: CommandSpec = {
   ],
 };
 
-export async function run(given: Arguments, context: CommandContext): Promise<number> {
+export async function run(args: Arguments, context: CommandContext): Promise<number> {
   const { terminal, clock, interrupts } = context;
   const { signal } = interrupts;
-  const name = given.text['scenario'] ?? 'mix';
-  const users = wholeNumber(given, 'users', 100, 1, 100_000);
-  const seconds = wholeNumber(given, 'duration', 30, 1, 86_400);
+  const name = args.text['scenario'] ?? 'mix';
+  const users = wholeNumber(args, 'users', 100, 1, 100_000);
+  const seconds = wholeNumber(args, 'duration', 30, 1, 86_400);
   const parameters = {
     scenario: name,
-    url: parseGatewayUrl(given.text['url'] ?? 'http://localhost:8080'),
+    url: parseGatewayUrl(args.text['url'] ?? 'http://localhost:8080'),
     users,
-    rate: wholeNumber(given, 'rate', users, 1, 100_000),
-    seed: wholeNumber(given, 'seed', 1, 0, 1_000_000),
+    rate: wholeNumber(args, 'rate', users, 1, 100_000),
+    seed: wholeNumber(args, 'seed', 1, 0, 1_000_000),
   };
-  const [part, parts] = parsePart(given.text['part']);
+  const [part, parts] = parsePart(args.text['part']);
   const first = Math.floor((users * (part - 1)) / parts);
-  const scenario = await loadScenario(name, given.text, users);
+  const scenario = await loadScenario(name, args.text, users);
   await checkReachable(parameters.url);
-  const records = await openRecords(given.text['records']);
+  const records = await openRecords(args.text['records']);
   const options: LoadOptions = {
     ...parameters,
     scenario,
@@ -72,13 +72,13 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     rate: parameters.rate / parts,
     part: { first, count: Math.floor((users * part) / parts) - first },
     durationMs: seconds * 1_000,
-    rampMs: wholeNumber(given, 'ramp', Math.ceil(seconds / 5), 0, seconds) * 1_000,
+    rampMs: wholeNumber(args, 'ramp', Math.ceil(seconds / 5), 0, seconds) * 1_000,
   };
   const display = createProgressDisplay(terminal, clock);
   const onSignUp = (done: number) => display.show({ phase: 'signing up', done, total: options.part.count, unit: 'users' });
   const waitForOthers = async (line: string) => {
     display.finish();
-    if (given.text['part'] === undefined) return;
+    if (args.text['part'] === undefined) return;
     terminal.notice(line);
     await waitForInputLine(signal);
   };
@@ -101,8 +101,8 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     await records?.close();
   }
   const report = { ...parameters, ...(signal.aborted && { stoppedEarly: true }), ...result };
-  if (given.text['out'] !== undefined) await writeFile(given.text['out'], `${JSON.stringify(report, undefined, 2)}\n`);
-  if (given.switches.has('json')) terminal.print(JSON.stringify(report, undefined, 2));
+  if (args.text['out'] !== undefined) await writeFile(args.text['out'], `${JSON.stringify(report, undefined, 2)}\n`);
+  if (args.switches.has('json')) terminal.print(JSON.stringify(report, undefined, 2));
   else for (const line of summaryLines(result, terminal)) terminal.print(line);
   return signal.aborted ? 130 : 0;
 }

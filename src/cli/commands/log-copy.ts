@@ -59,10 +59,10 @@ export const spec: CommandSpec = {
   ],
 };
 
-export async function run(given: Arguments, context: CommandContext): Promise<number> {
-  const [action, from, to] = given.positionals;
+export async function run(args: Arguments, context: CommandContext): Promise<number> {
+  const [action, from, to] = args.positionals;
   if (action !== 'copy') throw new UsageError(`unknown command "log ${action}": use starling log copy FROM TO`);
-  const config = readConfig(given.flags);
+  const config = readConfig(args.flags);
   const [source, target] = [parseLogAddress(from!, config), parseLogAddress(to!, config)];
   if (await isSameLog(source, target)) throw new UsageError('FROM and TO are the same log');
   const { terminal, clock, interrupts } = context;
@@ -71,10 +71,10 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const job: JobContext = { signal: interrupts.signal, report: display.show };
   const { log: original, dense } = await openLogToRead(source, ports);
   try {
-    const redacted = given.switches.has('forget') ? await forgetDeleted(original, job) : undefined;
+    const redacted = args.switches.has('forget') ? await forgetDeleted(original, job) : undefined;
     const log = redacted ?? original;
     let upTo = (await log.tail())?.position;
-    if (!given.switches.has('verify-only')) {
+    if (!args.switches.has('verify-only')) {
       const plan = {
         from: source,
         to: target,
@@ -87,13 +87,13 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
         ports,
         job,
       };
-      const copied = await copySystem(log, plan, { dense, logOnly: given.switches.has('log-only') });
+      const copied = await copySystem(log, plan, { dense, logOnly: args.switches.has('log-only') });
       display.finish();
-      for (const line of describeCopy(copied, log.id, given.switches.has('forget'))) terminal.print(line);
+      for (const line of describeCopy(copied, log.id, args.switches.has('forget'))) terminal.print(line);
       for (const { outcome, message } of copied.parts)
         terminal.print(outcome === 'done' ? message : `${terminal.bold('NOT COPIED:')} ${message}`);
       if (copied.parts.some(({ outcome }) => outcome === 'failed')) return 1;
-      if (!given.switches.has('verify')) return 0;
+      if (!args.switches.has('verify')) return 0;
       upTo = copied.upTo;
     }
     const comparison = await compareWith(target, log, upTo, ports, job);

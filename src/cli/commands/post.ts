@@ -11,9 +11,9 @@ const remove: CommandModule = {
     options: jsonOption,
     notes: ['The text remains in the event log and in backups. To erase it, use "starling log copy --forget".'],
   },
-  async run(given, context) {
-    const post = await context.doJob(deletePostJob, { id: given.positionals[0] }, await adminJobTarget(given));
-    return printResult(given, context, post, `Deleted the post by ${post.author}.`);
+  async run(args, context) {
+    const post = await context.doJob(deletePostJob, { id: args.positionals[0] }, await adminJobTarget(args));
+    return printResult(args, context, post, `Deleted the post by ${post.author}.`);
   },
 };
 

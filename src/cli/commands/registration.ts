@@ -37,11 +37,11 @@ const states = new Map([
   ['close', { request: { open: false }, description: 'Registration is closed.' }],
 ]);
 
-export async function run(given: Arguments, context: CommandContext): Promise<number> {
-  const [mode = ''] = given.positionals;
+export async function run(args: Arguments, context: CommandContext): Promise<number> {
+  const [mode = ''] = args.positionals;
   const state = states.get(mode === 'closed' ? 'close' : mode);
   if (state === undefined) throw new UsageError(`unknown registration mode "${mode}": use open, invited, approval or close`);
-  await context.doJob(registrationJob, state.request, await existingSystem(given));
+  await context.doJob(registrationJob, state.request, await existingSystem(args));
   context.terminal.print(state.description);
   return 0;
 }

@@ -28,22 +28,22 @@ export const spec: CommandSpec = {
   ],
 };
 
-export async function run(given: Arguments, context: CommandContext): Promise<number> {
-  const [projection] = given.positionals;
+export async function run(args: Arguments, context: CommandContext): Promise<number> {
+  const [projection] = args.positionals;
   if (projection !== undefined && !projectionNames.some((name) => name === projection)) {
     throw new UsageError(
       `unknown projection "${projection}" (available: ${projectionNames.join(', ')})${hint(projection, projectionNames)}`,
     );
   }
-  if (given.switches.has('rollback') && given.switches.has('force')) throw new UsageError('--rollback and --force cannot be used together');
-  const system = await existingSystem(given);
+  if (args.switches.has('rollback') && args.switches.has('force')) throw new UsageError('--rollback and --force cannot be used together');
+  const system = await existingSystem(args);
   const { terminal } = context;
-  if (given.switches.has('rollback')) {
+  if (args.switches.has('rollback')) {
     const done = await context.doJob(rollbackJob, { projection }, system);
     terminal.print(`Rolled back: ${done.projections.join(', ')}.`);
     return 0;
   }
-  const report = await context.doJob(replayJob, { projection, force: given.switches.has('force') }, system);
+  const report = await context.doJob(replayJob, { projection, force: args.switches.has('force') }, system);
   const count = (value: number): string => Math.round(value).toLocaleString('en-US');
   terminal.print(
     `${counted(report.events, 'event')} in ${duration(report.seconds)}, ${count(report.events / Math.max(report.seconds, 0.001))} events/s`,

@@ -19,12 +19,12 @@ const list: CommandModule = {
       ...jsonOption,
     },
   },
-  async run(given, context) {
-    const count = wholeNumber(given, 'count', countDefault, 1, countMax);
-    const request = { count, onlyOpen: given.switches.has('open'), after: given.text['after'] };
-    const page = await context.doJob(listReportsJob, request, await adminJobTarget(given));
+  async run(args, context) {
+    const count = wholeNumber(args, 'count', countDefault, 1, countMax);
+    const request = { count, onlyOpen: args.switches.has('open'), after: args.text['after'] };
+    const page = await context.doJob(listReportsJob, request, await adminJobTarget(args));
     const { terminal } = context;
-    if (given.switches.has('json')) {
+    if (args.switches.has('json')) {
       terminal.print(jsonDocument({ ...page, reports: page.reports.map(toJson) }));
       return 0;
     }
@@ -42,9 +42,9 @@ const close: CommandModule = {
     positionals: [{ name: 'ID', description: 'the report id, as shown by "starling report list"' }],
     options: jsonOption,
   },
-  async run(given, context) {
-    const result = await context.doJob(closeReportJob, { id: given.positionals[0] }, await adminJobTarget(given));
-    return printResult(given, context, result, result.changed ? 'Closed the report.' : 'The report was already closed.');
+  async run(args, context) {
+    const result = await context.doJob(closeReportJob, { id: args.positionals[0] }, await adminJobTarget(args));
+    return printResult(args, context, result, result.changed ? 'Closed the report.' : 'The report was already closed.');
   },
 };
 

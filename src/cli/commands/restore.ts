@@ -19,8 +19,8 @@ export const spec: CommandSpec = {
   ],
 };
 
-export async function run(given: Arguments, { terminal, clock }: CommandContext): Promise<number> {
-  const { manifest, dataDirectory, media } = await restoreBackup(resolve(given.positionals[0]!), readConfig(given.flags), clock);
+export async function run(args: Arguments, { terminal, clock }: CommandContext): Promise<number> {
+  const { manifest, dataDirectory, media } = await restoreBackup(resolve(args.positionals[0]!), readConfig(args.flags), clock);
   terminal.print(
     `Restored ${counted(manifest.commits, 'commit')} and ${counted(manifest.sessions, 'session')} from the backup of ${manifest.createdAt} to ${dataDirectory}.`,
   );

@@ -46,12 +46,12 @@ export const spec: CommandSpec = {
   ],
 };
 
-export async function run(given: Arguments, context: CommandContext): Promise<number> {
-  const config = readConfig(given.flags);
+export async function run(args: Arguments, context: CommandContext): Promise<number> {
+  const config = readConfig(args.flags);
   const cores = config.cores ?? (canUseWorkers(config) ? usableCores() : 1);
   // Each gateway process has its own heap, so the default budget can be larger with several gateways.
   const timelineMemory = String(defaultTimelineMemoryMb(planProcesses({ ...config, cores })?.gateways || 1));
-  const { timelineMemoryMb } = readConfig(given.flags, undefined, undefined, { timelineMemory });
+  const { timelineMemoryMb } = readConfig(args.flags, undefined, undefined, { timelineMemory });
   collectLargeHeapRarely();
-  return runUntilStopped({ ...config, cores, timelineMemoryMb }, context, { demo: given.switches.has('demo') });
+  return runUntilStopped({ ...config, cores, timelineMemoryMb }, context, { demo: args.switches.has('demo') });
 }

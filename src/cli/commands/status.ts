@@ -34,18 +34,18 @@ export const spec: CommandSpec = {
   ],
 };
 
-export async function run(given: Arguments, context: CommandContext): Promise<number> {
-  if (!given.switches.has('watch')) return show(given, context, () => undefined);
-  if (given.switches.has('json')) throw new UsageError('--watch and --json cannot be used together');
+export async function run(args: Arguments, context: CommandContext): Promise<number> {
+  if (!args.switches.has('watch')) return show(args, context, () => undefined);
+  if (args.switches.has('json')) throw new UsageError('--watch and --json cannot be used together');
   const { watchStatus } = await import('../terminal/watch-status.ts');
-  return watchStatus(context, (terminal, onNodes) => show(given, { ...context, terminal }, onNodes));
+  return watchStatus(context, (terminal, onNodes) => show(args, { ...context, terminal }, onNodes));
 }
 
 /** Prints the status once, and passes the list of nodes to `onNodes`. */
-async function show(given: Arguments, context: CommandContext, onNodes: (nodes: readonly NodeStatus[]) => void): Promise<number> {
+async function show(args: Arguments, context: CommandContext, onNodes: (nodes: readonly NodeStatus[]) => void): Promise<number> {
   const { terminal, interrupts } = context;
-  const config = readConfig(given.flags);
-  const json = given.switches.has('json');
+  const config = readConfig(args.flags);
+  const json = args.switches.has('json');
   let report: StatusReport;
   try {
     const request = { job: 'status', arguments: {} } as const;
@@ -57,7 +57,7 @@ async function show(given: Arguments, context: CommandContext, onNodes: (nodes: 
   } catch (error) {
     if (!(error instanceof NotRunning)) throw error;
     const pid = await holderOf(config.dataDirectory).catch(() => undefined);
-    if (pid === undefined && config.natsUrl !== undefined && !config.dataDirectoryGiven) return showCluster(given, context, onNodes);
+    if (pid === undefined && config.natsUrl !== undefined && !config.dataDirectoryGiven) return showCluster(args, context, onNodes);
     if (json) terminal.print(JSON.stringify({ running: false, starting: pid !== undefined, healthy: false }));
     else
       terminal.print(
@@ -74,17 +74,17 @@ async function show(given: Arguments, context: CommandContext, onNodes: (nodes: 
 }
 
 async function showCluster(
-  given: Arguments,
+  args: Arguments,
   { terminal, clock, interrupts }: CommandContext,
   onNodes: (nodes: readonly NodeStatus[]) => void,
 ): Promise<number> {
   // Only warnings are logged, so that the status stands out.
-  const config = readConfig(given.flags, undefined, true, { log: 'jetstream' });
+  const config = readConfig(args.flags, undefined, true, { log: 'jetstream' });
   const logger = createLogger(config.logLevel);
   const { readClusterStatus } = await import('../../operations/status/cluster-status.ts');
   const report = await readClusterStatus({ ...config, natsUrl: config.natsUrl ?? [] }, { clock, logger }, interrupts.signal);
   onNodes(report.nodes);
-  if (given.switches.has('json')) terminal.print(JSON.stringify({ running: report.nodes.length > 0, ...report }, null, 2));
+  if (args.switches.has('json')) terminal.print(JSON.stringify({ running: report.nodes.length > 0, ...report }, null, 2));
   else for (const line of clusterTable(report)) terminal.print(line);
   return report.healthy ? 0 : 1;
 }

@@ -29,16 +29,16 @@ export const spec: CommandSpec = {
 
 type Running = Pick<CommandContext, 'clock'> & { readonly signal: AbortSignal };
 
-export async function run(given: Arguments, { terminal, clock, interrupts }: CommandContext): Promise<number> {
+export async function run(args: Arguments, { terminal, clock, interrupts }: CommandContext): Promise<number> {
   const { signal } = interrupts;
-  const track = parseKeywords((given.positionals[0] ?? '').split(','));
+  const track = parseKeywords((args.positionals[0] ?? '').split(','));
   if (track === undefined)
     throw new UsageError(
       `expected 1 to ${keywordsMax} words or phrases, each with a letter or digit and at most ${keywordLengthMax} characters`,
     );
-  const source = await findSource(given, clock);
+  const source = await findSource(args, clock);
   const matcher = new Matcher([{ id: 'this', track }]);
-  const file = given.text['out'] === undefined ? undefined : await openTrackFile(given.text['out']);
+  const file = args.text['out'] === undefined ? undefined : await openTrackFile(args.text['out']);
   const rate = new RateLine();
   const finished = new AbortController();
   const showing = showRate(rate, terminal, { clock, signal: AbortSignal.any([signal, finished.signal]) });

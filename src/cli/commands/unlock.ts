@@ -1,7 +1,7 @@
 import { existingSystem, systemSettings } from '../command.ts';
 import type { CommandContext } from '../command.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
-import { unlockJob } from '../../operations/admin/sign-in.ts';
+import { unlockJob } from '../../operations/admin/login.ts';
 
 export const spec: CommandSpec = {
   name: 'unlock',
@@ -10,8 +10,8 @@ export const spec: CommandSpec = {
   notes: ['Lockouts also expire automatically after 15 minutes.'],
 };
 
-export async function run(given: Arguments, context: CommandContext): Promise<number> {
-  const { anybody } = await context.doJob(unlockJob, {}, await existingSystem(given));
+export async function run(args: Arguments, context: CommandContext): Promise<number> {
+  const { anybody } = await context.doJob(unlockJob, {}, await existingSystem(args));
   context.terminal.print(anybody === false ? 'Nobody was locked out.' : 'Cleared all login lockouts.');
   return 0;
 }

@@ -17,11 +17,11 @@ export const exportUser: CommandModule = {
     settings: [...systemSettings.settings, 'publicUrl'],
     environment: [...systemSettings.environment, 'media'],
   },
-  async run(given, context) {
-    const handle = handleArg(given.positionals[0], 'handle');
-    const file = resolve(given.positionals[1] ?? `${handle}.zip`);
-    const target = await adminJobTarget(given);
+  async run(args, context) {
+    const handle = handleArg(args.positionals[0], 'handle');
+    const file = resolve(args.positionals[1] ?? `${handle}.zip`);
+    const target = await adminJobTarget(args);
     const result = await context.doJob(exportJob, { handle, file, publicUrl: target.config.publicUrl }, target);
-    return printResult(given, context, result, `Exported ${handle}'s data to ${file}. Links in the export point to ${result.publicUrl}.`);
+    return printResult(args, context, result, `Exported ${handle}'s data to ${file}. Links in the export point to ${result.publicUrl}.`);
   },
 };

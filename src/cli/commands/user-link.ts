@@ -1,6 +1,6 @@
 import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
 import type { CommandModule } from '../command.ts';
-import { linkJob } from '../../operations/admin/sign-in.ts';
+import { linkJob } from '../../operations/admin/login.ts';
 
 export const link: CommandModule = {
   spec: {
@@ -11,12 +11,12 @@ export const link: CommandModule = {
     positionals: [{ name: 'HANDLE', description: 'the user who needs a new password' }],
     options: jsonOption,
   },
-  async run(given, context) {
-    const target = await adminJobTarget(given);
-    const reset = await context.doJob(linkJob, { handle: given.positionals[0], publicUrl: target.config.publicUrl }, target);
+  async run(args, context) {
+    const target = await adminJobTarget(args);
+    const reset = await context.doJob(linkJob, { handle: args.positionals[0], publicUrl: target.config.publicUrl }, target);
     context.terminal.notice(
       `Send this link only to ${reset.handle}: it gives access to the account. It works once and expires in 24 hours.`,
     );
-    return printResult(given, context, reset, reset.url);
+    return printResult(args, context, reset, reset.url);
   },
 };

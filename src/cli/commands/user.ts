@@ -34,13 +34,13 @@ const list: CommandModule = {
       ...jsonOption,
     },
   },
-  async run(given, context) {
-    const { prefix, after } = given.text;
-    const count = wholeNumber(given, 'count', countDefault, 1, countMax);
-    const request = { prefix, after, count, newest: given.switches.has('newest'), suspended: given.switches.has('suspended') };
-    const page = await context.doJob(listUsersJob, request, await adminJobTarget(given));
+  async run(args, context) {
+    const { prefix, after } = args.text;
+    const count = wholeNumber(args, 'count', countDefault, 1, countMax);
+    const request = { prefix, after, count, newest: args.switches.has('newest'), suspended: args.switches.has('suspended') };
+    const page = await context.doJob(listUsersJob, request, await adminJobTarget(args));
     const { terminal } = context;
-    if (given.switches.has('json')) {
+    if (args.switches.has('json')) {
       const users = page.users.map((user) => ({ ...user, createdAt: new Date(user.createdAt).toISOString() }));
       terminal.print(jsonDocument({ ...page, users }));
       return 0;
@@ -66,12 +66,12 @@ const create: CommandModule = {
     options: { name: { placeholder: 'TEXT', description: 'display name (default: the handle)' }, ...passwordOption, ...jsonOption },
     notes: passwordNotes,
   },
-  async run(given, context) {
-    const { password, generated } = await readNewPassword(given, context);
-    const request = { handle: given.positionals[0], password, name: given.text['name'] };
-    const user = await context.doJob(createUserJob, request, await adminJobTarget(given));
+  async run(args, context) {
+    const { password, generated } = await readNewPassword(args, context);
+    const request = { handle: args.positionals[0], password, name: args.text['name'] };
+    const user = await context.doJob(createUserJob, request, await adminJobTarget(args));
     const summary = `${user.handle} can log in${generated ? ` with the password ${password}` : ''}.`;
-    return printResult(given, context, { ...user, ...(generated && { password }) }, summary);
+    return printResult(args, context, { ...user, ...(generated && { password }) }, summary);
   },
 };
 
@@ -91,15 +91,15 @@ const setPassword: CommandModule = {
     },
     notes: passwordNotes,
   },
-  async run(given, context) {
-    const { password, generated } = await readNewPassword(given, context);
-    const endOtherWays = given.switches.has('end-other-ways');
+  async run(args, context) {
+    const { password, generated } = await readNewPassword(args, context);
+    const endOtherWays = args.switches.has('end-other-ways');
     // The argument is omitted unless it is set, because a running node of an older version would reject it.
-    const request = { handle: given.positionals[0], password, ...(endOtherWays && { endOtherWays }) };
-    const user = await context.doJob(passwordJob, request, await adminJobTarget(given));
+    const request = { handle: args.positionals[0], password, ...(endOtherWays && { endOtherWays }) };
+    const user = await context.doJob(passwordJob, request, await adminJobTarget(args));
     if (endOtherWays) context.terminal.notice('Removed the passkeys, recovery code, identity provider link and email address.');
     const summary = `${user.handle} has ${generated ? `the new password ${password}` : 'a new password'}, and is logged out everywhere.`;
-    return printResult(given, context, { ...user, ...(generated && { password }) }, summary);
+    return printResult(args, context, { ...user, ...(generated && { password }) }, summary);
   },
 };
 
@@ -112,14 +112,14 @@ const exempt: CommandModule = {
     options: { remove: { description: 'apply the rate limits to this account again' }, ...jsonOption },
     notes: ['The change takes effect at once. "starling status" lists the exempt accounts.'],
   },
-  async run(given, context) {
+  async run(args, context) {
     const user = await context.doJob(
       exemptJob,
-      { handle: given.positionals[0], remove: given.switches.has('remove') },
-      await adminJobTarget(given),
+      { handle: args.positionals[0], remove: args.switches.has('remove') },
+      await adminJobTarget(args),
     );
     return printResult(
-      given,
+      args,
       context,
       user,
       user.exempt ? `${user.handle} is exempt from rate limits.` : `Rate limits apply to ${user.handle}.`,
@@ -135,7 +135,7 @@ const suspend: CommandModule = {
     positionals: [{ name: 'HANDLE', description: 'the account to suspend' }],
     options: jsonOption,
   },
-  run: (given, context) => changeAccountStatus(given, context, suspendJob, 'is suspended.'),
+  run: (args, context) => changeAccountStatus(args, context, suspendJob, 'is suspended.'),
 };
 
 const restore: CommandModule = {
@@ -147,7 +147,7 @@ const restore: CommandModule = {
     options: jsonOption,
     notes: ['A deleted account cannot be restored.'],
   },
-  run: (given, context) => changeAccountStatus(given, context, restoreJob, 'is restored and can log in again.'),
+  run: (args, context) => changeAccountStatus(args, context, restoreJob, 'is restored and can log in again.'),
 };
 
 const remove: CommandModule = {
@@ -161,16 +161,16 @@ const remove: CommandModule = {
       'To hide an account temporarily, use "starling user suspend". Deleted content remains in the event log and in backups. To erase it, use "starling log copy --forget".',
     ],
   },
-  async run(given, context) {
-    const [handle] = given.positionals;
-    if (isInteractive() && !given.switches.has('yes')) {
+  async run(args, context) {
+    const [handle] = args.positionals;
+    if (isInteractive() && !args.switches.has('yes')) {
       const confirmation = await askOnTerminal(`This cannot be undone. Type ${handle} to delete the account: `, context.interrupts.signal);
       if (confirmation.trim() !== handle) {
         context.terminal.notice('Nothing was deleted.');
         return 1;
       }
     }
-    return changeAccountStatus(given, context, deleteUserJob, 'is deleted.');
+    return changeAccountStatus(args, context, deleteUserJob, 'is deleted.');
   },
 };
 
@@ -181,12 +181,7 @@ export const group: CommandGroup = {
 };
 
 /** `description` completes the sentence that is printed after the handle. */
-async function changeAccountStatus(
-  given: Arguments,
-  context: CommandContext,
-  job: typeof suspendJob,
-  description: string,
-): Promise<number> {
-  const user = await context.doJob(job, { handle: given.positionals[0] }, await adminJobTarget(given));
-  return printResult(given, context, user, `${user.handle} ${description}`);
+async function changeAccountStatus(args: Arguments, context: CommandContext, job: typeof suspendJob, description: string): Promise<number> {
+  const user = await context.doJob(job, { handle: args.positionals[0] }, await adminJobTarget(args));
+  return printResult(args, context, user, `${user.handle} ${description}`);
 }

@@ -60,15 +60,15 @@ export const spec: CommandSpec = {
   ],
 };
 
-export async function run(given: Arguments, context: CommandContext): Promise<number> {
+export async function run(args: Arguments, context: CommandContext): Promise<number> {
   const { terminal, clock, interrupts } = context;
-  const config = await readSystemConfig(given);
+  const config = await readSystemConfig(args);
   const sample = {
-    users: wholeNumber(given, 'users', limits.verifyUsersDefault, 0, 9_999_999_999),
-    seed: wholeNumber(given, 'seed', 1, 0, 2 ** 32 - 1),
+    users: wholeNumber(args, 'users', limits.verifyUsersDefault, 0, 9_999_999_999),
+    seed: wholeNumber(args, 'seed', 1, 0, 2 ** 32 - 1),
   };
-  const media = given.switches.has('media') ? config.media : undefined;
-  if (given.switches.has('media') && !media) throw new UsageError('--media needs STARLING_MEDIA, set to the same value as on the gateways');
+  const media = args.switches.has('media') ? config.media : undefined;
+  if (args.switches.has('media') && !media) throw new UsageError('--media needs STARLING_MEDIA, set to the same value as on the gateways');
   const logger = createLogger(config.logLevel);
   const display = createProgressDisplay(terminal, clock);
   const stack = createShutdownStack(logger);
@@ -83,10 +83,10 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
       folders: [config.dataDirectory, tmpdir()],
       onFull: () => logger.warn({}, 'sorting in memory because less than 1 GB of disk space is free: free some space or change TMPDIR'),
     };
-    const options = { sample, media, sort, ...(await readRecords(given, system.log)) };
+    const options = { sample, media, sort, ...(await readRecords(args, system.log)) };
     const report = await verifySystem(system, options, { signal: interrupts.signal, report: display.show });
     display.finish();
-    if (given.switches.has('json')) terminal.print(JSON.stringify(report, null, 2));
+    if (args.switches.has('json')) terminal.print(JSON.stringify(report, null, 2));
     else for (const line of table(report, terminal)) terminal.print(line);
     if (config.publicUrl !== undefined && system.database && 'read models' in report.looked)
       for (const warning of await passkeyDomainWarnings(system.database, config.publicUrl)) logger.warn({}, warning);

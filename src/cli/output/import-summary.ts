@@ -5,19 +5,19 @@ import type { LeftOut } from '../../operations/import/left-out.ts';
 
 type ImportFlags = Readonly<Partial<Record<'reactions' | 'messages' | 'password' | 'report', string>>>;
 
-/** Yields the summary that `starling import` prints. `given` contains the command's options. */
-export function* summaryLines(summary: ImportSummary, given: ImportFlags): Generator<string> {
+/** Yields the summary that `starling import` prints. `args` contains the command's options. */
+export function* summaryLines(summary: ImportSummary, args: ImportFlags): Generator<string> {
   const { users, knownUsers, repeated, absent, leftOut, warnings = [], examples = {} } = summary;
   const imported = `${counted(users, 'user')}, ${counted(summary.follows, 'follow')} and ${counted(summary.posts, 'post')}`;
   yield `Imported ${imported} in ${duration(summary.elapsedMs / 1000)}.`;
-  if (given.reactions !== undefined) yield `Imported ${counted(summary.reactions, 'reaction')} (likes and reposts).`;
+  if (args.reactions !== undefined) yield `Imported ${counted(summary.reactions, 'reaction')} (likes and reposts).`;
   if (knownUsers > 0) yield `${counted(knownUsers, 'user')} already had an account.`;
   if (repeated > 0) yield `${repeated.toLocaleString('en-US')} of the follows, posts and reactions had been imported before.`;
   if (summary.locked) yield `Made ${counted(summary.locked, 'account')} private, to match the archive or to protect followers-only posts.`;
   if (summary.pictures) yield `Stored ${counted(summary.pictures, 'image')}.`;
   const added = Object.entries(summary.added ?? {}).map(([kind, count]) => counted(count, kind));
   if (added.length > 0) yield `Added ${added.join(', ')}.`;
-  if (given.messages !== undefined && !summary.added?.message) yield 'No direct messages were added.';
+  if (args.messages !== undefined && !summary.added?.message) yield 'No direct messages were added.';
 
   function* itemized(label: string, entries: readonly LeftOut[]): Generator<string> {
     for (const { what, count } of entries) {
@@ -29,12 +29,12 @@ export function* summaryLines(summary: ImportSummary, given: ImportFlags): Gener
   yield* itemized('Skipped', leftOut);
   yield* itemized('Warning', warnings);
   if (warnings.length > 0) yield 'These posts are still visible. To delete one, run "starling post delete ID".';
-  if (given.report !== undefined) yield `The full list of skipped items is in ${given.report}.`;
+  if (args.report !== undefined) yield `The full list of skipped items is in ${args.report}.`;
   else if ([...leftOut, ...warnings].some(({ what, count }) => count > (examples[what]?.length ?? count)))
     yield 'For the full list, run the import again with --report FILE.';
   if (summary.hasPublicTweets)
     yield 'The tweets are public, unless the account is private here. Archives do not always mark protected or Circle tweets, so please review them.';
-  if (users > knownUsers && given.password === undefined)
+  if (users > knownUsers && args.password === undefined)
     yield 'The new users cannot log in yet. To set a password, run "starling user password HANDLE".';
 }
 

@@ -4,7 +4,7 @@ import type { Progress } from '../../operations/jobs/context.ts';
 import type { Terminal } from './terminal.ts';
 
 /** The interval between progress lines when no progress bar can be shown. */
-const progressLineEveryMs = 5_000;
+const progressLineIntervalMs = 5_000;
 
 /** Shows a job's progress as a bar on a terminal, and otherwise as periodic lines. */
 export interface ProgressDisplay {
@@ -96,7 +96,7 @@ function createLines(terminal: Terminal, clock: Clock): Renderer {
   return {
     begin: () => (printedAt = clock.monotonicMs()),
     update(_progress, text) {
-      if (clock.monotonicMs() - printedAt < progressLineEveryMs) return;
+      if (clock.monotonicMs() - printedAt < progressLineIntervalMs) return;
       printedAt = clock.monotonicMs();
       terminal.notice(text);
     },

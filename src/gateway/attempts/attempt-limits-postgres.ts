@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
-import type { Database, Session } from '../../projections/postgres/database.ts';
+import type { Database, Queryable } from '../../projections/postgres/database.ts';
 import type { Attempt, AttemptLimits } from './attempt-limits.ts';
 import { networkOf } from './client-network.ts';
 import { isRegistrationOpen } from '../sessions/operator-locks.ts';
@@ -60,7 +60,7 @@ export function createPostgresAttemptLimits(ports: {
   }
 
   /** Skips waiting for fsync, so a database crash may lose a few attempts. */
-  function withAsyncCommit<T>(work: (session: Session) => Promise<T>): Promise<T> {
+  function withAsyncCommit<T>(work: (session: Queryable) => Promise<T>): Promise<T> {
     return database.transaction({ synchronousCommit: false }, work);
   }
 
@@ -97,7 +97,7 @@ export async function deleteOldAttempts(database: Database, now: number): Promis
   await database.query({ text: 'delete from starling.log_in_attempts where window_start <= $1', values: [now - limits.logInWindowMs] });
 }
 
-async function findExhausted(session: Session, counters: readonly Counter[], now: number): Promise<Attempt | undefined> {
+async function findExhausted(session: Queryable, counters: readonly Counter[], now: number): Promise<Attempt | undefined> {
   const rows = await session.query<{ window_start: string }>({
     name: 'find-full-attempts',
     text: `select window_start from starling.log_in_attempts attempts join unnest($1::bytea[], $2::integer[]) as counters (key, max) using (key)
@@ -117,7 +117,7 @@ class CounterFull extends Error {
 }
 
 /** @throws {CounterFull} */
-async function increment(session: Session, { key, max }: Counter, now: number): Promise<void> {
+async function increment(session: Queryable, { key, max }: Counter, now: number): Promise<void> {
   const [row] = await session.query<{ window_start: string; count: number }>({
     name: 'count-attempt',
     text: `insert into starling.log_in_attempts as attempts (key, window_start, count) values ($1, $2, 1)
@@ -130,11 +130,11 @@ async function increment(session: Session, { key, max }: Counter, now: number): 
   if (row!.count > max) throw new CounterFull(Number(row!.window_start));
 }
 
-async function reset(session: Session, { key }: Counter): Promise<void> {
+async function reset(session: Queryable, { key }: Counter): Promise<void> {
   await session.query({ name: 'forget-attempts', text: 'delete from starling.log_in_attempts where key = $1', values: [key] });
 }
 
-async function decrement(session: Session, { key }: Counter): Promise<void> {
+async function decrement(session: Queryable, { key }: Counter): Promise<void> {
   const text = 'update starling.log_in_attempts set count = greatest(count - 1, 0) where key = $1';
   await session.query({ name: 'take-back-attempt', text, values: [key] });
 }

@@ -12,7 +12,7 @@ import { createContext } from '../context.ts';
 import { CompiledOperations, toJson } from '../graphql/compiled-operations.ts';
 import type { SerializedResult, Json } from '../graphql/compiled-operations.ts';
 import { findSession } from '../sessions/find-session.ts';
-import type { SignedIn } from '../sessions/sessions.ts';
+import type { LoggedIn } from '../sessions/sessions.ts';
 import { HttpClientInfo } from './client-info.ts';
 
 /** The result of one operation. `json` is undefined if its document, its variables or a limit prevented execution. */
@@ -42,7 +42,7 @@ export function createOperationExecutor(options: {
   async function authenticate(
     definition: OperationDefinitionNode | null | undefined,
     authorization: string | undefined,
-  ): Promise<SignedIn | null> {
+  ): Promise<LoggedIn | null> {
     try {
       return await findSession(services.sessions, authorization);
     } catch (error) {

@@ -5,7 +5,7 @@ import { deleteOldAttempts } from '../attempts/attempt-limits-postgres.ts';
 import { createSessionTable } from './session-table.ts';
 
 /** How often expired sessions and old login attempts are deleted. */
-const cleanUpEveryMs = 10 * 60_000;
+const cleanUpIntervalMs = 10 * 60_000;
 
 /**
  * Expired sessions are retained so that a gateway whose clock is up to a month fast does not delete valid ones. They work again once the
@@ -32,7 +32,7 @@ export function startCleanUp({ database, clock, logger }: { database: Database; 
           'could not delete expired sessions and old login attempts',
         );
       }
-      await clock.sleep(cleanUpEveryMs, stopping.signal);
+      await clock.sleep(cleanUpIntervalMs, stopping.signal);
     }
   }
 

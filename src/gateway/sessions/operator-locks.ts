@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { limits } from '../../config/limits.ts';
-import type { Database, Session } from '../../projections/postgres/database.ts';
+import type { Database, Queryable } from '../../projections/postgres/database.ts';
 
 // Cluster-wide operator controls for registration and login lockouts.
 //
@@ -19,13 +19,13 @@ export async function isRegistrationOpen(database: Database): Promise<boolean> {
 }
 
 /** `kind` is an application-defined registration mode. Older gateways treat every kind as closed. */
-export async function closeRegistration(database: Session, kind = 0): Promise<void> {
+export async function closeRegistration(database: Queryable, kind = 0): Promise<void> {
   const text =
     'insert into starling.log_in_attempts (key, window_start, count) values ($1, $2, $3) on conflict (key) do update set count = $3';
   await database.query({ text, values: [closedKey, Number.MAX_SAFE_INTEGER, kind] });
 }
 
-export async function openRegistration(database: Session): Promise<void> {
+export async function openRegistration(database: Queryable): Promise<void> {
   await database.query({ text: 'delete from starling.log_in_attempts where key = $1', values: [closedKey] });
 }
 

@@ -1,10 +1,10 @@
 import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
-import { placeText } from '../../events/position.ts';
+import { positionParameter } from '../../events/position.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import type { AppGrant, SessionOptions, OwnSession, SignedIn } from './sessions.ts';
+import type { AppGrant, SessionOptions, OwnSession, LoggedIn } from './sessions.ts';
 
-export interface FoundSession extends SignedIn {
+export interface FoundSession extends LoggedIn {
   /** The approximate time of last use, in epoch milliseconds. */
   readonly usedAt: number;
 }
@@ -14,7 +14,7 @@ type Columns = { token_hash: Buffer; app: AppGrant | null; used_at: string };
 /** Queries on `starling.sessions`. The table stores only token hashes, which also serve as session ids. */
 export function createSessionTable(database: Database, isRevoked = 'false') {
   return {
-    async insert({ sessionId, userId, expiresAt }: SignedIn, createdAt: number, { place, device, app }: SessionOptions): Promise<void> {
+    async insert({ sessionId, userId, expiresAt }: LoggedIn, createdAt: number, { place, device, app }: SessionOptions): Promise<void> {
       await database.query({
         name: 'open-session',
         text: 'insert into starling.sessions (token_hash, user_id, created_at, expires_at, place, device, app) values ($1, $2, $3, $4, $5, $6, $7)',
@@ -82,7 +82,7 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
           name: 'end-sessions',
           text: `delete from starling.sessions where user_id = $1 and token_hash is distinct from $2 and coalesce(place, 0) < $3
             returning token_hash`,
-          values: [userId, exceptId === undefined ? null : hashOf(exceptId), placeText(before)],
+          values: [userId, exceptId === undefined ? null : hashOf(exceptId), positionParameter(before)],
         });
         const ids = ended.map((row) => row.token_hash.toString('base64url'));
         const notifications = ids.map((id) => endedMessage(id));

@@ -1,7 +1,7 @@
-import type { SignedIn } from './sessions.ts';
+import type { LoggedIn } from './sessions.ts';
 
 interface Watch {
-  readonly session: SignedIn;
+  readonly session: LoggedIn;
   readonly onEnd: () => void;
 }
 
@@ -18,7 +18,7 @@ export class SessionWatches {
   }
 
   /** Returns a function that removes the watch. */
-  add(session: SignedIn, onEnd: () => void): () => void {
+  add(session: LoggedIn, onEnd: () => void): () => void {
     const { sessionId } = session;
     const watch = { session, onEnd };
     const watches = this.#watches.get(sessionId) ?? new Set();

@@ -1,7 +1,7 @@
 import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 
-export interface SignedIn {
+export interface LoggedIn {
   readonly userId: UserId;
   /** The base64url SHA-256 hash of the token. It identifies the session but cannot be used to authenticate. */
   readonly sessionId: string;
@@ -43,9 +43,9 @@ export interface OwnSession {
  */
 export interface Sessions {
   /** Creates a session. The token is returned once and never stored. */
-  open(userId: UserId, options?: SessionOptions): Promise<{ readonly token: string; readonly session: SignedIn }>;
+  open(userId: UserId, options?: SessionOptions): Promise<{ readonly token: string; readonly session: LoggedIn }>;
   /** Returns null if the token is unknown, malformed, expired or revoked. */
-  find(token: string): Promise<SignedIn | null>;
+  find(token: string): Promise<LoggedIn | null>;
   end(sessionId: string): Promise<void>;
   /** Lists a user's sessions, most recently used first. */
   list(userId: UserId): Promise<readonly OwnSession[]>;
@@ -59,5 +59,5 @@ export interface Sessions {
    */
   revalidate(users?: ReadonlySet<UserId>): void;
   /** Runs the callback within one second of the session's expiry or a logout on any gateway. Used to close subscriptions. */
-  onEnd(session: SignedIn, callback: () => void): () => void;
+  onEnd(session: LoggedIn, callback: () => void): () => void;
 }

@@ -1,5 +1,5 @@
 import type { UserId } from '../../events/ids.ts';
-import { positionOf } from '../../events/position.ts';
+import { unpackPosition } from '../../events/position.ts';
 import type { Rows } from '../../projections/pages.ts';
 import type { Position } from '../../events/position.ts';
 import { live } from './live-schema.ts';
@@ -19,7 +19,7 @@ export const entryRows: Rows<EntryColumns, PostRow> = {
     const post = postRow(logId, found);
     // The positions differ if the entry is a repost, like or bookmark.
     if (found.place === found.post_place) return post;
-    return asEntry(post, positionOf(logId, found.place), found.reposted_by);
+    return asEntry(post, unpackPosition(logId, found.place), found.reposted_by);
   },
 };
 

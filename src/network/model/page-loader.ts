@@ -1,5 +1,5 @@
 import DataLoader from 'dataloader';
-import { placeOf } from '../../events/position.ts';
+import { packPosition } from '../../events/position.ts';
 import type { PageRange } from '../../projections/pages.ts';
 
 /** Loads pages of per-user or per-post lists. Requests for the same range of different lists are batched into one query. */
@@ -22,5 +22,5 @@ export function createPageLoader<Owner extends string, Found>(
 }
 
 function keyOf({ take, count, after, before }: PageRange): string {
-  return [take, count, after && placeOf(after), before && placeOf(before)].join(' ');
+  return [take, count, after && packPosition(after), before && packPosition(before)].join(' ');
 }

@@ -1,6 +1,6 @@
 import type { LogId, UserId } from '../../events/ids.ts';
 import type { PostId } from './post-id.ts';
-import { positionOf } from '../../events/position.ts';
+import { unpackPosition } from '../../events/position.ts';
 import type { Image } from './image.ts';
 import type { Poll } from './poll.ts';
 import type { Position } from '../../events/position.ts';
@@ -99,7 +99,7 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     id: found.post_id,
     text: found.text,
     createdAt: Number(found.post_created_at),
-    position: positionOf(logId, found.post_place),
+    position: unpackPosition(logId, found.post_place),
     author: userRow(found),
     inReplyTo: found.in_reply_to,
     parentAuthorId: found.parent_author_id,

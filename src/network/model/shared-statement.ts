@@ -1,7 +1,7 @@
 import DataLoader from 'dataloader';
 import type { UserId } from '../../events/ids.ts';
 import { plainArray, textArray } from '../../projections/postgres/database.ts';
-import type { Session } from '../../projections/postgres/database.ts';
+import type { Queryable } from '../../projections/postgres/database.ts';
 
 /** Options for a DataLoader that all requests share. It batches per event loop turn and caches nothing, so results are never stale. */
 export const sharedByRequests = { cache: false, batchScheduleFn: (read: () => void) => void setImmediate(read) };
@@ -21,17 +21,17 @@ export function sharedStatement<Row extends object, List extends string>(name: s
       with ordinality as asked (viewer, ${lists.join(', ')}, request)
     cross join lateral (${query} offset 0) found`;
 
-  async function read(session: Session, inputs: readonly QueryInput<List>[]): Promise<Row[][]> {
+  async function read(db: Queryable, inputs: readonly QueryInput<List>[]): Promise<Row[][]> {
     const viewers = plainArray(inputs.map(({ viewer }) => viewer));
     const values = [viewers, ...lists.map((list) => textArray(inputs.map((input) => plainArray(input[list]))))];
     const results = inputs.map((): Row[] => []);
-    for (const row of await session.query<Row & { request: number }>({ name, text, values })) results[row.request - 1]!.push(row);
+    for (const row of await db.query<Row & { request: number }>({ name, text, values })) results[row.request - 1]!.push(row);
     return results;
   }
 
-  const loaders = new WeakMap<Session, DataLoader<QueryInput<List>, Row[]>>();
-  return (session: Session, input: QueryInput<List>): Promise<Row[]> => {
-    if (!loaders.has(session)) loaders.set(session, new DataLoader((inputs) => read(session, inputs), sharedByRequests));
-    return loaders.get(session)!.load(input);
+  const loaders = new WeakMap<Queryable, DataLoader<QueryInput<List>, Row[]>>();
+  return (db: Queryable, input: QueryInput<List>): Promise<Row[]> => {
+    if (!loaders.has(db)) loaders.set(db, new DataLoader((inputs) => read(db, inputs), sharedByRequests));
+    return loaders.get(db)!.load(input);
   };
 }

@@ -1,5 +1,5 @@
 import type { UserId } from '../../events/ids.ts';
-import { comparePositions, positionOf } from '../../events/position.ts';
+import { comparePositions, unpackPosition } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import type { UserRow } from './user-row.ts';
 import { limits } from '../../config/limits.ts';
@@ -10,7 +10,7 @@ import type { Context } from './context.ts';
 // has reached that position. Waiting for the end of the log is not enough, because a lagging server may report an old end.
 
 /** Returns null if the viewer's account no longer exists. @throws NOT_CAUGHT_UP */
-export async function loadViewer(context: SignedInContext): Promise<UserRow | null> {
+export async function loadViewer(context: LoggedInContext): Promise<UserRow | null> {
   const { services, viewerId } = context;
   const { users } = context.loaders;
   const row = await users.load(viewerId);
@@ -25,7 +25,7 @@ export async function loadViewer(context: SignedInContext): Promise<UserRow | nu
 }
 
 /** Whether the read model already shows that the viewer's account is suspended or deleted. Does not wait for it to catch up. */
-export async function isViewerInactive(context: SignedInContext): Promise<boolean> {
+export async function isViewerInactive(context: LoggedInContext): Promise<boolean> {
   const { services, loaders, viewerId } = context;
   return (
     (await services.caughtUp.waitFor(['network'], sessionPosition(context), 0)) &&
@@ -33,8 +33,8 @@ export async function isViewerInactive(context: SignedInContext): Promise<boolea
   );
 }
 
-type SignedInContext = Pick<Context, 'services' | 'loaders' | 'session'> & { readonly viewerId: UserId };
+type LoggedInContext = Pick<Context, 'services' | 'loaders' | 'session'> & { readonly viewerId: UserId };
 
-function sessionPosition({ services, session }: SignedInContext): Position {
-  return positionOf(services.logId, session?.place ?? '0');
+function sessionPosition({ services, session }: LoggedInContext): Position {
+  return unpackPosition(services.logId, session?.place ?? '0');
 }

@@ -25,8 +25,8 @@ export function followNode({ nodeId, transport, space, clock }: Ports): Promise<
   const view: MembersView = {
     members: () => table.others(clocksOf(clock)),
     ownerOf: (shard) => table.ownerOf(shard),
-    understood: () => table.get(nodeId)!.understands,
-    isCutOff: () => false,
+    supportedVersions: () => table.get(nodeId)!.understands,
+    isPartitioned: () => false,
     isReachable: () => true,
     lossesOf: () => 0,
     onChange: () => () => undefined,

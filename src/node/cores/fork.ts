@@ -27,7 +27,7 @@ export class WorkerEnded extends Error {
  * checks.
  */
 const pingTimeoutSeconds = 60;
-const pingEveryMs = 5_000;
+const pingIntervalMs = 5_000;
 const exitMs = 2_000;
 
 export function forkWorker(program: URL, role: WorkerRole, clock: Clock): Forked {
@@ -63,7 +63,7 @@ export function forkWorker(program: URL, role: WorkerRole, clock: Clock): Forked
         isHung = seconds >= pingTimeoutSeconds;
         if (isHung) return kill();
       }
-      await clock.sleep(pingEveryMs, channel.closed);
+      await clock.sleep(pingIntervalMs, channel.closed);
     }
   }
   void loaded.then(watch);

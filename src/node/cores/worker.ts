@@ -121,7 +121,7 @@ async function openPorts(
       onApplied: (events) => meters.count('eventsProjected', events),
       isSingleNode: true,
       ...(role === 'projections' && { isAwaited: await subscribeAwaited(ports) }),
-      isCutOff: () => false,
+      isPartitioned: () => false,
       isClusterUpToDate: () => true,
     },
     stack,

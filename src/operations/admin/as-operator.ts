@@ -18,7 +18,7 @@ import { waitUntilReadable } from '../jobs/wait.ts';
 export function asOperator(node: Node, context: JobContext): CommandLine {
   const { log, clock, random, logger } = node;
   const { database } = readSideOf(node);
-  const cluster = { understands: (generation: number) => generation <= node.membership.understood().events };
+  const cluster = { understands: (generation: number) => generation <= node.membership.supportedVersions().events };
   const registrationMode = createRegistrationModeStore({ log, database, clock, cluster, projections });
   return {
     kind: 'command-line',

@@ -14,15 +14,15 @@ export const savedSessionsName = 'sessions.ndjson';
 
 /** Writes a consistent snapshot of the sessions and the other state tables. Returns the row counts. */
 export async function saveSessions(database: Database, file: FileHandle): Promise<{ sessions: number; others: number }> {
-  return database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (session) => {
+  return database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (db) => {
     let count = 0;
     let after = '\\x';
     for (;;) {
-      const rows = await session.query<{ key: string; line: string }>({
+      const rows = await db.query<{ key: string; line: string }>({
         text: 'select token_hash::text as key, to_jsonb(s)::text as line from starling.sessions s where token_hash > $1::bytea order by token_hash limit $2',
         values: [after, sessionsPerStatementMax],
       });
-      if (rows.length === 0) return { sessions: count, others: await saveTables(session, file) };
+      if (rows.length === 0) return { sessions: count, others: await saveTables(db, file) };
       // `write` would do a partial write without an error when the disk is nearly full.
       await file.appendFile(`${rows.map((row) => row.line).join('\n')}\n`);
       count += rows.length;

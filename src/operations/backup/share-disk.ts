@@ -4,7 +4,7 @@ import type { Clock } from '../../platform/clock.ts';
 // A backup may share a disk with the log, and every command waits for an fsync on that disk. Large files are therefore synced and deleted
 // in small steps.
 
-const syncEveryMs = 20;
+const syncIntervalMs = 20;
 const shrinkBytes = 8 * 2 ** 20;
 
 /** Syncs a file periodically while it is being written. One large fsync at the end would block commands. */
@@ -12,7 +12,7 @@ export async function syncWhileWriting(writing: Promise<void>, sync: () => Promi
   const written = new AbortController();
   const syncing = async () => {
     while (!written.signal.aborted) {
-      await clock.sleep(syncEveryMs, written.signal);
+      await clock.sleep(syncIntervalMs, written.signal);
       await sync().catch((cause: NodeJS.ErrnoException) => {
         // The file may not exist yet. Other errors must propagate, because the kernel reports a failed write only once.
         if (cause.code !== 'ENOENT') throw cause;
@@ -31,7 +31,7 @@ export async function truncateGradually(path: string, clock: Pick<Clock, 'sleep'
       size = Math.max(0, size - shrinkBytes);
       await file.truncate(size);
       await file.sync();
-      await clock.sleep(syncEveryMs, signal);
+      await clock.sleep(syncIntervalMs, signal);
     }
   } finally {
     await file.close();

@@ -12,7 +12,7 @@ const firstReposts = 20;
 const commandsInFlight = 40;
 
 /** Mean interval between actions. Every third action is a post. */
-const actionEveryMs = 2_000;
+const actionIntervalMs = 2_000;
 
 /** The simulation stops after about half a day, so that a forgotten demo cannot fill the disk. */
 const threadsMax = 3_500;
@@ -52,7 +52,7 @@ export async function simulateActivity(
   logger: Logger,
 ): Promise<void> {
   const all = [...liveThreads, ...threads, ...seedThreads];
-  const pause = () => town.clock.sleep(actionEveryMs * (0.5 + random.float()), signal);
+  const pause = () => town.clock.sleep(actionIntervalMs * (0.5 + random.float()), signal);
   async function actBetweenPosts(): Promise<void> {
     await pause();
     await town.react('LikePost');

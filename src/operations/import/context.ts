@@ -1,5 +1,5 @@
 import type { Throttle } from '../../platform/throttle.ts';
-import type { Session } from '../../projections/postgres/database.ts';
+import type { Queryable } from '../../projections/postgres/database.ts';
 import type { Progress } from '../jobs/context.ts';
 import type { LeftOut } from './left-out.ts';
 import type { Intake } from './images/intake.ts';
@@ -9,7 +9,7 @@ export interface ImportContext extends Sender {
   readonly namespace: string;
   readonly throttle?: Throttle;
   /** Waits until the read models have caught up with all sent commands. Undefined on a node without a database. */
-  readonly readModels?: (() => Promise<Session>) | undefined;
+  readonly readModels?: (() => Promise<Queryable>) | undefined;
   /** Called if posts or messages have images. */
   readonly openIntake?: () => Promise<Intake | undefined>;
   /** Receives every item that was left out or needs attention. The summary has only counts and examples. */

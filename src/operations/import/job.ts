@@ -1,4 +1,4 @@
-import { noPassword } from '../../network/identity/accounts/sign-in-methods.ts';
+import { noPassword } from '../../network/identity/accounts/login-methods.ts';
 import { hashPassword } from '../../gateway/sessions/passwords.ts';
 import { limits } from '../../config/limits.ts';
 import type { Node } from '../../node/node.ts';

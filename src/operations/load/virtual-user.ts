@@ -97,12 +97,12 @@ export class VirtualUser {
     const registered = await this.command('register', account, `signup-${this.handle}`);
     if (typeof registered.token === 'string') this.token = registered.token;
     // The account exists from an earlier run.
-    else this.token = await this.signIn(account);
+    else this.token = await this.logIn(account);
   }
 
-  private async signIn(account: object): Promise<string> {
-    const { login: signedIn } = await this.query(login, { input: account });
-    const { token, position, userErrors } = signedIn as Payload;
+  private async logIn(account: object): Promise<string> {
+    const { login: loggedIn } = await this.query(login, { input: account });
+    const { token, position, userErrors } = loggedIn as Payload;
     this.position = position ?? undefined;
     if (typeof token === 'string') return token;
     throw new Error(`${this.handle} already exists with a different password (${userErrors[0]?.code}): run with another --seed`);

@@ -8,7 +8,7 @@ import { stateTables } from '../../network/state-tables.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import type { ShutdownStack } from '../../node/shutdown-stack.ts';
 import type { DatabaseTarget } from '../../config/addresses/database.ts';
-import type { Database, Session } from '../../projections/postgres/database.ts';
+import type { Database, Queryable } from '../../projections/postgres/database.ts';
 import { findEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { savedSessionsName } from '../backup/saved-sessions.ts';
@@ -62,16 +62,16 @@ export async function snapshotTables(plan: CopyPlan, stack: ShutdownStack): Prom
 }
 
 /** The log whose read models a database holds. Undefined if no node has used the database yet. */
-export async function logServedBy(session: Session): Promise<LogId | undefined> {
-  if ((await session.query({ text: `select where to_regclass('starling.checkpoints') is null` })).length > 0) return undefined;
-  return (await session.query<{ id: LogId }>({ text: 'select log_id as id from starling.checkpoints limit 1' }))[0]?.id;
+export async function logServedBy(db: Queryable): Promise<LogId | undefined> {
+  if ((await db.query({ text: `select where to_regclass('starling.checkpoints') is null` })).length > 0) return undefined;
+  return (await db.query<{ id: LogId }>({ text: 'select log_id as id from starling.checkpoints limit 1' }))[0]?.id;
 }
 
 async function saveAll(database: Database, path: string): Promise<void> {
   const file = await open(path, 'wx', 0o600);
   try {
-    await database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (session) => {
-      for (const { name } of stateTables) await saveTable(session, file, name);
+    await database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (db) => {
+      for (const { name } of stateTables) await saveTable(db, file, name);
     });
   } finally {
     await file.close();

@@ -5,7 +5,7 @@ import { limits } from '../../config/limits.ts';
 import { describeFailure } from '../../network/instance/health/describe.ts';
 import { readDependencyFailures } from '../../network/instance/health/table.ts';
 import type { DependencyFailure } from '../../network/instance/health/table.ts';
-import type { Session } from '../../projections/postgres/database.ts';
+import type { Queryable } from '../../projections/postgres/database.ts';
 import { stateLossWarnings } from '../../network/state-loss.ts';
 import type { Node } from '../../node/node.ts';
 import { readStatuses } from '../../node/read-side.ts';
@@ -159,7 +159,7 @@ export function mediaProblemsOf(pictures: MediaStatus | null): string[] {
   return pictures?.away ? [`the media store is unavailable (${pictures.away}): text still works, but image requests return 503`] : [];
 }
 
-export async function dependencyFailuresOf(database: Session | undefined, pictures: MediaStatus | null): Promise<DependencyFailure[]> {
+export async function dependencyFailuresOf(database: Queryable | undefined, pictures: MediaStatus | null): Promise<DependencyFailure[]> {
   // An unavailable database is reported separately, and that of an older release lacks the table.
   const failures = database ? await readDependencyFailures(database).catch(() => []) : [];
   // If the store was probed just now, that result replaces older downloads, and an outage explains every other storage failure.
@@ -168,7 +168,7 @@ export async function dependencyFailuresOf(database: Session | undefined, pictur
   return failures.filter((failure) => !isSuperseded(failure));
 }
 
-export async function exemptionsOf(database: Session | undefined): Promise<Exemptions | null> {
+export async function exemptionsOf(database: Queryable | undefined): Promise<Exemptions | null> {
   // The database of an older release lacks the tables.
   return database ? readExemptions(database).catch(() => null) : null;
 }

@@ -7,7 +7,7 @@ import type { IndexedPage } from '../../network/feeds/timelines/memory/pages.ts'
 import { limits } from '../../config/limits.ts';
 import { readHomeTimeline } from '../../network/feeds/timelines/home.ts';
 import { readPublicTimeline, readUserTimelines } from '../../network/feeds/timelines/queries.ts';
-import { placeText } from '../../events/position.ts';
+import { positionParameter } from '../../events/position.ts';
 import type { Page } from '../../projections/pages.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
 import type { Comparison } from './compare-tables.ts';
@@ -71,6 +71,6 @@ function rowsFor(viewers: readonly Viewer[]): RowsOf {
 }
 
 function isSame({ entries, hasNextPage }: IndexedPage, { rows, ...read }: Page<PostRow>): boolean {
-  const places = rows.map((row) => placeText(row.entry?.position ?? row.position));
-  return hasNextPage === read.hasNextPage && entries.map(({ position }) => placeText(position)).join() === places.join();
+  const places = rows.map((row) => positionParameter(row.entry?.position ?? row.position));
+  return hasNextPage === read.hasNextPage && entries.map(({ position }) => positionParameter(position)).join() === places.join();
 }

@@ -1,13 +1,13 @@
 import type { LogId, UserId } from '../../events/ids.ts';
 import type { PostId } from '../../network/model/post-id.ts';
-import { comparePositions, placeOf } from '../../events/position.ts';
+import { comparePositions, packPosition } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { limits } from '../../config/limits.ts';
 import { readUserLists } from '../../network/graph/relationships/user-lists.ts';
 import { readNotifications } from '../../network/feeds/notifications/queries.ts';
 import { termsOfPost, wordsOfUser } from '../../network/feeds/search/tables.ts';
 import { readHomeTimeline } from '../../network/feeds/timelines/home.ts';
-import type { Session } from '../../projections/postgres/database.ts';
+import type { Queryable } from '../../projections/postgres/database.ts';
 import { checkFollowersOnlyPosts } from './followers-only-check.ts';
 import { compareMemory } from './compare-memory.ts';
 import type { Comparison } from './compare-tables.ts';
@@ -24,7 +24,7 @@ const wordsSearched = 100;
 export async function compareQueries(comparison: Comparison, sample: Sample): Promise<void> {
   const { live, rebuilt, findings, report } = comparison;
   // As in the gateway, planning these queries would take longer than executing them.
-  for (const session of [live, rebuilt]) await session.query({ text: 'set local plan_cache_mode = force_generic_plan' });
+  for (const db of [live, rebuilt]) await db.query({ text: 'set local plan_cache_mode = force_generic_plan' });
   const viewers = await sampleViewers(rebuilt, sample);
   let [entries, notifications] = [0, 0];
   for (const [index, viewer] of viewers.entries()) {
@@ -47,10 +47,10 @@ export async function compareQueries(comparison: Comparison, sample: Sample): Pr
 /** Returns how many entries were compared. */
 async function compareHome({ live, rebuilt, log, findings }: Comparison, viewer: Viewer): Promise<number> {
   const [shown, expected] = [await homeOf(live, log.id, viewer), await homeOf(rebuilt, log.id, viewer)];
-  const missing = new Map(expected.map(({ position, what }) => [placeOf(position), what]));
+  const missing = new Map(expected.map(({ position, what }) => [packPosition(position), what]));
   const seen = new Set<bigint>();
   for (const [index, { position, what }] of shown.entries()) {
-    const place = placeOf(position);
+    const place = packPosition(position);
     if (seen.has(place)) findings.found('entriesDoubled', what);
     else if (!missing.delete(place)) findings.found('entriesForeign', what);
     if (index > 0 && comparePositions(position, shown[index - 1]!.position) > 0) findings.found('entriesUnordered', what);
@@ -60,11 +60,11 @@ async function compareHome({ live, rebuilt, log, findings }: Comparison, viewer:
   return seen.size;
 }
 
-async function homeOf(session: Session, logId: LogId, viewer: Viewer) {
+async function homeOf(db: Queryable, logId: LogId, viewer: Viewer) {
   const entries: { readonly position: Position; readonly what: string }[] = [];
   while (entries.length < limits.verifyEntriesPerUserMax) {
     const after = entries.at(-1)?.position;
-    const { rows, hasNextPage } = await readHomeTimeline(session, logId, viewer.id, { ...firstPage, ...(after && { after }) });
+    const { rows, hasNextPage } = await readHomeTimeline(db, logId, viewer.id, { ...firstPage, ...(after && { after }) });
     for (const { id, author, entry, position } of rows)
       entries.push({ position: entry?.position ?? position, what: `timeline of ${viewer.handle}: post ${id} by ${author.handle}` });
     if (!hasNextPage) break;
@@ -74,10 +74,10 @@ async function homeOf(session: Session, logId: LogId, viewer: Viewer) {
 
 /** Returns how many were compared. */
 async function compareNotifications({ live, rebuilt, log, findings }: Comparison, { id, handle }: Viewer): Promise<number> {
-  const read = async (session: Session) =>
-    (await readNotifications(session, log.id, id, firstPage)).rows.map(
+  const read = async (db: Queryable) =>
+    (await readNotifications(db, log.id, id, firstPage)).rows.map(
       ({ kind, actor, postId, position }) =>
-        `notifications of ${handle}: ${kind} by ${actor.id}${postId ? ` of ${postId}` : ''} at ${placeOf(position)}`,
+        `notifications of ${handle}: ${kind} by ${actor.id}${postId ? ` of ${postId}` : ''} at ${packPosition(position)}`,
     );
   const [shown, missing] = [await read(live), new Set(await read(rebuilt))];
   for (const what of shown) if (!missing.delete(what)) findings.found('notifications', `${what}: unexpected or duplicated`);
@@ -113,7 +113,7 @@ async function compareLists({ live, rebuilt, log, findings }: Comparison, viewer
       where state is null and who <> all($2) order by since desc limit ${firstPage.count}`;
     const expected = hidden.includes(of) ? [] : await ids(text, of, list === 'blocked' ? [] : hidden);
     const [page] = await readUserLists(live, log.id, viewer.id, list, [of as UserId | PostId], firstPage);
-    const shown = page!.rows.map(({ user, position }) => `${user.id} ${placeOf(position)}`);
+    const shown = page!.rows.map(({ user, position }) => `${user.id} ${packPosition(position)}`);
     if (shown.join() !== expected.join())
       findings.found('lists', `${list} of ${of}, as ${viewer.handle} sees it: found ${shown.length}, expected ${expected.length}`);
   }
@@ -144,7 +144,7 @@ async function compareSearch({ live, rebuilt, findings }: Comparison): Promise<v
   findings.checked('read models', { 'words searched': searched });
 }
 
-async function count(session: Session, from: string, ...values: unknown[]): Promise<number> {
-  const [found] = await session.query<{ count: string }>({ text: `select count(*) from ${from}`, values });
+async function count(db: Queryable, from: string, ...values: unknown[]): Promise<number> {
+  const [found] = await db.query<{ count: string }>({ text: `select count(*) from ${from}`, values });
   return Number(found!.count);
 }

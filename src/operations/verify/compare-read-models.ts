@@ -4,7 +4,7 @@ import { findCheckpoint, assertDatabaseOfLog } from '../../projections/runner/ch
 import { waitingUntilClean, waitUntilClean } from '../../projections/runner/until-clean.ts';
 import { projections } from '../../network/tables.ts';
 import { systemClock } from '../../platform/clock.ts';
-import type { Database, Session } from '../../projections/postgres/database.ts';
+import type { Database, Queryable } from '../../projections/postgres/database.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { compareQueries } from './compare-queries.ts';
 import { compareTables } from './compare-tables.ts';
@@ -70,12 +70,12 @@ export async function compareProjection(comparison: Comparison, projection: Proj
 }
 
 /** Returns the checkpoint of the live rows, or undefined if there is nothing to compare. */
-async function checkpointOf({ name, schema }: Projection, session: Session, { log, findings }: Ports): Promise<number | undefined> {
-  const checkpoint = await findCheckpoint(session, schema);
+async function checkpointOf({ name, schema }: Projection, db: Queryable, { log, findings }: Ports): Promise<number | undefined> {
+  const checkpoint = await findCheckpoint(db, schema);
   if (checkpoint === undefined) {
     // Tables and their checkpoint are always created together.
     const orphanQuery = 'select from pg_namespace where nspname = $1 and nspname not in (select projection from starling.checkpoints)';
-    if (!(await hasRows(session, orphanQuery, schema))) return undefined;
+    if (!(await hasRows(db, orphanQuery, schema))) return undefined;
     findings.checked('read models', {});
     findings.found('noCheckpoint', `${schema}: has tables but no checkpoint, so it is not being updated`);
     return undefined;
@@ -88,6 +88,6 @@ async function checkpointOf({ name, schema }: Projection, session: Session, { lo
   return undefined;
 }
 
-async function hasRows(session: Session, text: string, ...values: string[]): Promise<boolean> {
-  return (await session.query({ text, values })).length > 0;
+async function hasRows(db: Queryable, text: string, ...values: string[]): Promise<boolean> {
+  return (await db.query({ text, values })).length > 0;
 }

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { EventLog } from '../../events/event-log.ts';
-import type { Session } from '../../projections/postgres/database.ts';
+import type { Queryable } from '../../projections/postgres/database.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { digestTable } from '../../projections/replay/digest.ts';
 import type { FaultKind, Findings } from './findings.ts';
@@ -9,8 +9,8 @@ import type { ThrottledJob } from './log-walk.ts';
 /** `live` and `rebuilt` accept the same SQL and are at the same commit. */
 export interface Comparison extends ThrottledJob {
   readonly log: EventLog;
-  readonly live: Session;
-  readonly rebuilt: Session;
+  readonly live: Queryable;
+  readonly rebuilt: Queryable;
   readonly findings: Findings;
 }
 
@@ -64,26 +64,26 @@ async function compareRows({ live, rebuilt, findings }: Comparison, table: strin
   for (; !next.done; next = await expected.next()) found(next.value.row, 'missing');
 }
 
-async function keyOf(session: Session, table: string): Promise<string[]> {
+async function keyOf(db: Queryable, table: string): Promise<string[]> {
   const text = `select attname from pg_index join pg_attribute on attrelid = indexrelid where indrelid = '${table}'::regclass and indisprimary order by attnum`;
-  return (await session.query<{ attname: string }>({ text })).map(({ attname }) => attname);
+  return (await db.query<{ attname: string }>({ text })).map(({ attname }) => attname);
 }
 
 /** `id` is the hex-encoded key, which sorts the same in JavaScript and on every server. */
-function rowsOf(session: Session, table: string, key: readonly string[]) {
+function rowsOf(db: Queryable, table: string, key: readonly string[]) {
   const id = `encode(convert_to(jsonb_build_array(${key.join()})::text, 'UTF8'), 'hex') collate "C"`;
-  return eachRow<{ id: string; row: Row }>(session, `select ${id} as id, to_jsonb(whole) as row from ${table} whole order by 1`);
+  return eachRow<{ id: string; row: Row }>(db, `select ${id} as id, to_jsonb(whole) as row from ${table} whole order by 1`);
 }
 
 /** Streams a result through a cursor. A session must finish one result before it starts another. */
-export async function* eachRow<Found extends object>(session: Session, query: string): AsyncGenerator<Found, void> {
-  await session.query({ text: `declare compared no scroll cursor for ${query}` });
+export async function* eachRow<Found extends object>(db: Queryable, query: string): AsyncGenerator<Found, void> {
+  await db.query({ text: `declare compared no scroll cursor for ${query}` });
   for (;;) {
-    const rows = await session.query<Found>({ text: `fetch ${rowsPerFetch} from compared` });
+    const rows = await db.query<Found>({ text: `fetch ${rowsPerFetch} from compared` });
     yield* rows;
     if (rows.length < rowsPerFetch) break;
   }
-  await session.query({ text: 'close compared' });
+  await db.query({ text: 'close compared' });
 }
 
 /** Masks key columns that may contain user content, such as a hashtag. */

@@ -4,7 +4,7 @@ import { registrationStream } from '../../network/identity/registration/events.t
 import type { Handle } from '../../platform/handle.ts';
 import type { RunId, StreamName, UserId } from '../../events/ids.ts';
 import type { DomainEvent, UserEvent } from '../../events/event-types.ts';
-import { commitOfPlace, placeOfEvent } from '../../events/position.ts';
+import { commitOfPlace, packEventPosition } from '../../events/position.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
 import { createSorter } from './sorter.ts';
@@ -77,7 +77,7 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
   return {
     visit({ commit, stream, events }) {
       for (const [index, event] of events.entries()) {
-        const place = placeOfEvent(commit, index);
+        const place = packEventPosition(commit, index);
         const violation = record(event, stream, place);
         if (violation) found(place, stream, event.type, violation);
       }

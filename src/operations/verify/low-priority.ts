@@ -6,7 +6,7 @@ import { postgresFolder } from '../../platform/disk/data-directory.ts';
 import { lowerPriority, lowerSession, useIdleTime } from '../../platform/disk/process-priority.ts';
 import { createPauser, createMachineThrottle } from '../../platform/throttle.ts';
 import type { Throttle } from '../../platform/throttle.ts';
-import type { Database, Session } from '../../projections/postgres/database.ts';
+import type { Database, Queryable } from '../../projections/postgres/database.ts';
 import type { System } from './verify-system.ts';
 
 /** A shorter log is verified in seconds, but would take ten times as long at low priority on a busy machine. */
@@ -43,15 +43,15 @@ function totalCpuTime(kind: 'idle' | 'user'): number {
 export function withLowPriorityBackends(database: Database, cluster: string): Database {
   const lowered = new Set<number>();
   const transaction: Database['transaction'] = (settings, work) =>
-    database.transaction(settings, async (session) => {
-      await lowerBackend(session, cluster, lowered);
-      return work(session);
+    database.transaction(settings, async (db) => {
+      await lowerBackend(db, cluster, lowered);
+      return work(db);
     });
   return { ...database, transaction };
 }
 
-async function lowerBackend(session: Session, cluster: string, lowered: Set<number>): Promise<void> {
-  const { pid } = (await session.query<{ pid: number }>({ text: 'select pg_backend_pid() as pid' }))[0]!;
+async function lowerBackend(db: Queryable, cluster: string, lowered: Set<number>): Promise<void> {
+  const { pid } = (await db.query<{ pid: number }>({ text: 'select pg_backend_pid() as pid' }))[0]!;
   // If the server is in another container or on another machine, this pid belongs to an unrelated process.
   const [found, own] = await Promise.all([`/proc/${pid}/cwd`, cluster].map((path) => realpath(path).catch(() => undefined)));
   if (own === undefined || found !== own) return;

@@ -1,6 +1,6 @@
 import { systemClock } from '../../platform/clock.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
-import { placeOfEvent } from '../../events/position.ts';
+import { packEventPosition } from '../../events/position.ts';
 import { userStreamOf } from '../../events/ids.ts';
 import type { StreamName } from '../../events/ids.ts';
 import { variants } from '../../media/image.ts';
@@ -85,7 +85,7 @@ export function createMediaCheck(address: StoreAddress, database: Database | und
 
   return {
     visit({ stream, commit, events }) {
-      for (const [index, event] of events.entries()) recordEvent(event, stream, placeOfEvent(commit, index));
+      for (const [index, event] of events.entries()) recordEvent(event, stream, packEventPosition(commit, index));
     },
     async finish() {
       for await (const id of scanImageIds(address, systemClock, sorting.signal)) images.add(id, 0, { isStored: true });

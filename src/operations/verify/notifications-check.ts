@@ -4,7 +4,7 @@ import type { Handle } from '../../platform/handle.ts';
 import type { UserId } from '../../events/ids.ts';
 import { isPublicOrUnlisted } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
-import { comparePositions, placeOf, placeOfEvent, positionOf } from '../../events/position.ts';
+import { comparePositions, packPosition, packEventPosition, unpackPosition } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import { entitiesOf } from '../../text/entities.ts';
@@ -31,7 +31,7 @@ export function createNotificationsCheck(
   const all = subscribers.filter(({ timeline }) => timeline === 'notifications');
   const subscribed = new Map<UserId, Subscriber[]>();
   for (const each of all) subscribed.set(each.userId, [...(subscribed.get(each.userId) ?? []), each]);
-  const delivered = new Set(all.flatMap(({ notified }) => notified.map((position) => String(placeOf(position)))));
+  const delivered = new Set(all.flatMap(({ notified }) => notified.map((position) => String(packPosition(position)))));
   const registered = new Map<UserId, number>();
   const expectedByUser = new Map<UserId, Map<string, Notification>>();
   /** Users, posts and pairs of them that could make a notification optional, mapped to whether they do. */
@@ -63,7 +63,7 @@ export function createNotificationsCheck(
     if ((event.type === 'PostEdited' || event.type === 'PollEnded') && delivered.has(place)) unchecked.add(place);
     if (event.type === 'UserFollowed' && everPrivate.has(event.followeeId) && delivered.has(place)) unchecked.add(place);
     for (const { recipient, postId, key } of notificationsFor(event, actor, place)) {
-      if (!delivered.has(place) && !subscribed.get(recipient)!.some((each) => isSubscribedAt(each, positionOf(logId, place)))) continue;
+      if (!delivered.has(place) && !subscribed.get(recipient)!.some((each) => isSubscribedAt(each, unpackPosition(logId, place)))) continue;
       const expected = { actor, postId, place };
       expectedByUser.get(recipient)!.set(key, expected);
       for (const each of exemptionKeysOf(expected, recipient)) exemptions.set(each, false);
@@ -100,7 +100,7 @@ export function createNotificationsCheck(
     const expected = new Map([...(expectedByUser.get(userId)?.values() ?? [])].map((each) => [each.place, each]));
     const seen = new Set<string>();
     for (const [index, position] of notified.entries()) {
-      const place = placeOf(position).toString();
+      const place = packPosition(position).toString();
       const description = `${name}: notification at ${place}`;
       const before = notified[index - 1];
       if (seen.has(place)) findings.found('pushesDoubled', description);
@@ -113,7 +113,7 @@ export function createNotificationsCheck(
     }
     if (filtering.has(userId) || deleted.has(userId)) return;
     for (const [place, each] of expected) {
-      if (seen.has(place) || !isSubscribedAt(subscriber, positionOf(logId, place))) continue;
+      if (seen.has(place) || !isSubscribedAt(subscriber, unpackPosition(logId, place))) continue;
       const isOptional = exemptionKeysOf(each, userId).some((key) => exemptions.get(key)) || left.get(threadOf(each.postId))?.has(userId);
       if (!isOptional) findings.found('pushesLost', `${name}: notification at ${place}`);
     }
@@ -124,7 +124,7 @@ export function createNotificationsCheck(
     ({ stream, commit, events }: RecordedCommit) => {
       const user = userOfStream(stream);
       if (user === undefined || all.length === 0) return;
-      for (const [index, event] of events.entries()) take(event, user, String(placeOfEvent(commit, index)));
+      for (const [index, event] of events.entries()) take(event, user, String(packEventPosition(commit, index)));
     };
 
   return {

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import type { Database, Session, Statement } from '../../projections/postgres/database.ts';
+import type { Database, Queryable, Statement } from '../../projections/postgres/database.ts';
 import { inSchema } from '../../projections/tables/table-sql.ts';
 import { tableSql } from '../../projections/projection.ts';
 import type { Projection } from '../../projections/projection.ts';
@@ -13,14 +13,14 @@ import type { ThrottledJob } from './log-walk.ts';
 // the connection closes.
 
 /** A session that redirects the names of the live tables to the rebuilt ones. */
-export interface Rebuilt extends Session {
+export interface Rebuilt extends Queryable {
   /** Applies the log up to and including this commit. */
   advanceTo(commit: number): Promise<void>;
 }
 
-export async function allowsTemporaryTables(session: Session): Promise<boolean> {
+export async function allowsTemporaryTables(db: Queryable): Promise<boolean> {
   const text = `select where has_database_privilege(current_database(), 'temporary') and current_setting('transaction_read_only') = 'off'`;
-  return (await session.query({ text })).length > 0;
+  return (await db.query({ text })).length > 0;
 }
 
 /** Disables timeouts and parallel workers. Older servers have no `transaction_timeout`. */
@@ -38,26 +38,26 @@ export function withRebuilt(
   work: (rebuilt: Rebuilt) => Promise<void>,
 ): Promise<void> {
   const schema = projection.schema;
-  return context.scratch.transaction({ unlimited: true, synchronousCommit: false }, async (session) => {
+  return context.scratch.transaction({ unlimited: true, synchronousCommit: false }, async (db) => {
     const temporary = (text: string) => text.replaceAll(`${schema}.`, 'pg_temp.').replace('create unlogged table', 'create table');
     const prepared = new Map<string, Statement>();
-    const query: Session['query'] = async ({ name, text, values = [] }) => {
+    const query: Queryable['query'] = async ({ name, text, values = [] }) => {
       await context.pauseIfDue?.();
       context.signal.throwIfAborted();
-      if (name === undefined) return session.query({ text: temporary(text), values });
+      if (name === undefined) return db.query({ text: temporary(text), values });
       if (!prepared.has(text)) prepared.set(text, { name: hash('sha1', text), text: temporary(text) });
-      return session.query({ ...prepared.get(text)!, values });
+      return db.query({ ...prepared.get(text)!, values });
     };
     // A failed rebuild may have left its tables on the connection.
-    await session.query({ text: `discard temp; set temp_buffers = '128MB'; ${nextTransaction}` });
+    await db.query({ text: `discard temp; set temp_buffers = '128MB'; ${nextTransaction}` });
     for (const table of projection.tables) await query({ text: inSchema(table.indexedAfterLoad ? table.create : tableSql(table), schema) });
     await work({ query, advanceTo: createAdvance({ query }, projection, context) });
-    await session.query({ text: 'discard temp' });
+    await db.query({ text: 'discard temp' });
   });
 }
 
 /** The first call bulk-loads and creates the indexes. Later calls write as the live projection does. */
-function createAdvance(session: Session, projection: Projection, context: ThrottledJob & { readonly log: EventLog }): Rebuilt['advanceTo'] {
+function createAdvance(db: Queryable, projection: Projection, context: ThrottledJob & { readonly log: EventLog }): Rebuilt['advanceTo'] {
   const { name, schema, tables, cleanUp } = projection;
   const loader = startLoad(projection, schema);
   const waiting: RecordedCommit[] = [];
@@ -67,8 +67,8 @@ function createAdvance(session: Session, projection: Projection, context: Thrott
     if (waiting.length < commitsMin) return;
     const commits = waiting.splice(0);
     if (!isLoaded) for (const commit of commits) loader.add(commit);
-    await (isLoaded ? projection.write(session, schema, commits) : loader.take()(session));
-    await session.query({ text: nextTransaction });
+    await (isLoaded ? projection.write(db, schema, commits) : loader.take()(db));
+    await db.query({ text: nextTransaction });
   }
 
   async function finishLoad(): Promise<void> {
@@ -76,7 +76,7 @@ function createAdvance(session: Session, projection: Projection, context: Thrott
     // Autovacuum does not see temporary tables.
     const analyze = `analyze ${tables.map((table) => `schema.${table.name}`).join()}`;
     for (const sql of [analyze, ...loader.afterLoad(), ...indexing])
-      await session.query({ text: `set local enable_seqscan = on; ${inSchema(sql, schema)}; ${nextTransaction}` });
+      await db.query({ text: `set local enable_seqscan = on; ${inSchema(sql, schema)}; ${nextTransaction}` });
     isLoaded = true;
   }
 
@@ -91,6 +91,6 @@ function createAdvance(session: Session, projection: Projection, context: Thrott
     await walk.to(commit);
     await write(1);
     if (!isLoaded) await finishLoad();
-    while (await cleanUp?.step(session, schema)) await session.query({ text: nextTransaction });
+    while (await cleanUp?.step(db, schema)) await db.query({ text: nextTransaction });
   };
 }

@@ -1,6 +1,6 @@
 import type { Handle } from '../../platform/handle.ts';
 import type { UserId } from '../../events/ids.ts';
-import type { Session } from '../../projections/postgres/database.ts';
+import type { Queryable } from '../../projections/postgres/database.ts';
 import { seededRandom } from '../../platform/random.ts';
 import { networkProjection } from '../../network/tables.ts';
 
@@ -16,13 +16,13 @@ export interface Viewer {
 }
 
 /** Samples active users. The same seed yields the same users. */
-export async function sampleViewers(session: Session, { users, seed }: Sample): Promise<Viewer[]> {
+export async function sampleViewers(db: Queryable, { users, seed }: Sample): Promise<Viewer[]> {
   const activeUsers = `${networkProjection.schema}.users where not exists (select from ${networkProjection.schema}.absences where user_id = id)`;
-  const [all] = await session.query<{ count: number }>({ text: `select count(*)::int from ${activeUsers}` });
-  if (all!.count <= users) return session.query<Viewer>({ text: `select id, handle from ${activeUsers} order by id` });
+  const [all] = await db.query<{ count: number }>({ text: `select count(*)::int from ${activeUsers}` });
+  if (all!.count <= users) return db.query<Viewer>({ text: `select id, handle from ${activeUsers} order by id` });
   const text = `select id, handle from (select id, handle, row_number() over (order by id) - 1 as rank from ${activeUsers}) ranked
     join unnest($1::bigint[]) with ordinality drawn (rank, turn) using (rank) order by turn`;
-  return session.query<Viewer>({ text, values: [sampleRanks(users, all!.count, seed)] });
+  return db.query<Viewer>({ text, values: [sampleRanks(users, all!.count, seed)] });
 }
 
 /** A partial Fisher-Yates shuffle that stores only the swapped entries. */

@@ -13,14 +13,14 @@ export interface Write extends Statement {
 }
 
 /** One connection inside a transaction. */
-export interface Session {
+export interface Queryable {
   query<Row extends object>(statement: Statement): Promise<Row[]>;
   /** Available with the `deferring` option. Buffers statements until the next query or the commit, which fails if any of them fails. */
   readonly defer?: ((statements: readonly Write[]) => void) | undefined;
 }
 
 /** Runs statements in order, stopping at the first failure. Defers them if the session supports it. */
-export async function runAll(session: Session, statements: readonly Write[]): Promise<void> {
+export async function runAll(session: Queryable, statements: readonly Write[]): Promise<void> {
   if (session.defer) session.defer(statements);
   else for (const statement of statements) await session.query(statement);
 }
@@ -40,9 +40,9 @@ export interface TransactionOptions {
   readonly isSmall?: boolean;
 }
 
-export interface Database extends Session {
+export interface Database extends Queryable {
   /** Commits when `work` resolves, rolls back when it throws. */
-  transaction<T>(options: TransactionOptions, work: (session: Session) => Promise<T>): Promise<T>;
+  transaction<T>(options: TransactionOptions, work: (session: Queryable) => Promise<T>): Promise<T>;
   /**
    * Listens on a channel, and returns a function that stops listening. After `onLost`, notifications may have been missed, and you must
    * listen again.

@@ -4,7 +4,7 @@ import type { Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { DatabaseTarget } from '../../config/addresses/database.ts';
 import { DatabaseUnavailable } from './database.ts';
-import type { Database, Session, Statement, TransactionOptions, Write } from './database.ts';
+import type { Database, Queryable, Statement, TransactionOptions, Write } from './database.ts';
 import { explainDatabaseUrlError, isReadTimeout, translate } from './failures.ts';
 import { openConnections } from './pg-connections.ts';
 import type { Connections } from './pg-connections.ts';
@@ -268,7 +268,7 @@ function inTransaction<T>(
   connections: Connections,
   settings: TransactionOptions,
   responseTimeoutMs: number,
-  work: (session: Session) => Promise<T>,
+  work: (db: Queryable) => Promise<T>,
 ): Promise<T> {
   const limitMs = settings.unlimited ? 0 : responseTimeoutMs;
   const execute = async (client: pg.PoolClient, discard: (cause: Error) => void) => {

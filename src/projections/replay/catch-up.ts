@@ -1,6 +1,6 @@
 import type { Clock } from '../../platform/clock.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import { positionOf } from '../../events/position.ts';
+import { unpackPosition } from '../../events/position.ts';
 import { createPauser } from '../../platform/throttle.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import type { Database } from '../postgres/database.ts';
@@ -53,9 +53,9 @@ export async function forEachCommit(
   { signal, eventsPerBatch = eventsPerReplayBatchMax }: { signal: AbortSignal; eventsPerBatch?: number | undefined },
   work: (commits: readonly RecordedCommit[]) => Promise<void>,
 ): Promise<void> {
-  let reached = place === null ? 0 : positionOf(log.id, place).commit;
+  let reached = place === null ? 0 : unpackPosition(log.id, place).commit;
   if (reached >= targetCommit) return;
-  const source = openCommitSource(log, place === null ? 'start' : positionOf(log.id, place), {
+  const source = openCommitSource(log, place === null ? 'start' : unpackPosition(log.id, place), {
     readAheadEvents: 2 * eventsPerBatch,
     signal,
   });

@@ -1,4 +1,4 @@
-import type { Session } from '../postgres/database.ts';
+import type { Queryable } from '../postgres/database.ts';
 import type { SchemaName } from '../projection.ts';
 
 /** A table's row count, and an order-independent checksum of its rows. */
@@ -12,8 +12,8 @@ export interface TableDigest {
  * Computes the exact sum of 64-bit row hashes, in the session's snapshot if it has one. The chance of missing a difference is about 1 in
  * 10^19.
  */
-export async function digestTable(session: Session, schema: SchemaName, table: string): Promise<TableDigest> {
-  const [found] = await session.query<{ rows: string; digest: string }>({
+export async function digestTable(db: Queryable, schema: SchemaName, table: string): Promise<TableDigest> {
+  const [found] = await db.query<{ rows: string; digest: string }>({
     text: `select count(*) as rows, coalesce(sum(hash_record_extended(whole, 0)), 0)::text as digest from ${schema}.${table} whole`,
   });
   return { table, rows: Number(found!.rows), digest: found!.digest };

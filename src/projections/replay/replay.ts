@@ -9,9 +9,9 @@ import type { SchemaWriter } from '../runner/apply.ts';
 import { advanceCheckpoint, rethrowFenceError, findCheckpoint, replayLock } from '../runner/checkpoints.ts';
 import { waitUntilClean } from '../runner/until-clean.ts';
 import { DatabaseUnavailable, withoutTimeLimits } from '../postgres/database.ts';
-import type { Database, Session } from '../postgres/database.ts';
+import type { Database, Queryable } from '../postgres/database.ts';
 import { migrate } from '../migrate.ts';
-import { commitOfPlace, placeOfEvent } from '../../events/position.ts';
+import { commitOfPlace, packEventPosition } from '../../events/position.ts';
 import type { Projection, ProjectionName } from '../projection.ts';
 import { batchSizeFor, catchUp, forEachCommit } from './catch-up.ts';
 import type { ReplayContext } from './catch-up.ts';
@@ -136,16 +136,10 @@ async function rebuild(options: ReplayOptions, assertLockHeld: () => Promise<voi
       await (options.background?.catchUp ?? catchUp)(shadows, work);
       progress.enter('swapping');
       for (const [at, { projection, held }] of shadows.entries()) {
-        await swapIn(
-          database,
-          clock,
-          projection,
-          { kind: 'shadow', isEqual: compared[at]!.outcome === 'equal' },
-          async (session, place) => {
-            await assertLockHeld();
-            await bringUpTo(options, session, projection, held, place, signal);
-          },
-        );
+        await swapIn(database, clock, projection, { kind: 'shadow', isEqual: compared[at]!.outcome === 'equal' }, async (db, place) => {
+          await assertLockHeld();
+          await bringUpTo(options, db, projection, held, place, signal);
+        });
       }
     } else {
       for (const { projection } of shadows) await dropShadow(database, projection);
@@ -163,7 +157,7 @@ async function rebuild(options: ReplayOptions, assertLockHeld: () => Promise<voi
 /** Applies the remaining commits up to `place`, inside the swap's transaction. */
 async function bringUpTo(
   { log, throttle = fullSpeed }: ReplayOptions,
-  session: Session,
+  db: Queryable,
   projection: Projection,
   held: SchemaWriter,
   place: string | null,
@@ -178,9 +172,9 @@ async function bringUpTo(
     { signal, eventsPerBatch: batchSizeFor(throttle) },
     async (commits) => {
       const last = commits.at(-1)!;
-      const to = String(placeOfEvent(last.commit, last.events.length - 1));
-      await session.query(advanceCheckpoint(held, held.place, to)).catch((cause: unknown) => rethrowFenceError(held.schema, cause));
-      await projection.write(session, held.schema, commits);
+      const to = String(packEventPosition(last.commit, last.events.length - 1));
+      await db.query(advanceCheckpoint(held, held.place, to)).catch((cause: unknown) => rethrowFenceError(held.schema, cause));
+      await projection.write(db, held.schema, commits);
       held.place = to;
     },
   );
@@ -212,9 +206,9 @@ export function rollback(
     }
     for (const { projection, held } of previous) {
       await catchUp([{ projection, held }], { ...options, database, throttle, signal });
-      await swapIn(database, clock, projection, { kind: 'old', isEqual: false }, async (session, place) => {
+      await swapIn(database, clock, projection, { kind: 'old', isEqual: false }, async (db, place) => {
         await assertLockHeld();
-        await bringUpTo(options, session, projection, held, place, signal);
+        await bringUpTo(options, db, projection, held, place, signal);
       });
     }
     logger.info({ projections: projections.map(({ name }) => name) }, 'rolled back to the rows from before the last replay');
@@ -228,14 +222,14 @@ export function rollback(
  * `assertLockHeld` checks that the connection is still open, which also proves that the server has not crashed in the meantime.
  */
 async function withReplayLock<T>(database: Database, work: (assertLockHeld: () => Promise<void>) => Promise<T>): Promise<T> {
-  return database.transaction({}, async (session) => {
-    const [lock] = await session.query<{ taken: boolean }>({ text: 'select pg_try_advisory_xact_lock($1) as taken', values: [replayLock] });
+  return database.transaction({}, async (db) => {
+    const [lock] = await db.query<{ taken: boolean }>({ text: 'select pg_try_advisory_xact_lock($1) as taken', values: [replayLock] });
     if (!lock!.taken) throw new ReplayRunning('another replay or rollback is running on this database: wait for it to finish');
     // This statement must come last and have no parameters. A parameterized statement holds its snapshot until the next statement, which
     // would prevent vacuuming of the live tables.
-    await session.query({ text: 'set local idle_in_transaction_session_timeout = 0' });
+    await db.query({ text: 'set local idle_in_transaction_session_timeout = 0' });
     return work(async () => {
-      await session.query({ text: 'select' }).catch((cause: unknown) => {
+      await db.query({ text: 'select' }).catch((cause: unknown) => {
         throw new DatabaseUnavailable('the connection to PostgreSQL was lost during the operation: run it again', { cause });
       });
     });

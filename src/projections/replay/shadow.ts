@@ -11,7 +11,7 @@ import {
   rejectForeignSchema,
 } from '../runner/checkpoints.ts';
 import type { Checkpoint } from '../runner/checkpoints.ts';
-import type { Database, Session } from '../postgres/database.ts';
+import type { Database, Queryable } from '../postgres/database.ts';
 import { assertOwnsSchemas } from '../owner.ts';
 import { commitOfPlace } from '../../events/position.ts';
 import { inSchema } from '../tables/table-sql.ts';
@@ -45,16 +45,16 @@ export interface Shadow {
 /** Creates an empty shadow, replacing any that a killed replay left behind. */
 export async function createShadow(database: Database, projection: Projection, log: EventLog): Promise<void> {
   const schema: SchemaName = `${projection.schema}_shadow`;
-  await database.transaction({}, async (session) => {
-    await lockSchemas(session);
-    await assertDatabaseOfLog(session, log.id);
+  await database.transaction({}, async (db) => {
+    await lockSchemas(db);
+    await assertDatabaseOfLog(db, log.id);
     // The swap will need this schema name, so fail now rather than after loading everything.
-    await rejectForeignSchema(session, `${projection.schema}_old`);
-    await assertOwnsSchemas(session, projection.schema);
-    await deleteOrphanedCheckpoint(session, projection.schema);
-    await dropSchema(session, schema);
+    await rejectForeignSchema(db, `${projection.schema}_old`);
+    await assertOwnsSchemas(db, projection.schema);
+    await deleteOrphanedCheckpoint(db, projection.schema);
+    await dropSchema(db, schema);
     await createSchema(
-      session,
+      db,
       projection,
       schema,
       log.id,
@@ -100,14 +100,14 @@ async function readLive(
 ): Promise<{ checkpoint: Checkpoint | undefined; isClean: boolean; digests: Promise<readonly TableDigest[]> }> {
   let digests: Promise<readonly TableDigest[]>;
   const live = await new Promise<{ checkpoint: Checkpoint | undefined; isClean: boolean }>((resolve, reject) => {
-    digests = database.transaction({ isolation: 'repeatable read', readOnly: true }, async (session) => {
-      const checkpoint = await findCheckpoint(session, projection.schema);
+    digests = database.transaction({ isolation: 'repeatable read', readOnly: true }, async (db) => {
+      const checkpoint = await findCheckpoint(db, projection.schema);
       const isCurrentVersion = checkpoint !== undefined && checkpoint.place !== null && checkpoint.version === projection.version;
-      const isClean = !isCurrentVersion || !(await projection.cleanUp?.isNeeded(session, projection.schema));
+      const isClean = !isCurrentVersion || !(await projection.cleanUp?.isNeeded(db, projection.schema));
       resolve({ checkpoint, isClean });
       const comparable = isCurrentVersion && isClean;
       const found: TableDigest[] = [];
-      if (comparable) for (const { name } of projection.tables) found.push(await digestTable(session, projection.schema, name));
+      if (comparable) for (const { name } of projection.tables) found.push(await digestTable(db, projection.schema, name));
       return found;
     });
     // Also prevents an unhandled rejection if the load fails before `digests` is awaited.
@@ -125,7 +125,7 @@ export function startLoad(projection: Projection, schema: SchemaName): Loader {
     take() {
       const taken = commits;
       commits = [];
-      return (session) => projection.write(session, schema, taken);
+      return (db) => projection.write(db, schema, taken);
     },
     afterLoad: () => [],
   };
@@ -142,12 +142,12 @@ export async function finishShadow(
   throttle: Throttle,
 ): Promise<void> {
   const execute = (statements: readonly string[]) =>
-    database.transaction({ synchronousCommit: false }, async (session) => {
-      await session.query({
+    database.transaction({ synchronousCommit: false }, async (db) => {
+      await db.query({
         text: 'set local enable_seqscan = on; set local default_statistics_target = 10',
       });
-      if (throttle.isThrottling()) await session.query({ text: oneCore });
-      for (const sql of statements) await session.query({ text: inSchema(sql, held.schema) });
+      if (throttle.isThrottling()) await db.query({ text: oneCore });
+      for (const sql of statements) await db.query({ text: inSchema(sql, held.schema) });
     });
   const unindexed = projection.tables.filter(({ indexedAfterLoad }) => indexedAfterLoad);
   // Use separate transactions. A long one prevents vacuuming of the live tables, so readers would have to skip more dead rows.
@@ -180,14 +180,14 @@ export async function mapThrottled<T, Result>(
 }
 
 export async function dropShadow(database: Database, projection: Projection): Promise<void> {
-  await database.transaction({}, async (session) => {
-    await lockSchemas(session);
-    await dropSchema(session, `${projection.schema}_shadow`);
+  await database.transaction({}, async (db) => {
+    await lockSchemas(db);
+    await dropSchema(db, `${projection.schema}_shadow`);
   });
 }
 
 /** Drops a schema only if it has a checkpoint, which proves that Starling created it. */
-export async function dropSchema(session: Session, schema: SchemaName): Promise<void> {
-  const dropped = await session.query({ text: 'delete from starling.checkpoints where projection = $1 returning 1', values: [schema] });
-  if (dropped.length > 0) await session.query({ text: `drop schema if exists ${schema} cascade` });
+export async function dropSchema(db: Queryable, schema: SchemaName): Promise<void> {
+  const dropped = await db.query({ text: 'delete from starling.checkpoints where projection = $1 returning 1', values: [schema] });
+  if (dropped.length > 0) await db.query({ text: `drop schema if exists ${schema} cascade` });
 }

@@ -2,7 +2,7 @@ import type { Clock } from '../../platform/clock.ts';
 import { findCheckpoint, lockSchemas, notifySwap } from '../runner/checkpoints.ts';
 import { transferOwnership } from '../owner.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
-import type { Database, Session } from '../postgres/database.ts';
+import type { Database, Queryable } from '../postgres/database.ts';
 import { databaseLockMs } from '../postgres/pg-database.ts';
 import type { Projection, SchemaName } from '../projection.ts';
 import { dropSchema } from './shadow.ts';
@@ -39,31 +39,31 @@ export async function swapIn(
   clock: Clock,
   projection: Projection,
   { kind, isEqual }: Incoming,
-  bringUpTo: (session: Session, place: string | null) => Promise<void>,
+  bringUpTo: (db: Queryable, place: string | null) => Promise<void>,
 ): Promise<void> {
   const name = projection.schema;
   const incoming = `${name}_${kind}` as const;
-  await database.transaction({}, async (session) => {
-    await notifySwap(session);
-    await lockSchemas(session);
-    await prepare(session, projection, kind);
-    for (let done = 0; done < catchUpPasses; done++) await bringUpTo(session, (await findCheckpoint(session, name))?.place ?? null);
+  await database.transaction({}, async (db) => {
+    await notifySwap(db);
+    await lockSchemas(db);
+    await prepare(db, projection, kind);
+    for (let done = 0; done < catchUpPasses; done++) await bringUpTo(db, (await findCheckpoint(db, name))?.place ?? null);
 
-    const [live] = await session.query<{ place: string | null; epoch: string; generation: string }>({
+    const [live] = await db.query<{ place: string | null; epoch: string; generation: string }>({
       text: 'select place, epoch, generation from starling.checkpoints where projection = $1 for update',
       values: [name],
     });
-    await bringUpTo(session, live?.place ?? null);
-    const { place } = (await findCheckpoint(session, incoming))!;
+    await bringUpTo(db, live?.place ?? null);
+    const { place } = (await findCheckpoint(db, incoming))!;
     const isCoveredByLog = live?.place == null || (place !== null && BigInt(place) >= BigInt(live.place));
-    const isSame = isEqual && place === live?.place && !(await projection.cleanUp?.isNeeded(session, incoming));
-    if (live !== undefined) await lockTables(session, clock, projection, name);
-    if (kind === 'old') await rename(session, incoming, `${name}_shadow`);
-    if (!isCoveredByLog) await dropSchema(session, name);
-    else if (live !== undefined) await rename(session, name, `${name}_old`);
-    await rename(session, `${name}_shadow`, name);
-    await transferOwnership(session, `${name}_old`);
-    await session.query({
+    const isSame = isEqual && place === live?.place && !(await projection.cleanUp?.isNeeded(db, incoming));
+    if (live !== undefined) await lockTables(db, clock, projection, name);
+    if (kind === 'old') await rename(db, incoming, `${name}_shadow`);
+    if (!isCoveredByLog) await dropSchema(db, name);
+    else if (live !== undefined) await rename(db, name, `${name}_old`);
+    await rename(db, `${name}_shadow`, name);
+    await transferOwnership(db, `${name}_old`);
+    await db.query({
       text: 'update starling.checkpoints set epoch = $2::bigint + $4, generation = $3::bigint + $4 where projection = $1',
       values: [name, live?.epoch ?? 0, live?.generation ?? 0, isSame ? 0 : 1],
     });
@@ -71,40 +71,40 @@ export async function swapIn(
 }
 
 /** Does the potentially slow steps that block neither readers nor the runner. */
-async function prepare(session: Session, projection: Projection, kind: Incoming['kind']): Promise<void> {
+async function prepare(db: Queryable, projection: Projection, kind: Incoming['kind']): Promise<void> {
   const name = projection.schema;
-  const hasLive = (await findCheckpoint(session, name)) !== undefined;
+  const hasLive = (await findCheckpoint(db, name)) !== undefined;
   // A replay that was killed may have left a shadow.
-  if (kind === 'old') await dropSchema(session, `${name}_shadow`);
-  else if (hasLive) await dropSchema(session, `${name}_old`);
+  if (kind === 'old') await dropSchema(db, `${name}_shadow`);
+  else if (hasLive) await dropSchema(db, `${name}_old`);
   // Take these locks early, because autovacuum releases a table only after a lock request has waited for a second.
-  await session.query({ text: `lock table ${tablesOf(projection, `${name}_${kind}`)} in access exclusive mode` });
-  if (hasLive) await session.query({ text: `lock table ${tablesOf(projection, name)} in share update exclusive mode` });
-  await transferOwnership(session, `${name}_${kind}`);
+  await db.query({ text: `lock table ${tablesOf(projection, `${name}_${kind}`)} in access exclusive mode` });
+  if (hasLive) await db.query({ text: `lock table ${tablesOf(projection, name)} in share update exclusive mode` });
+  await transferOwnership(db, `${name}_${kind}`);
 }
 
 const tablesOf = ({ tables }: Projection, schema: SchemaName) => tables.map((table) => `${schema}.${table.name}`).join(', ');
 
-async function rename(session: Session, from: SchemaName, to: SchemaName): Promise<void> {
-  await session.query({ text: `alter schema ${from} rename to ${to}` });
-  await session.query({ text: 'update starling.checkpoints set projection = $2 where projection = $1', values: [from, to] });
+async function rename(db: Queryable, from: SchemaName, to: SchemaName): Promise<void> {
+  await db.query({ text: `alter schema ${from} rename to ${to}` });
+  await db.query({ text: 'update starling.checkpoints set projection = $2 where projection = $1', values: [from, to] });
 }
 
 /**
  * Waits for running queries and blocks new ones during the swap, so that no page combines old rows with the new checkpoint.
  * Queries lock their tables in arbitrary order, so this backs off before PostgreSQL would detect a deadlock.
  */
-async function lockTables(session: Session, clock: Clock, projection: Projection, schema: SchemaName): Promise<void> {
+async function lockTables(db: Queryable, clock: Clock, projection: Projection, schema: SchemaName): Promise<void> {
   const tables = tablesOf(projection, schema);
   for (let attempts = 1; ; attempts += 1) {
-    await session.query({ text: `savepoint before_lock; set local lock_timeout = ${swapLockMs + attempts}` });
+    await db.query({ text: `savepoint before_lock; set local lock_timeout = ${swapLockMs + attempts}` });
     try {
-      await session.query({ text: `lock table ${tables} in access exclusive mode` });
-      await session.query({ text: `release savepoint before_lock; set local lock_timeout = ${databaseLockMs}` });
+      await db.query({ text: `lock table ${tables} in access exclusive mode` });
+      await db.query({ text: `release savepoint before_lock; set local lock_timeout = ${databaseLockMs}` });
       return;
     } catch (cause) {
       if (!(cause instanceof DatabaseUnavailable) || attempts === swapLockAttemptsMax) throw cause;
-      await session.query({ text: 'rollback to savepoint before_lock' });
+      await db.query({ text: 'rollback to savepoint before_lock' });
       await clock.sleep(swapPauseMs);
     }
   }

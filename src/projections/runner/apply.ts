@@ -1,8 +1,8 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import { advanceCheckpoint, rethrowFenceError, FenceLost } from './checkpoints.ts';
 import { DatabaseUnavailable, runAll } from '../postgres/database.ts';
-import type { Database, Session } from '../postgres/database.ts';
-import { placeOfEvent } from '../../events/position.ts';
+import type { Database, Queryable } from '../postgres/database.ts';
+import { packEventPosition } from '../../events/position.ts';
 import type { Projection, SchemaName, WriteRows } from '../projection.ts';
 
 /** An event could not be applied. All earlier commits have been applied. */
@@ -25,7 +25,7 @@ export function applyCommits(
   writer: SchemaWriter,
   commits: readonly RecordedCommit[],
 ): Promise<void> {
-  return applyOrBisect(database, writer, commits, (subset) => (session) => projection.write(session, writer.schema, subset));
+  return applyOrBisect(database, writer, commits, (subset) => (db) => projection.write(db, writer.schema, subset));
 }
 
 /** The planner's row estimate for an array parameter. Generic plans suit batches up to this size. */
@@ -39,7 +39,7 @@ export async function writeUpTo(
   write: WriteRows,
   isSmall = false,
 ): Promise<void> {
-  const to = String(placeOfEvent(last.commit, last.events.length - 1));
+  const to = String(packEventPosition(last.commit, last.events.length - 1));
   await inFencedTransaction(database, writer, to, isSmall, write);
   writer.place = to;
 }
@@ -47,7 +47,7 @@ export async function writeUpTo(
 /** Returns false when nothing is left to clean up. @throws {FenceLost} @throws {DatabaseUnavailable} */
 export async function cleanUpStep(database: Database, { cleanUp }: Projection, writer: SchemaWriter): Promise<boolean> {
   if (cleanUp === undefined || writer.place === null) return false;
-  return inFencedTransaction(database, writer, writer.place, false, (session) => cleanUp.step(session, writer.schema));
+  return inFencedTransaction(database, writer, writer.place, false, (db) => cleanUp.step(db, writer.schema));
 }
 
 function inFencedTransaction<T>(
@@ -55,12 +55,12 @@ function inFencedTransaction<T>(
   writer: SchemaWriter,
   to: string,
   isSmall: boolean,
-  work: (session: Session) => Promise<T>,
+  work: (db: Queryable) => Promise<T>,
 ): Promise<T> {
   return database
-    .transaction({ synchronousCommit: false, deferring: true, isSmall }, async (session) => {
-      await runAll(session, [advanceCheckpoint(writer, writer.place, to)]);
-      return work(session);
+    .transaction({ synchronousCommit: false, deferring: true, isSmall }, async (db) => {
+      await runAll(db, [advanceCheckpoint(writer, writer.place, to)]);
+      return work(db);
     })
     .catch((cause: unknown) => rethrowFenceError(writer.schema, cause));
 }

@@ -2,9 +2,9 @@ import { confirmedEnd } from '../../events/confirmed-end.ts';
 import { LogCorrupt } from '../../events/event-log.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import type { LogId } from '../../events/ids.ts';
-import { positionOf, positionOrNull } from '../../events/position.ts';
+import { unpackPosition, positionOrNull } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
-import type { Database, Session, Write } from '../postgres/database.ts';
+import type { Database, Queryable, Write } from '../postgres/database.ts';
 import { transferOwnership } from '../owner.ts';
 import { inSchema } from '../tables/table-sql.ts';
 import { tableSql } from '../projection.ts';
@@ -45,8 +45,8 @@ export class FenceLost extends Error {
 }
 
 /** @throws {DatabaseOfAnotherLog} with a suggested fix. */
-export async function assertDatabaseOfLog(session: Session, logId: LogId): Promise<void> {
-  const all = await session.query<{ log_id: string; projection: SchemaName }>({
+export async function assertDatabaseOfLog(db: Queryable, logId: LogId): Promise<void> {
+  const all = await db.query<{ log_id: string; projection: SchemaName }>({
     text: 'select log_id, projection from starling.checkpoints order by projection',
   });
   const other = all.find(({ log_id: id }) => id !== logId);
@@ -63,25 +63,25 @@ export async function assertDatabaseOfLog(session: Session, logId: LogId): Promi
  * positions, the mismatch can no longer be detected.
  * @throws {DatabaseOfAnotherLog} @throws {DatabaseAheadOfLog} with a suggested fix.
  */
-export async function assertSameHistory(session: Session, log: EventLog, projections: readonly Projection[]): Promise<void> {
-  await assertDatabaseOfLog(session, log.id);
-  const lost = await findLostEnd(session, log, projections);
+export async function assertSameHistory(db: Queryable, log: EventLog, projections: readonly Projection[]): Promise<void> {
+  await assertDatabaseOfLog(db, log.id);
+  const lost = await findLostEnd(db, log, projections);
   if (lost !== undefined) throw lost;
 }
 
 /** Returns an error if a checkpoint is past the end of the log. @throws {DatabaseUnavailable} @throws {LogUnavailable} */
 export async function findLostEnd(
-  session: Session,
+  db: Queryable,
   log: EventLog,
   projections: readonly Projection[],
 ): Promise<DatabaseAheadOfLog | undefined> {
-  const [furthest] = await session.query<{ place: string | null }>({
+  const [furthest] = await db.query<{ place: string | null }>({
     name: 'find furthest checkpoint',
     text: 'select max(place) as place from starling.checkpoints where projection = any($1)',
     values: [projections.map(({ schema }) => schema)],
   });
   if (furthest?.place == null) return undefined;
-  const applied = positionOf(log.id, furthest.place);
+  const applied = unpackPosition(log.id, furthest.place);
   // Any replica of the log can serve this lookup, so the common case needs no leader.
   if (await hasCommit(log, applied)) return undefined;
   const end = (await confirmedEnd(log))?.position.commit ?? 0;
@@ -102,8 +102,8 @@ async function hasCommit(log: EventLog, position: Position): Promise<boolean> {
   }
 }
 
-export async function findCheckpoint(session: Session, schema: SchemaName): Promise<Checkpoint | undefined> {
-  const rows = await session.query<Checkpoint>({
+export async function findCheckpoint(db: Queryable, schema: SchemaName): Promise<Checkpoint | undefined> {
+  const rows = await db.query<Checkpoint>({
     name: 'find-checkpoint',
     text: 'select projection, log_id, version, epoch, generation, place from starling.checkpoints where projection = $1',
     values: [schema],
@@ -112,23 +112,23 @@ export async function findCheckpoint(session: Session, schema: SchemaName): Prom
 }
 
 /** Deletes the checkpoint of a schema that was dropped, so that it is rebuilt from the start. */
-export async function deleteOrphanedCheckpoint(session: Session, schema: SchemaName): Promise<void> {
-  await session.query({ text: 'delete from starling.checkpoints where projection = $1 and to_regnamespace($1) is null', values: [schema] });
+export async function deleteOrphanedCheckpoint(db: Queryable, schema: SchemaName): Promise<void> {
+  await db.query({ text: 'delete from starling.checkpoints where projection = $1 and to_regnamespace($1) is null', values: [schema] });
 }
 
 /** Creates a projection's schema, the tables in `sql`, and an empty checkpoint. */
 export async function createSchema(
-  session: Session,
+  db: Queryable,
   projection: Projection,
   schema: SchemaName,
   logId: LogId,
   sql: readonly string[],
 ): Promise<void> {
-  await rejectForeignSchema(session, schema);
-  await session.query({ text: `create schema ${schema}` });
-  await session.query({ text: inSchema(sql.join(';\n'), schema) });
-  await transferOwnership(session, schema);
-  await session.query({
+  await rejectForeignSchema(db, schema);
+  await db.query({ text: `create schema ${schema}` });
+  await db.query({ text: inSchema(sql.join(';\n'), schema) });
+  await transferOwnership(db, schema);
+  await db.query({
     text: 'insert into starling.checkpoints (projection, log_id, version, epoch) values ($1, $2, $3, 0)',
     values: [schema, logId, projection.version],
   });
@@ -138,9 +138,9 @@ export async function createSchema(
  * Fails if the schema exists without a checkpoint. It then belongs to another application, or remained when the `starling` schema was
  * dropped.
  */
-export async function rejectForeignSchema(session: Session, schema: SchemaName): Promise<void> {
-  const taken = await session.query({ text: 'select from pg_namespace where nspname = $1', values: [schema] });
-  if (taken.length === 0 || (await findCheckpoint(session, schema)) !== undefined) return;
+export async function rejectForeignSchema(db: Queryable, schema: SchemaName): Promise<void> {
+  const taken = await db.query({ text: 'select from pg_namespace where nspname = $1', values: [schema] });
+  if (taken.length === 0 || (await findCheckpoint(db, schema)) !== undefined) return;
   throw new Error(
     `this database has a schema "${schema}" that has no Starling checkpoint: rename or drop it, or give Starling its own database`,
   );
@@ -150,34 +150,34 @@ export async function rejectForeignSchema(session: Session, schema: SchemaName):
 export const replayLock = 7_254_113_003;
 
 /** Serializes creating, swapping and claiming schemas. The lock is held until the transaction ends. */
-export async function lockSchemas(session: Session): Promise<void> {
-  await session.query({ text: `select pg_advisory_xact_lock(7254113002)` });
+export async function lockSchemas(db: Queryable): Promise<void> {
+  await db.query({ text: `select pg_advisory_xact_lock(7254113002)` });
 }
 
 /** Drops the schemas of older versions. Call this only when no node in the cluster reads them any more. */
 export async function dropOutdated(database: Database, projections: readonly Projection[]): Promise<void> {
-  await database.transaction({}, async (session) => {
-    await lockSchemas(session);
-    const found = await session.query<{ projection: string }>({
+  await database.transaction({}, async (db) => {
+    await lockSchemas(db);
+    const found = await db.query<{ projection: string }>({
       text: 'delete from starling.checkpoints where projection = any($1) returning projection',
       values: [projections.flatMap(({ formerSchemas = [] }) => formerSchemas).flatMap((name) => [name, `${name}_shadow`, `${name}_old`])],
     });
-    for (const { projection } of found) await session.query({ text: `drop schema if exists ${projection} cascade` });
+    for (const { projection } of found) await db.query({ text: `drop schema if exists ${projection} cascade` });
   });
 }
 
 /** Creates the live schema if it does not exist. @throws {DatabaseOfAnotherLog} @throws {ProjectionOutdated} */
 export async function ensureLive(database: Database, projection: Projection, logId: LogId): Promise<void> {
-  await database.transaction({}, (session) => ensure(session, projection, logId));
+  await database.transaction({}, (db) => ensure(db, projection, logId));
 }
 
-async function ensure(session: Session, projection: Projection, logId: LogId): Promise<void> {
-  await lockSchemas(session);
-  await assertDatabaseOfLog(session, logId);
-  await deleteOrphanedCheckpoint(session, projection.schema);
-  const found = await findCheckpoint(session, projection.schema);
+async function ensure(db: Queryable, projection: Projection, logId: LogId): Promise<void> {
+  await lockSchemas(db);
+  await assertDatabaseOfLog(db, logId);
+  await deleteOrphanedCheckpoint(db, projection.schema);
+  const found = await findCheckpoint(db, projection.schema);
   if (found === undefined) {
-    await createSchema(session, projection, projection.schema, logId, projection.tables.map(tableSql));
+    await createSchema(db, projection, projection.schema, logId, projection.tables.map(tableSql));
   } else if (found.version !== projection.version) {
     throw new ProjectionOutdated(
       `the rows of ${projection.name} have version ${found.version}, but this Starling uses version ${projection.version}: run "npx starling replay ${projection.name}"`,
@@ -191,14 +191,14 @@ async function ensure(session: Session, projection: Projection, logId: LogId): P
  * @throws {DatabaseOfAnotherLog} @throws {ProjectionOutdated}
  */
 export async function claim(database: Database, projection: Projection, logId: LogId, nodeId: string): Promise<Checkpoint | undefined> {
-  return database.transaction({}, async (session) => {
-    await ensure(session, projection, logId);
-    const leased = await session.query({
+  return database.transaction({}, async (db) => {
+    await ensure(db, projection, logId);
+    const leased = await db.query({
       text: 'select from starling.leases where projection = $1 and node_id = $2 for share',
       values: [projection.schema, nodeId],
     });
     if (leased.length === 0) return undefined;
-    const rows = await session.query<Checkpoint>({
+    const rows = await db.query<Checkpoint>({
       text: 'update starling.checkpoints set epoch = epoch + 1 where projection = $1 returning *',
       values: [projection.schema],
     });
@@ -230,8 +230,8 @@ export const checkpointChannel = 'starling_checkpoints';
 export const swapped = 'swapped';
 
 /** Call this inside the transaction that swaps the live schema. */
-export async function notifySwap(session: Session): Promise<void> {
-  await session.query({ text: `notify ${checkpointChannel}, '${swapped}'` });
+export async function notifySwap(db: Queryable): Promise<void> {
+  await db.query({ text: `notify ${checkpointChannel}, '${swapped}'` });
 }
 
 /**
@@ -267,14 +267,14 @@ export interface Positions {
   parseNotification?(payload: string): { readonly projection: ProjectionName; readonly position: Position } | undefined;
 }
 
-export function positionsOf(session: Session, logId: LogId, projections: readonly Projection[]): Positions {
+export function positionsOf(db: Queryable, logId: LogId, projections: readonly Projection[]): Positions {
   const schemas = new Map(projections.map(({ name, schema }) => [name, schema]));
   return {
-    position: async (name) => positionOrNull(logId, (await findCheckpoint(session, schemas.get(name)!))?.place ?? null),
+    position: async (name) => positionOrNull(logId, (await findCheckpoint(db, schemas.get(name)!))?.place ?? null),
     parseNotification(payload) {
       const [, schema, place] = /^(\w+) (\d{1,16})$/.exec(payload) ?? [];
       const found = projections.find((projection) => projection.schema === schema);
-      return found && { projection: found.name, position: positionOf(logId, place!) };
+      return found && { projection: found.name, position: unpackPosition(logId, place!) };
     },
   };
 }

@@ -52,7 +52,7 @@ export interface LeaseOptions {
   readonly logger: Logger;
   describe(): LeaseReport;
   /** Returns whether this node is partitioned from the cluster, in which case it leaves the lease to other nodes. */
-  isCutOff(): boolean;
+  isPartitioned(): boolean;
 }
 
 /**
@@ -60,8 +60,8 @@ export interface LeaseOptions {
  * {DatabaseUnavailable}
  */
 export async function acquireLease(options: LeaseOptions): Promise<Lease | undefined> {
-  const { database, projection, nodeId, clock, logger, isCutOff } = options;
-  if (isCutOff()) return undefined;
+  const { database, projection, nodeId, clock, logger, isPartitioned } = options;
+  if (isPartitioned()) return undefined;
   const before = await takeOver(options);
   if (before === 'held') return undefined;
   if (before !== undefined && before !== nodeId) {
@@ -92,7 +92,7 @@ export async function acquireLease(options: LeaseOptions): Promise<Lease | undef
     while (!done.aborted) {
       await clock.sleep(leaseRenewMs, done);
       if (done.aborted) return;
-      if (!isCutOff()) await tryToRenew();
+      if (!isPartitioned()) await tryToRenew();
       else {
         logger.warn({}, 'this node is partitioned; giving up the projection lease');
         lost.abort();
@@ -119,22 +119,22 @@ export async function acquireLease(options: LeaseOptions): Promise<Lease | undef
 
 /** Takes the lease and returns its previous holder, if any. Returns `held` if a live node has it, or the rows have a different version. */
 async function takeOver({ database, projection, version, nodeId }: LeaseOptions): Promise<string | undefined> {
-  return database.transaction({}, async (session) => {
-    const others = await session.query({
+  return database.transaction({}, async (db) => {
+    const others = await db.query({
       text: 'select from starling.checkpoints where projection = $1 and version <> $2',
       values: [projection, version],
     });
     if (others.length > 0) return 'held';
     const seen = `exists (select from pg_stat_activity where application_name = $1 and datname = current_database())`;
-    const [self] = await session.query<{ seen: boolean }>({ text: `select ${seen} as seen`, values: [sessionName(nodeId)] });
+    const [self] = await db.query<{ seen: boolean }>({ text: `select ${seen} as seen`, values: [sessionName(nodeId)] });
     const values = [projection, nodeId, leaseMs, self!.seen];
-    const inserted = await session.query({
+    const inserted = await db.query({
       text: `insert into starling.leases (projection, node_id, expires_at, seen) values ($1, $2, clock_timestamp() + $3 * interval '1 ms', $4)
              on conflict do nothing returning 1`,
       values,
     });
     if (inserted.length > 0) return undefined;
-    const [found] = await session.query<{ node_id: string; expired: boolean; seen: boolean }>({
+    const [found] = await db.query<{ node_id: string; expired: boolean; seen: boolean }>({
       // An expiry far in the future was written while the clock was ahead, so treat it as expired.
       text: `select node_id, expires_at not between clock_timestamp() and clock_timestamp() + 2 * $2 * interval '1 ms' as expired, seen
              from starling.leases where projection = $1 for update`,
@@ -142,10 +142,10 @@ async function takeOver({ database, projection, version, nodeId }: LeaseOptions)
     });
     const { node_id: holder, expired } = found!;
     if (holder !== nodeId && !expired) {
-      const [alive] = await session.query<{ seen: boolean }>({ text: `select ${seen} as seen`, values: [sessionName(holder)] });
+      const [alive] = await db.query<{ seen: boolean }>({ text: `select ${seen} as seen`, values: [sessionName(holder)] });
       if (!found!.seen || alive!.seen) return 'held';
     }
-    await session.query({
+    await db.query({
       text: `update starling.leases set node_id = $2, expires_at = clock_timestamp() + $3 * interval '1 ms', seen = $4, stopped_by = null
              where projection = $1`,
       values,

@@ -32,7 +32,7 @@ export interface ProjectionOptions {
   /** Returns whether a request may currently be waiting for the projection. Defaults to always true. */
   readonly isAwaited?: (projection: ProjectionName) => boolean;
   /** Returns whether this node is partitioned from the cluster. */
-  readonly isCutOff?: () => boolean;
+  readonly isPartitioned?: () => boolean;
 }
 
 /** The mutable state of a runner. The state machine itself is in runner.ts. */

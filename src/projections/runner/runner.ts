@@ -102,7 +102,7 @@ async function standBy(runner: Runner): Promise<State> {
 }
 
 function tryAcquireLease(runner: Runner): Promise<Lease | undefined> {
-  const { database, projection, nodeId, clock, logger, isCutOff = () => false } = runner;
+  const { database, projection, nodeId, clock, logger, isPartitioned = () => false } = runner;
   const describe = () => ({ eventsPerSecond: runner.rate.perSecond(), stoppedBy: runner.stoppedBy });
   return acquireLease({
     database,
@@ -112,7 +112,7 @@ function tryAcquireLease(runner: Runner): Promise<Lease | undefined> {
     clock,
     logger,
     describe,
-    isCutOff,
+    isPartitioned,
   });
 }
 

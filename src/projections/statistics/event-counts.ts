@@ -2,7 +2,7 @@ import type { SchemaName } from '../projection.ts';
 import type { EventType } from '../../events/event-types.ts';
 import type { RunId } from '../../events/ids.ts';
 import { plainArray } from '../postgres/database.ts';
-import type { Session } from '../postgres/database.ts';
+import type { Queryable } from '../postgres/database.ts';
 import { inSchema } from '../tables/table-sql.ts';
 import { sqlOf } from '../tables/table.ts';
 import type { EventOfRun } from './runs.ts';
@@ -31,9 +31,9 @@ interface Second {
 }
 
 /** Adds events to the per-second and per-run counts, skipping any that were already counted. */
-export async function countEvents(session: Session, schema: SchemaName, events: readonly EventOfRun[]): Promise<void> {
+export async function countEvents(db: Queryable, schema: SchemaName, events: readonly EventOfRun[]): Promise<void> {
   const counted = groupBySecond(events);
-  const known = await session.query<{ run_id: string; second: string; type: string; place: string }>({
+  const known = await db.query<{ run_id: string; second: string; type: string; place: string }>({
     name: `${schema} last-counted`,
     text: inSchema(
       `select known.run_id, known.second, known.type, known.place
@@ -49,7 +49,7 @@ export async function countEvents(session: Session, schema: SchemaName, events: 
     return places.length > 0 ? [{ ...each, places }] : [];
   });
   if (added.length === 0) return;
-  await session.query({
+  await db.query({
     name: `${schema} count-events`,
     text: inSchema(adding, schema),
     values: [...keysOf(added), plainArray(added.map(({ places }) => places.length)), plainArray(added.map(({ places }) => places.at(-1)!))],

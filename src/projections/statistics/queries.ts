@@ -1,9 +1,9 @@
 import type { LogId, RunId } from '../../events/ids.ts';
-import { positionOf, positionOrNull } from '../../events/position.ts';
+import { unpackPosition, positionOrNull } from '../../events/position.ts';
 import { readPage } from '../pages.ts';
 import type { List, Page, PageRange, Rows } from '../pages.ts';
 import { plainArray } from '../postgres/database.ts';
-import type { Session } from '../postgres/database.ts';
+import type { Queryable } from '../postgres/database.ts';
 import type { Position } from '../../events/position.ts';
 
 // A fast clock may have produced timestamps in the future. So a run's start is capped at its earliest event, and an open run's end at the
@@ -39,7 +39,7 @@ const runRows: Rows<RunColumns, RunRow> = {
       label: found.label,
       startedAt: Number(found.started_at),
       endedAt: found.ended_at === null ? null : Number(found.ended_at),
-      position: positionOf(logId, found.place),
+      position: unpackPosition(logId, found.place),
       amount: found.by_type.reduce((sum, { amount }) => sum + amount, 0),
       elapsedSeconds,
       byType: found.by_type.map(({ type, amount, peak }) => ({
@@ -59,13 +59,13 @@ const allRuns: List = {
 };
 
 /** Lists runs, newest first. */
-export function readRuns(session: Session, logId: LogId, range: PageRange): Promise<Page<RunRow>> {
-  return readPage(session, logId, allRuns, runRows, range);
+export function readRuns(db: Queryable, logId: LogId, range: PageRange): Promise<Page<RunRow>> {
+  return readPage(db, logId, allRuns, runRows, range);
 }
 
 /** Returns the runs in the order of `ids`, with null for an unknown id. */
-export async function findRunsById(session: Session, logId: LogId, ids: readonly RunId[]): Promise<(RunRow | null)[]> {
-  const found = await session.query<RunColumns>({
+export async function findRunsById(db: Queryable, logId: LogId, ids: readonly RunId[]): Promise<(RunRow | null)[]> {
+  const found = await db.query<RunColumns>({
     name: 'runs-by-id',
     text: `select ${runRows.columns} from statistics.runs ${runRows.from} where run.id = any($1::uuid[])`,
     values: [plainArray(ids)],
@@ -76,10 +76,10 @@ export async function findRunsById(session: Session, logId: LogId, ids: readonly
 
 /** Returns the totals across all runs. */
 export async function readTotals(
-  session: Session,
+  db: Queryable,
   logId: LogId,
 ): Promise<{ amount: number; elapsedSeconds: number; position: Position | null }> {
-  const [found] = await session.query<{ amount: string; elapsed_ms: string; read_at: string | null }>({
+  const [found] = await db.query<{ amount: string; elapsed_ms: string; read_at: string | null }>({
     name: 'totals',
     text: `
       select

@@ -2,9 +2,9 @@ import type { SchemaName } from '../projection.ts';
 import type { RecordedCommit } from '../../events/event-log.ts';
 import type { EventType } from '../../events/event-types.ts';
 import type { RunId } from '../../events/ids.ts';
-import { placeOfEvent } from '../../events/position.ts';
+import { packEventPosition } from '../../events/position.ts';
 import { plainArray } from '../postgres/database.ts';
-import type { Session } from '../postgres/database.ts';
+import type { Queryable } from '../postgres/database.ts';
 import { inSchema } from '../tables/table-sql.ts';
 import { sqlOf } from '../tables/table.ts';
 
@@ -44,36 +44,36 @@ export function eventsOfRuns(commits: readonly RecordedCommit[], before: RunId |
     for (const [index, event] of events.entries()) {
       if (event.type === 'RunStarted') run = event.runId;
       else if (event.type !== 'RunEnded' && run !== undefined)
-        found.push({ run, type: event.type, time, place: placeOfEvent(commit, index) });
+        found.push({ run, type: event.type, time, place: packEventPosition(commit, index) });
     }
   }
   return found;
 }
 
 /** Returns the last run that started before a commit. It searches by place, so that reapplied commits are assigned to the same run. */
-export async function findRunBefore(session: Session, schema: SchemaName, commit: number): Promise<RunId | undefined> {
-  const [run] = await session.query<{ id: RunId }>({
+export async function findRunBefore(db: Queryable, schema: SchemaName, commit: number): Promise<RunId | undefined> {
+  const [run] = await db.query<{ id: RunId }>({
     name: `${schema} run-before`,
     text: inSchema('select id from schema.runs where place < $1 order by place desc limit 1', schema),
-    values: [placeOfEvent(commit, 0)],
+    values: [packEventPosition(commit, 0)],
   });
   return run?.id;
 }
 
-export async function startAndEndRuns(session: Session, schema: SchemaName, commits: readonly RecordedCommit[]): Promise<void> {
+export async function startAndEndRuns(db: Queryable, schema: SchemaName, commits: readonly RecordedCommit[]): Promise<void> {
   for (const { commit, time, events } of commits) {
     for (const [index, event] of events.entries()) {
       if (event.type === 'RunStarted') {
-        await session.query({
+        await db.query({
           text: inSchema(
             'insert into schema.runs (id, place, started_at, label) values ($1, $2, $3, $4) on conflict (id) do nothing',
             schema,
           ),
-          values: [event.runId, placeOfEvent(commit, index), time, event.label],
+          values: [event.runId, packEventPosition(commit, index), time, event.label],
         });
       } else if (event.type === 'RunEnded') {
         // If a run is ended twice, the first time wins.
-        await session.query({
+        await db.query({
           text: inSchema('update schema.runs set ended_at = $2 where id = $1 and ended_at is null', schema),
           values: [event.runId, event.endedAt],
         });
@@ -82,10 +82,10 @@ export async function startAndEndRuns(session: Session, schema: SchemaName, comm
   }
 }
 
-export async function recordLastEvents(session: Session, schema: SchemaName, events: readonly EventOfRun[]): Promise<void> {
+export async function recordLastEvents(db: Queryable, schema: SchemaName, events: readonly EventOfRun[]): Promise<void> {
   const last = new Map<RunId, number>();
   for (const { run, time } of events) last.set(run, Math.max(time, last.get(run) ?? time));
-  await session.query({
+  await db.query({
     name: `${schema} note-last-events`,
     text: inSchema(
       `update schema.runs set last_event_at = greatest(last_event_at, last.time)

@@ -2,7 +2,7 @@ import type { RecordedCommit } from '../../events/event-log.ts';
 import { userOfStream } from '../../events/ids.ts';
 import { runAll } from '../postgres/database.ts';
 import type { Write } from '../postgres/database.ts';
-import { placeOfEvent } from '../../events/position.ts';
+import { packEventPosition } from '../../events/position.ts';
 import type { Loader, Projection, SchemaName } from '../projection.ts';
 import { completeSql, createAppend } from './append-rows.ts';
 import { countAllSql, countsOf } from './count-sql.ts';
@@ -112,7 +112,7 @@ function createFold(tables: readonly Table[], tablesByEvent = indexByEventType(t
       const user = userOfStream(stream);
       if (user === undefined) return;
       for (const [index, event] of events.entries()) {
-        const context = { user, time, place: placeOfEvent(commit, index) };
+        const context = { user, time, place: packEventPosition(commit, index) };
         for (const table of tablesByEvent.get(event.type) ?? []) {
           let rows = folds.get(table);
           if (rows === undefined) folds.set(table, (rows = createRowFold(table)));

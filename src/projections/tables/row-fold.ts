@@ -1,5 +1,5 @@
 import { runAll } from '../postgres/database.ts';
-import type { Session } from '../postgres/database.ts';
+import type { Queryable } from '../postgres/database.ts';
 import type { SchemaName } from '../projection.ts';
 import { countsOf } from './count-sql.ts';
 import { writeRows } from './table-sql.ts';
@@ -80,7 +80,7 @@ function forEachRow(
  * not in the log.
  */
 export async function applyRemovals(
-  session: Session,
+  db: Queryable,
   schema: SchemaName,
   tables: readonly Table[],
   events: readonly { readonly event: DomainEvent; readonly about: EventContext }[],
@@ -91,5 +91,5 @@ export async function applyRemovals(
     for (const { event, about } of events) fold.add(event, about);
     return writeRows(schema, table, { ...fold.take(), added: [] }, counts);
   });
-  await runAll(session, statements);
+  await runAll(db, statements);
 }

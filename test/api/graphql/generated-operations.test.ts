@@ -39,7 +39,7 @@ const known = {
   positions: ['none'],
   passwords: ['wrong password', password],
 };
-const signedOut: ClientInfo = { handle: '', token: undefined };
+const loggedOut: ClientInfo = { handle: '', token: undefined };
 const friend: ClientInfo = { handle: 'friend', token: undefined };
 const stranger: ClientInfo = { handle: 'stranger', token: undefined, isBlocked: true };
 const revoked: ClientInfo = { handle: 'revoked', token: undefined };
@@ -113,7 +113,7 @@ test(`any query and mutation, as anybody ${again}`, async () => {
   const asked = new Set<string>();
   for (let count = 0; count < operationCount; count += 1) {
     const kind: OperationKind = random.float() < 0.6 ? 'query' : 'mutation';
-    const clientInfo = oneOf([signedOut, friend, friend, stranger, stranger, stranger, revoked], random);
+    const clientInfo = oneOf([loggedOut, friend, friend, stranger, stranger, stranger, revoked], random);
     const operation = generateOperation(schema, kind, known, random);
     const answer = await gqlResponse(url, operation.query, operation.variables, clientInfo.token);
     check(clientInfo, operation, answer);
@@ -142,7 +142,7 @@ test.each(['query', 'mutation', 'subscription'] as const)(
   async (kind) => {
     const own = Object.keys(schema.getRootType(kind as never)!.getFields()).filter((field) => !open.has(field));
     expect(own.length).toBeGreaterThan(3);
-    for (const { handle, token } of kind === 'subscription' ? [signedOut] : [signedOut, revoked])
+    for (const { handle, token } of kind === 'subscription' ? [loggedOut] : [loggedOut, revoked])
       for (const field of own) {
         let refused = '';
         // Some arguments are refused before anybody looks who asks.
@@ -187,7 +187,7 @@ test(`any subscription, as anybody, while its token is revoked ${again}`, async 
   for (const clientInfo of [friend, stranger]) await renew(clientInfo);
   const over = new Map<ClientInfo, boolean>();
   let pushed = 0;
-  const clients = [signedOut, friend, stranger].map((clientInfo) => {
+  const clients = [loggedOut, friend, stranger].map((clientInfo) => {
     const connectionParams = clientInfo.token === undefined ? {} : { authorization: `Bearer ${clientInfo.token}` };
     const client = createClient({
       url: `${url.replace('http', 'ws')}/graphql`,

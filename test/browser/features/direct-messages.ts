@@ -20,7 +20,7 @@ export function messages(stage: () => Stage): void {
 
   async function open({ token }: UserClient, url: string, options: Parameters<Windows['open']>[0]): Promise<Window> {
     const window = await windows.open(options);
-    await window.signIn(system.urls[0], token);
+    await window.logInWithToken(system.urls[0], token);
     await window.goto(url);
     return window;
   }

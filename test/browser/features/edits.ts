@@ -20,7 +20,7 @@ export function edits(stage: () => Stage): void {
 
   async function open({ token }: UserClient, width: number): Promise<Window> {
     const window = await windows.open({ viewport: { width, height: 800 } });
-    await window.signIn(system.urls[0], token);
+    await window.logInWithToken(system.urls[0], token);
     await window.goto(system.urls[0]);
     return window;
   }

@@ -19,7 +19,7 @@ export function filters(stage: () => Stage): void {
       await section.getByText('Add filter').waitFor();
       return reader.get('/api/v2/filters');
     };
-    await window.signIn(url, reader.token);
+    await window.logInWithToken(url, reader.token);
     await window.goto(url);
     await window.getByText('Filtered: Spoilers').waitFor();
     expect(await window.locator('#app').innerHTML()).not.toContain('a dream');

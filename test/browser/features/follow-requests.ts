@@ -16,7 +16,7 @@ export function privateAccounts(stage: () => Stage): void {
     const [url] = system.urls;
     async function open({ token }: UserClient, width: number, path: string): Promise<Window> {
       const window = await windows.open({ viewport: { width, height: 800 } });
-      await window.signIn(system.urls[0], token);
+      await window.logInWithToken(system.urls[0], token);
       await window.goto(`${url}${path}`);
       return window;
     }

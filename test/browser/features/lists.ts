@@ -24,7 +24,7 @@ export function lists(stage: () => Stage): void {
     ({ system, windows } = stage());
     [me, gull, tern] = await signUp(system.urls[0], 'keeper', 'gull', 'tern');
     window = await windows.open({ viewport: { width: 390, height: 800 } });
-    await window.signIn(system.urls[0], me.token);
+    await window.logInWithToken(system.urls[0], me.token);
   });
 
   test('a followed hashtag brings a stranger home', async () => {

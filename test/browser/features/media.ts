@@ -26,7 +26,7 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
   }
   async function arrive(handle: string, path: string, options?: Parameters<Windows['open']>[0]) {
     const [{ token }, window] = await Promise.all([register(gateway, handle), open(options)]);
-    await window.signIn(site, token);
+    await window.logInWithToken(site, token);
     await window.goto(site + path);
     return Object.assign(window, { token });
   }

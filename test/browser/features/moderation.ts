@@ -35,7 +35,7 @@ export function moderation(stage: () => Stage): void {
   async function open(path?: string, handle?: string, { width = 390, locale = '' } = {}): Promise<Window> {
     const [url] = system.urls;
     const window = await windows.open({ viewport: { width, height: 844 }, ...(locale && { locale }) });
-    if (handle) await window.signIn(system.urls[0], await tokenOf(url, handle));
+    if (handle) await window.logInWithToken(system.urls[0], await tokenOf(url, handle));
     if (path) await window.goto(url + path);
     return window;
   }

@@ -20,7 +20,7 @@ export function peace(stage: () => Stage): void {
   async function open(token: string, width: number): Promise<Window> {
     await system.caughtUp();
     const window = await windows.open({ viewport: { width, height: 800 } });
-    await window.signIn(system.urls[0], token);
+    await window.logInWithToken(system.urls[0], token);
     await window.goto(url);
     return window;
   }

@@ -29,7 +29,7 @@ export function writing(stage: () => Stage): void {
     await act('wren', 'follow', 'handle: "wr_friend"');
     root = (await act('wr_talker', 'createPost', 'text: "Who comes to the #regatta?"', 'post { id url }')).post;
     page = await windows.open({ viewport: { width: 390, height: 800 } });
-    await page.signIn(system.urls[0], tokens['wren']);
+    await page.logInWithToken(system.urls[0], tokens['wren']);
   });
 
   test('mentions, hashtags and emoji are completed, but only when asked', async () => {

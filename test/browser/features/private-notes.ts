@@ -15,7 +15,7 @@ export function privateNotes(stage: () => Stage): void {
       await window.getByRole('dialog').getByRole('textbox').fill(text);
       await button('Save').click();
     };
-    await window.signIn(url, author.token);
+    await window.logInWithToken(url, author.token);
     await window.goto(`${url}/@noted`);
 
     await button('Add private note').click();

@@ -21,7 +21,7 @@ export function threads(stage: () => Stage): void {
   async function arrive(handle: string, width: number): Promise<Person> {
     const { token } = await register(system.urls[0], handle);
     const window = await windows.open({ viewport: { width, height: 800 } });
-    await window.signIn(system.urls[0], token);
+    await window.logInWithToken(system.urls[0], token);
     return Object.assign(window, { token });
   }
   const act = async ({ token }: Person, field: string, input: string, fields = 'position') =>

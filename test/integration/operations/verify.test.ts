@@ -24,7 +24,7 @@ import { createWriter, handleOf, postIdOf, runIdOf } from '../projections/writer
 import type { Writer } from '../projections/writer.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import { createFindings, faultKinds } from '../../../src/operations/verify/findings.ts';
-import type { Database, Session, Statement } from '../../../src/projections/postgres/database.ts';
+import type { Database, Queryable, Statement } from '../../../src/projections/postgres/database.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
@@ -46,8 +46,8 @@ const needsCleanup = (database: Database) => networkProjection.cleanUp!.isNeeded
 const examplesOf = ({ faults }: Report) => faults.flatMap(({ examples }) => examples);
 
 /** Routes every statement inside a transaction through `query`. */
-function intercepted(database: Database, query: (statement: Statement, session: Session) => Promise<object[]>): Database {
-  const through = (session: Session) => ({ query: (statement) => query(statement, session) }) as Session;
+function intercepted(database: Database, query: (statement: Statement, session: Queryable) => Promise<object[]>): Database {
+  const through = (session: Queryable) => ({ query: (statement) => query(statement, session) }) as Queryable;
   return { ...database, transaction: (settings, work) => database.transaction(settings, (session) => work(through(session))) };
 }
 

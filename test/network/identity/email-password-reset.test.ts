@@ -44,7 +44,7 @@ const outcomeOf = async (...args: Parameters<typeof act>): Promise<string> => (a
 const requestReset = (account: string, at = url) => outcomeOf('requestPasswordReset', { account }, { at });
 const reset = (token: string, chosen = 'a new password', at = url) => outcomeOf('resetPassword', { token, password: chosen }, { at });
 const emailOf = (token: string) => gql(url, '{ email { address refused } unconfirmedEmail { address refused } }', {}, token);
-const isSignedIn = async (token: string) => (await gqlResponse(url, '{ viewer { id } }', {}, token)).errors.length === 0;
+const isLoggedIn = async (token: string) => (await gqlResponse(url, '{ viewer { id } }', {}, token)).errors.length === 0;
 const waitForEmptyQueue = () => eventually(async () => (await sql('select from starling.mails')).length === 0, 'the queue is empty');
 
 async function createUser(name: string, address = `${name}@example.org`, language = 'en') {
@@ -83,7 +83,7 @@ describe('a password reset', () => {
       { token: other.token, more: 'token user { handle }' },
     );
     expect(session.user.handle).toBe('m_ada');
-    expect(await Promise.all([ada, other, session].map((each) => isSignedIn(each.token)))).toEqual([false, true, true]);
+    expect(await Promise.all([ada, other, session].map((each) => isLoggedIn(each.token)))).toEqual([false, true, true]);
     expect((await smtp.next(ada.address)).subject).toBe('Dein Passwort bei Starling wurde geändert');
     expect([await reset(token), await reset(earlier, 'a third password')]).toEqual(['link-invalid', 'link-invalid']);
     expect(await outcomeOf('login', { handle: 'm_ada', password: 'a new password' })).toBe('done');
@@ -171,7 +171,7 @@ describe('an email address', () => {
 
     const undo = { token: (await smtp.next(address)).token };
     const { resetToken } = await act('undoEmailChange', undo, { more: 'resetToken' });
-    expect(await isSignedIn(token)).toBe(false);
+    expect(await isLoggedIn(token)).toBe(false);
     for (const used of [undo, await smtp.next('second@example.org')])
       expect(await outcomeOf('undoEmailChange', { token: used.token })).toBe('link-invalid');
     const session = await act('resetPassword', { token: resetToken, password }, { more: 'token' });

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { deletePostJob, closeReportJob, listReportsJob } from '../../../src/operations/admin/moderation.ts';
-import { linkJob } from '../../../src/operations/admin/sign-in.ts';
+import { linkJob } from '../../../src/operations/admin/login.ts';
 import { restoreJob, suspendJob } from '../../../src/operations/admin/users.ts';
 import { forgetDeleted } from '../../../src/operations/log-copy/forget.ts';
 import { readCommits } from '../../../src/operations/log-copy/read-commits.ts';

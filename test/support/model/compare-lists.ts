@@ -1,6 +1,6 @@
 import type { LogId, UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
-import { placeOf } from '../../../src/events/position.ts';
+import { packPosition } from '../../../src/events/position.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { readUserLists } from '../../../src/network/graph/relationships/user-lists.ts';
 import type { UserList } from '../../../src/network/graph/relationships/user-lists.ts';
@@ -42,7 +42,7 @@ export async function compareLists(
     for (const [list, subject, listed] of lists) {
       const range = { take: 'first', count: limits.pageSizeMax } as const;
       const [page] = await readUserLists(session, logId, viewer, list, [subject], range);
-      const shown = page!.rows.map(({ user, position }) => `${user.id} ${placeOf(position)}`);
+      const shown = page!.rows.map(({ user, position }) => `${user.id} ${packPosition(position)}`);
       const expected = expectedPage(model, model.users.get(viewer)!, list, subject, listed);
       if (shown.join() !== expected.join())
         findings.found(

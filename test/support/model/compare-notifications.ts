@@ -1,5 +1,5 @@
 import type { LogId, UserId } from '../../../src/events/ids.ts';
-import { placeOf } from '../../../src/events/position.ts';
+import { packPosition } from '../../../src/events/position.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { readNotifications } from '../../../src/network/feeds/notifications/queries.ts';
 import type { CompareContext } from './compare-rows.ts';
@@ -23,7 +23,7 @@ export async function compareNotifications(
     const label = `notifications of ${model.users.get(recipient)!.handle}`;
     for (const { kind, actor, postId, position } of rows) {
       const isPending = kind === 'FOLLOW_REQUEST' && model.users.get(recipient)!.requests?.has(actor.id);
-      const name = nameOf({ kind: isPending ? 'FOLLOW' : kind, actor: actor.id, postId, place: placeOf(position).toString() });
+      const name = nameOf({ kind: isPending ? 'FOLLOW' : kind, actor: actor.id, postId, place: packPosition(position).toString() });
       if (!expected.delete(name)) findings.found('notifications', `${label}: ${name}: unexpected or duplicated`);
     }
     for (const name of expected) findings.found('notifications', `${label}: ${name}: missing`);

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
-import type { Session } from '../../../src/projections/postgres/database.ts';
+import type { Queryable } from '../../../src/projections/postgres/database.ts';
 import type { JobContext } from '../../../src/operations/jobs/context.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
 import type { NetworkModel } from './network-model.ts';
@@ -13,7 +13,7 @@ import type { ModelUser } from './model-rows.ts';
 const rowsPerStatement = 5_000;
 
 export interface CompareContext extends JobContext {
-  readonly session: Session;
+  readonly session: Queryable;
   readonly model: NetworkModel;
   readonly findings: Findings;
 }
@@ -112,7 +112,7 @@ export async function comparePosts({ session, model, findings, report, signal }:
 
 /** All rows of a table in the order of its key. Reads them in pages. */
 export async function* rowsOf<Row extends Readonly<Record<Key, string>>, Key extends string>(
-  session: Session,
+  session: Queryable,
   table: string,
   columns: string,
   key: readonly Key[],

@@ -1,6 +1,6 @@
 import type { LogId, UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
-import { comparePositions, placeOf } from '../../../src/events/position.ts';
+import { comparePositions, packPosition } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { readHomeTimeline } from '../../../src/network/feeds/timelines/home.ts';
@@ -33,7 +33,7 @@ async function compareTimeline(comparing: Timelines, viewer: UserId): Promise<nu
   let before: Position | undefined;
   for await (const { id, position: ownPosition, author, entry } of entriesOf(comparing, viewer)) {
     const position = entry?.position ?? ownPosition;
-    const place = placeOf(position).toString();
+    const place = packPosition(position).toString();
     const what = `timeline of ${model.users.get(viewer)!.handle}: post ${id} by ${author.handle}`;
     if (seen.has(place)) findings.found('entriesDoubled', what);
     else if (!missing.delete(place)) findings.found('entriesForeign', `${what}, ${explainUnexpected(model, id, author.id)}`);

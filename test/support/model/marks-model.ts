@@ -3,7 +3,7 @@ import type { UserEvent } from '../../../src/events/event-types.ts';
 import { userOfStream } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
-import { placeOf } from '../../../src/events/position.ts';
+import { packPosition } from '../../../src/events/position.ts';
 import { entitiesOf } from '../../../src/text/entities.ts';
 import type { NotificationKind } from '../../../src/network/feeds/notifications/notification.ts';
 import type { NetworkModel } from './network-model.ts';
@@ -54,7 +54,7 @@ export function createMarksModel(network: NetworkModel): MarksModel {
       if (user === undefined || !network.users.has(user)) return;
       for (const [index, event] of events.entries())
         if (event.type !== 'RunStarted' && event.type !== 'RunEnded')
-          applyEvent(state, user, event, placeOf({ logId: '' as never, commit, index }).toString());
+          applyEvent(state, user, event, packPosition({ logId: '' as never, commit, index }).toString());
     },
   };
 }

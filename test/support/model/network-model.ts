@@ -4,7 +4,7 @@ import { userIdOf, userOfStream } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
-import { placeOf } from '../../../src/events/position.ts';
+import { packPosition } from '../../../src/events/position.ts';
 import { entitiesOf } from '../../../src/text/entities.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
 import { digestOf, digestsOf } from './model-rows.ts';
@@ -34,7 +34,7 @@ export function createNetworkModel(namespace: string, findings: Findings): Netwo
         if (event.type === 'SiteDescribed' || event.type === 'RegistrationModeChanged') continue;
         // The statistics model checks these.
         if (event.type === 'RunStarted' || event.type === 'RunEnded') continue;
-        const place = placeOf({ logId: '' as never, commit: commit.commit, index }).toString();
+        const place = packPosition({ logId: '' as never, commit: commit.commit, index }).toString();
         const problem =
           id === undefined ? 'is outside a user stream' : applyEvent(state, id, event, { commit: commit.commit, place, time: commit.time });
         if (problem !== undefined)

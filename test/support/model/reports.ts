@@ -2,7 +2,7 @@ import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { ReportClosed, ReportMade } from '../../../src/network/moderation/reports/events.ts';
 import type { ReportId } from '../../../src/network/model/report-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
-import type { Session } from '../../../src/projections/postgres/database.ts';
+import type { Queryable } from '../../../src/projections/postgres/database.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
 
 /** A reference model of reports, built one event at a time. */
@@ -36,7 +36,7 @@ export function applyReport(
   return undefined;
 }
 
-export async function compareReports(session: Session, reports: ReportModel, findings: Findings): Promise<void> {
+export async function compareReports(session: Queryable, reports: ReportModel, findings: Findings): Promise<void> {
   const unseen = new Set(reports.keys());
   const text = 'select id, place, reported_at, reporter_id, user_id, post_id, reason, closed_at from network5.reports';
   for (const row of await session.query<ReportColumns>({ text })) {

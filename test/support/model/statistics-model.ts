@@ -1,8 +1,8 @@
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import { runsStream } from '../../../src/events/ids.ts';
 import type { RunId } from '../../../src/events/ids.ts';
-import type { Session } from '../../../src/projections/postgres/database.ts';
-import { placeOfEvent } from '../../../src/events/position.ts';
+import type { Queryable } from '../../../src/projections/postgres/database.ts';
+import { packEventPosition } from '../../../src/events/position.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
 
 // A reference model of runs and their event counts. An event belongs to the last run that started before it.
@@ -11,7 +11,7 @@ import type { Findings } from '../../../src/operations/verify/findings.ts';
 
 export interface StatisticsModel {
   apply(commit: RecordedCommit): void;
-  compare(session: Session): Promise<void>;
+  compare(session: Queryable): Promise<void>;
 }
 
 interface ModelRun {
@@ -41,7 +41,7 @@ export function createStatisticsModel(findings: Findings): StatisticsModel {
     amounts.set(key, amount);
     const second = BigInt(Math.floor(time / 1_000));
     amount.events += 1;
-    amount.lastPlace = placeOfEvent(commit, index);
+    amount.lastPlace = packEventPosition(commit, index);
     amount.seconds += second;
     amount.squares += second * second;
     const { lastEventAt } = runs.get(run)!;
@@ -61,7 +61,13 @@ export function createStatisticsModel(findings: Findings): StatisticsModel {
         else if (event.type === 'RunStarted' && open !== undefined) impossible('RunStarted occurs while another run is open');
         else if (event.type === 'RunEnded' && open !== event.runId) impossible('RunEnded ends a run that is not open');
         if (event.type === 'RunStarted') {
-          const run = { place: placeOfEvent(commit.commit, index), startedAt: time, label: event.label, endedAt: null, lastEventAt: null };
+          const run = {
+            place: packEventPosition(commit.commit, index),
+            startedAt: time,
+            label: event.label,
+            endedAt: null,
+            lastEventAt: null,
+          };
           if (!runs.has(event.runId)) runs.set(event.runId, run);
           current = open = event.runId;
         } else {
@@ -78,7 +84,7 @@ export function createStatisticsModel(findings: Findings): StatisticsModel {
   };
 }
 
-async function compareRuns(session: Session, runs: ReadonlyMap<RunId, ModelRun>, findings: Findings): Promise<void> {
+async function compareRuns(session: Queryable, runs: ReadonlyMap<RunId, ModelRun>, findings: Findings): Promise<void> {
   const rows = await session.query<Record<'place' | 'started_at' | 'ended_at' | 'last_event_at' | 'label', string | null> & { id: RunId }>({
     text: 'select id, place, started_at, ended_at, last_event_at, label from statistics.runs order by id',
   });
@@ -99,7 +105,7 @@ async function compareRuns(session: Session, runs: ReadonlyMap<RunId, ModelRun>,
   findings.checked('read models', { runs: rows.length });
 }
 
-async function compareAmounts(session: Session, amounts: ReadonlyMap<string, Amount>, findings: Findings): Promise<void> {
+async function compareAmounts(session: Queryable, amounts: ReadonlyMap<string, Amount>, findings: Findings): Promise<void> {
   const rows = await session.query<
     Record<'run' | 'type', string> & Record<'amount' | 'peak' | 'events' | 'most' | 'place' | 'seconds' | 'squares', string | null>
   >({

@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
 import { runAll } from '../../../src/projections/postgres/database.ts';
-import type { Session } from '../../../src/projections/postgres/database.ts';
+import type { Queryable } from '../../../src/projections/postgres/database.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
 import { startCuttableProxy } from '../../support/cuttable-proxy.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -33,10 +33,10 @@ describe('the database', () => {
     const database = await postgres.createDatabase();
     await database.query({ text: 'create table x (n int unique)' });
     const add = (n: number, name = 'add') => ({ name, text: 'insert into x values ($1)', values: [String(n)] });
-    const deferring = <T>(work: (session: Session) => Promise<T>) => database.transaction({ deferring: true }, work);
+    const deferring = <T>(work: (session: Queryable) => Promise<T>) => database.transaction({ deferring: true }, work);
     const failing = [add(1), add(1), add(2, 'never prepared')];
     await expect(deferring((session) => runAll(session, failing))).rejects.toMatchObject({ code: '23505' });
-    const hidingFailure = async (session: Session) => {
+    const hidingFailure = async (session: Queryable) => {
       await runAll(session, failing);
       await session.query({ text: 'select 1' }).catch(() => undefined);
     };

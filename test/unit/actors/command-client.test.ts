@@ -65,7 +65,7 @@ async function send(outcomes: readonly Outcome[], { seed = 1, cutOffMs = 0, canA
     decider,
     transport: { request } as Transport,
     space: 's',
-    membership: { ...fixedMembership(clock), isCutOff: () => clock.now() - startedAt < cutOffMs },
+    membership: { ...fixedMembership(clock), isPartitioned: () => clock.now() - startedAt < cutOffMs },
     canAppend: () => canAppendMs === 0 || clock.sleep(canAppendMs).then(() => true),
     clock,
     random: seededRandom(seed),

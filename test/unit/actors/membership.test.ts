@@ -237,37 +237,37 @@ describe('the formats that the whole cluster supports', () => {
   test('are those of the oldest node, or the minimum until all nodes have had time to report', async () => {
     const { clock, join } = createCluster();
     const first = await join('a', { understands: { events: 3, messages: 4 } });
-    expect(first.membership.understood()).toEqual({ events: 1, messages: 3 });
+    expect(first.membership.supportedVersions()).toEqual({ events: 1, messages: 3 });
     await clock.advance(2_000);
-    expect(first.membership.understood()).toEqual({ events: 3, messages: 4 });
+    expect(first.membership.supportedVersions()).toEqual({ events: 3, messages: 4 });
     const old = await join('g', { roles: ['gateway'], understands: { events: 2, messages: 3 } });
     await clock.advance(settleMs);
-    expect(first.membership.understood()).toEqual({ events: 2, messages: 3 });
+    expect(first.membership.supportedVersions()).toEqual({ events: 2, messages: 3 });
     await old.membership.stop();
     await clock.advance(settleMs);
-    expect(first.membership.understood()).toEqual({ events: 3, messages: 4 });
+    expect(first.membership.supportedVersions()).toEqual({ events: 3, messages: 4 });
     first.cut.receives = false;
     await clock.advance(5_000);
-    expect(first.membership.understood()).toEqual({ events: 1, messages: 3 });
+    expect(first.membership.supportedVersions()).toEqual({ events: 1, messages: 3 });
   });
 
   test('include the lowest tables version, or none if a node does not report one', async () => {
     const { clock, join } = createCluster();
     const { membership } = await join('a', { understands: { events: 3, messages: 4, tables: 5 } });
     await clock.advance(2_000);
-    expect(membership.understood().tables).toBe(5);
+    expect(membership.supportedVersions().tables).toBe(5);
     await join('b', { roles: ['gateway'], understands: { events: 3, messages: 4, tables: 4 } });
     await clock.advance(settleMs);
-    expect(membership.understood().tables).toBe(4);
+    expect(membership.supportedVersions().tables).toBe(4);
     await join('c', { roles: ['gateway'], understands: { events: 3, messages: 4 } });
     await clock.advance(settleMs);
-    expect(membership.understood().tables).toBeUndefined();
+    expect(membership.supportedVersions().tables).toBeUndefined();
   });
 
   test('are known immediately on a standalone node', async () => {
     const { join } = createCluster();
     const only = await join('a', { alone: true, understands: { events: 3, messages: 4 } });
-    expect(only.membership.understood()).toEqual({ events: 3, messages: 4 });
+    expect(only.membership.supportedVersions()).toEqual({ events: 3, messages: 4 });
   });
 });
 

@@ -1,27 +1,27 @@
 import { fc } from '../../support/fast-check.ts';
 import { expect, test } from 'vitest';
-import { hashOfCommandId, RememberedCommands } from '../../../src/actors/runtime/remembered-commands.ts';
+import { hashCommandId, RecentCommands } from '../../../src/actors/runtime/recent-commands.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 
 const bounds = { rememberedCommandsMin: 3, rememberedCommandsMax: 20, rememberedCommandsMs: 10_000 };
 const second = 1_000;
 
 test('retains a minimum number of commands, regardless of age', () => {
-  const commands = new RememberedCommands(undefined, bounds);
+  const commands = new RecentCommands(undefined, bounds);
   for (let n = 0; n < 10; n++) commands.remember(n, n, n * 1_000 * second);
   expect(commands.size).toBe(3);
   expect([6, 7, 8, 9].map((n) => commands.commitsOf(n))).toEqual([[], [7], [8], [9]]);
 });
 
 test('retains recent commands beyond the minimum', () => {
-  const commands = new RememberedCommands(undefined, bounds);
+  const commands = new RecentCommands(undefined, bounds);
   for (let n = 0; n < 10; n++) commands.remember(n, n, n * second);
   expect(commands.size).toBe(10);
   expect(commands.commitsOf(0)).toEqual([0]);
 });
 
 test('expires commands with future timestamps no later than the commands that follow them', () => {
-  const commands = new RememberedCommands(undefined, bounds);
+  const commands = new RecentCommands(undefined, bounds);
   const ahead = 1_000_000 * second;
   for (let n = 0; n < 5; n++) commands.remember(n, n, ahead + n * second);
   for (let n = 5; n < 10; n++) commands.remember(n, n, n * second);
@@ -32,7 +32,7 @@ test('expires commands with future timestamps no later than the commands that fo
 });
 
 test('evicts the oldest commands at the maximum', () => {
-  const commands = new RememberedCommands(undefined, bounds);
+  const commands = new RecentCommands(undefined, bounds);
   for (let n = 0; n < 100; n++) commands.remember(n, n, 0);
   expect(commands.size).toBe(20);
   expect(commands.commitsOf(79)).toEqual([]);
@@ -47,7 +47,7 @@ test('agrees with a plain list, with and without an index', () => {
       fc.constantFrom(3, 200, 900),
       (steps, rememberedCommandsMin) => {
         const own = { rememberedCommandsMin, rememberedCommandsMax: 1_000, rememberedCommandsMs: 60_000 };
-        const commands = new RememberedCommands(undefined, own);
+        const commands = new RecentCommands(undefined, own);
         let time = 1_000_000_000;
         const plain: { hash: number; version: number; time: number }[] = [];
         let first = 0;
@@ -71,7 +71,7 @@ test('agrees with a plain list, with and without an index', () => {
           expect(versions).toEqual(versions.toSorted((a, b) => b - a));
         }
         expect(commands.size).toBeLessThanOrEqual(1_000);
-        const again = new RememberedCommands(commands.packed(), own);
+        const again = new RecentCommands(commands.packed(), own);
         for (const other of [commands, again]) other.remember(7, steps.length, time);
         expect(again.packed()).toEqual(commands.packed());
         expect(again.commitsOf(7)).toEqual(commands.commitsOf(7));
@@ -82,7 +82,7 @@ test('agrees with a plain list, with and without an index', () => {
 });
 
 test('takes at most 32 bytes for each of many commands', () => {
-  const commands = new RememberedCommands();
+  const commands = new RecentCommands();
   let bytesMax = 0;
   for (let n = 0; n < 20_000; n++) {
     commands.remember(n, n, n);
@@ -92,24 +92,24 @@ test('takes at most 32 bytes for each of many commands', () => {
 });
 
 test('stores commit numbers beyond 32 bits', () => {
-  const commands = new RememberedCommands(undefined, bounds);
+  const commands = new RecentCommands(undefined, bounds);
   for (const commit of [2 ** 32 - 1, 2 ** 32, Number.MAX_SAFE_INTEGER]) commands.remember(1, commit, 0);
   expect(commands.commitsOf(1)).toEqual([Number.MAX_SAFE_INTEGER, 2 ** 32, 2 ** 32 - 1]);
 });
 
 test('can be restored from an empty packed form', () => {
-  const commands = new RememberedCommands(new RememberedCommands().packed());
+  const commands = new RecentCommands(new RecentCommands().packed());
   commands.remember(1, 5, 0);
   expect(commands.commitsOf(1)).toEqual([5]);
 });
 
 test('command id hashes differ between logs', () => {
   const id = 'client-1' as CommandId;
-  expect(hashOfCommandId(id, 'a')).toBe(hashOfCommandId(id, 'a'));
-  expect(hashOfCommandId(id, 'a')).not.toBe(hashOfCommandId(id, 'b'));
-  expect(hashOfCommandId(id, 'a')).toBeLessThan(2 ** 32);
+  expect(hashCommandId(id, 'a')).toBe(hashCommandId(id, 'a'));
+  expect(hashCommandId(id, 'a')).not.toBe(hashCommandId(id, 'b'));
+  expect(hashCommandId(id, 'a')).toBeLessThan(2 ** 32);
 });
 
 test('command id hashes never change, because snapshots store them', () => {
-  expect(hashOfCommandId('client-1' as CommandId, 'a')).toMatchInlineSnapshot(`2821344377`);
+  expect(hashCommandId('client-1' as CommandId, 'a')).toMatchInlineSnapshot(`2821344377`);
 });

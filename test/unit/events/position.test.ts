@@ -2,7 +2,14 @@ import { fc } from '../../support/fast-check.ts';
 import { describe, expect, it } from 'vitest';
 import { parseLogId } from '../../../src/events/ids.ts';
 import type { LogId } from '../../../src/events/ids.ts';
-import { comparePositions, formatPosition, lastPositionOf, parsePosition, placeOf, positionOf } from '../../../src/events/position.ts';
+import {
+  comparePositions,
+  formatPosition,
+  lastPositionOf,
+  parsePosition,
+  packPosition,
+  unpackPosition,
+} from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { limits } from '../../../src/config/limits.ts';
 
@@ -55,9 +62,9 @@ describe('a position', () => {
   it('round-trips through its SQL value, as a bigint or a string', () => {
     fc.assert(
       fc.property(positions, (position) => {
-        const place = placeOf(position);
-        expect(positionOf(position.logId, place)).toEqual(position);
-        expect(positionOf(position.logId, String(place))).toEqual(position);
+        const place = packPosition(position);
+        expect(unpackPosition(position.logId, place)).toEqual(position);
+        expect(unpackPosition(position.logId, String(place))).toEqual(position);
         expect(place).toBeLessThan(2n ** 63n);
       }),
     );
@@ -66,7 +73,7 @@ describe('a position', () => {
   it('sorts in the same order as its SQL value', () => {
     fc.assert(
       fc.property(positions, positions, (a, b) => {
-        const [placeA, placeB] = [placeOf(a), placeOf(b)];
+        const [placeA, placeB] = [packPosition(a), packPosition(b)];
         expect(Math.sign(comparePositions(a, b))).toBe(placeA < placeB ? -1 : Number(placeA > placeB));
       }),
     );

@@ -1,7 +1,7 @@
 import { fc } from '../../support/fast-check.ts';
 import { describe, expect, test } from 'vitest';
 import type { LogId, UserId } from '../../../src/events/ids.ts';
-import { placeOf } from '../../../src/events/position.ts';
+import { packPosition } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { formatCursor, parseCursor } from '../../../src/gateway/cursors.ts';
 import type { CursorKind } from '../../../src/gateway/cursors.ts';
@@ -78,7 +78,7 @@ describe('a cursor', () => {
     }
     const last = { logId, commit: Number.MAX_SAFE_INTEGER, index: 1023 };
     expect(parseCursor('home', formatCursor('home', last, id), logId)).toEqual(last);
-    expect(placeOf(last) < 2n ** 63n).toBe(true);
+    expect(packPosition(last) < 2n ** 63n).toBe(true);
   });
 
   test('is rejected if it is truncated, extended or arbitrary text', () => {

@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { site } from '../../base/site.ts';
 import { t } from '../../base/texts.ts';
-import { cannotSignIn, isSigningIn, viewer } from '../model/viewer.ts';
+import { cannotLogIn, isLoggingIn, viewer } from '../model/viewer.ts';
 import { Spinner } from '../../ui/spinner.tsx';
 import { route } from '../navigation/router.ts';
 import { isNewRoute, restoreScroll } from '../navigation/scroll.ts';
@@ -20,17 +20,17 @@ export function App() {
     // Skip autofocus on Back, when the user is returning to what they were reading.
     const field = isNewRoute(key) ? main?.querySelector<HTMLElement>('[autofocus]') : null;
     if (field || key !== firstKey) (field ?? main)?.focus({ preventScroll: true });
-  }, [key, isSigningIn.value]);
-  if (isSigningIn.value) return <SigningIn />;
+  }, [key, isLoggingIn.value]);
+  if (isLoggingIn.value) return <LoggingIn />;
   return <Shell key={viewer.value?.handle ?? ''}>{viewOf(path)}</Shell>;
 }
 
 /** Shown until the server has identified the session's user. */
-function SigningIn() {
+function LoggingIn() {
   return (
     <main>
       <Spinner />
-      <p class="signing-in">{cannotSignIn.value ? t('connection.unreachableRetrying', { site: site.name }) : t('common.wait')}</p>
+      <p class="signing-in">{cannotLogIn.value ? t('connection.unreachableRetrying', { site: site.name }) : t('common.wait')}</p>
     </main>
   );
 }

@@ -3,7 +3,7 @@ import { t } from '../../base/texts.ts';
 import { LanguagePicker } from '../../ui/language-picker.tsx';
 import { SiteSettings } from '../instance/about/settings.tsx';
 import { ExportData } from '../reporting/export/export.tsx';
-import { SignInSettings } from '../identity/accounts/sign-in-settings.tsx';
+import { LoginSettings } from '../identity/accounts/login-settings.tsx';
 import { viewer } from '../model/viewer.ts';
 import { Head } from '../components/head.tsx';
 import { PrivateAccountSettings } from '../graph/follow-requests/settings.tsx';
@@ -34,7 +34,7 @@ export function Settings() {
         <PushSettings />
         <Appearance />
         <Language />
-        <SignInSettings onChanged={() => setChanges(changes + 1)} />
+        <LoginSettings onChanged={() => setChanges(changes + 1)} />
         <EmailSettings />
         <Sessions key={changes} />
         <PrivateAccountSettings />

@@ -1,5 +1,5 @@
 import { ApiError, execute } from '../../base/api.ts';
-import { signInWithPass } from './suspension-pass.ts';
+import { logInWithPass } from './suspension-pass.ts';
 import type { Operation, NoVariables } from '../../base/operation.ts';
 import type { ServerMessage } from '../../../src/i18n/server-message.ts';
 
@@ -50,7 +50,7 @@ export async function send(document: Operation<{ readonly result: Payload }, NoV
   const { result } = await execute(document, variables);
   const [userError] = result.userErrors;
   // Any sign-in method can find that the account is suspended.
-  if (result.pass) signInWithPass(result.pass);
+  if (result.pass) logInWithPass(result.pass);
   if (userError) throw new ApiError(userError, userError.code);
   return result;
 }

@@ -17,10 +17,10 @@ export const viewer = computed(() =>
 );
 
 /** There is a token, but its profile has not been loaded yet. */
-export const isSigningIn = computed(() => token.value !== null && viewer.value === null);
+export const isLoggingIn = computed(() => token.value !== null && viewer.value === null);
 
 /** The last attempt to load the viewer failed. */
-export const cannotSignIn = signal(false);
+export const cannotLogIn = signal(false);
 
 export const isLeaving = signal(false);
 
@@ -49,15 +49,15 @@ export async function loadViewer(): Promise<void> {
   const counted = unread.peek();
   try {
     const data = await execute(viewerQuery);
-    cannotSignIn.value = false;
+    cannotLogIn.value = false;
     if (data.viewer === null || requestToken !== token.peek()) return;
     storedViewer.value = { token: requestToken, profile: data.viewer };
     storeUser(data.viewer);
     if (unread.peek() === counted) unread.value = data.unreadNotifications;
   } catch {
     // Without a connection, the stored profile is used. If the session has ended, the token is already cleared.
-    cannotSignIn.value = true;
-    if (isSigningIn.peek()) setTimeout(() => void loadViewer(), 3_000);
+    cannotLogIn.value = true;
+    if (isLoggingIn.peek()) setTimeout(() => void loadViewer(), 3_000);
   }
 }
 

@@ -30,25 +30,25 @@ export function registerRoutes(paths: readonly string[]): void {
 export const route = signal<Route>(read());
 history.scrollRestoration = 'manual';
 
-const signInPaths = ['/login', '/join', '/forgot', '/reset', '/confirm', '/undo', '/recover', '/link', '/provider'];
+const loginPaths = ['/login', '/join', '/forgot', '/reset', '/confirm', '/undo', '/recover', '/link', '/provider'];
 /** The last visited path outside the login and sign-up pages. */
 let returnPath = '/';
 
 /** Leaves a login page for the page that the user came from. */
-export function returnAfterSignIn(): void {
-  if (signInPaths.includes(route.peek().path)) go(returnPath, { replace: true });
+export function returnAfterLogin(): void {
+  if (loginPaths.includes(route.peek().path)) go(returnPath, { replace: true });
 }
 
 /** The path to return to after logging in through an identity provider. */
-export function pathAfterSignIn(): string {
-  return signInPaths.includes(route.peek().path) ? returnPath : `${route.peek().path}${location.search}`;
+export function pathAfterLogin(): string {
+  return loginPaths.includes(route.peek().path) ? returnPath : `${route.peek().path}${location.search}`;
 }
 
 export function go(path: string, { replace = false } = {}): void {
   while (closeTopOverlay());
   const previous = route.peek();
   saveScroll(previous.key);
-  if (!signInPaths.includes(previous.path)) returnPath = `${previous.path}${location.search}`;
+  if (!loginPaths.includes(previous.path)) returnPath = `${previous.path}${location.search}`;
   const entry: Entry = { key: newKey(), depth: replace ? previous.depth : previous.depth + 1 };
   if (replace) history.replaceState(entry, '', to(path));
   else history.pushState(entry, '', to(path));

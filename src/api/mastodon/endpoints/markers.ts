@@ -1,4 +1,4 @@
-import { comparePositions, numberOf } from '../../../events/position.ts';
+import { comparePositions, toNumericId } from '../../../events/position.ts';
 import { getReadMarker, markNotificationsRead } from '../../../network/feeds/notifications/service.ts';
 import { appStateOf } from '../../../network/identity/oauth/app-state.ts';
 import type { Context } from '../../../network/model/context.ts';
@@ -22,7 +22,7 @@ async function markersOf(names: readonly string[], context: Context) {
   const [stored, read] = await Promise.all([markers.read(context), getReadMarker(context)]);
   const markerOf = (name: string) => ({
     ...(stored.get(name) ?? neverRead),
-    ...(name === 'notifications' && read.commit > 0 && { last_read_id: numberOf(read) }),
+    ...(name === 'notifications' && read.commit > 0 && { last_read_id: toNumericId(read) }),
   });
   return Object.fromEntries(timelines.filter((name) => names.includes(name)).map((name) => [name, markerOf(name)]));
 }
@@ -38,7 +38,7 @@ async function saveMarkers(call: Call) {
     const position = tail && comparePositions(mark, tail) > 0 ? tail : mark;
     if (name === 'notifications') await markNotificationsRead(context, position);
     const version = (stored.get(name)?.version ?? 0) + 1;
-    await markers.set(context, name, { last_read_id: numberOf(position), version, updated_at: timeOf(services.clock.now()) });
+    await markers.set(context, name, { last_read_id: toNumericId(position), version, updated_at: timeOf(services.clock.now()) });
   }
   return markersOf(requested, context);
 }

@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { comparePositions, numberOf, positionOfNumber } from '../../../events/position.ts';
+import { comparePositions, toNumericId, parseNumericId } from '../../../events/position.ts';
 import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
 import { getNotification, getReadMarker, listNotifications, markNotificationsRead } from '../../../network/feeds/notifications/service.ts';
 import { typeOfKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
@@ -63,10 +63,10 @@ async function readerOf({ params, context }: Call): Promise<Reader<NotificationS
     mergeReaders<NotificationSource>([...readers, ...(types.includes('mention') ? [notifyingMessages(context)] : [])]),
     (row) => {
       const [matchesType, by] = 'sender' in row ? [true, row.sender] : [types.includes(typeOfKind[row.kind]), row.actor];
-      return matchesType && (!actor || actor.id === by.id) && !dismissed.has(numberOf(row.position));
+      return matchesType && (!actor || actor.id === by.id) && !dismissed.has(toNumericId(row.position));
     },
   );
-  const cleared = positionOfNumber(logId, dismissed.get('all') ?? '');
+  const cleared = parseNumericId(logId, dismissed.get('all') ?? '');
   return (range) => read(cleared && (!range.before || comparePositions(range.before, cleared) < 0) ? { ...range, before: cleared } : range);
 }
 
@@ -86,7 +86,7 @@ async function countUnread(call: Call) {
 async function clear({ context }: Call) {
   const tail = orNotFound(await context.services.logTail());
   await dismissals.remove(context);
-  await dismissals.set(context, 'all', numberOf(tail));
+  await dismissals.set(context, 'all', toNumericId(tail));
   await markNotificationsRead(context, tail);
   return {};
 }

@@ -1,4 +1,4 @@
-import { positionOfNumber } from '../../../events/position.ts';
+import { parseNumericId } from '../../../events/position.ts';
 import { originalOf, repostOf } from '../entities/status.ts';
 import { postAt, requirePost } from '../ids.ts';
 import { assertCanAddToList, redactStatus } from '../redaction.ts';
@@ -56,7 +56,7 @@ async function revoke(call: Call) {
   const quoted = await postAt(params.required('quoted'), context);
   // Followers-only posts cannot be quoted, and a write scope must not reveal them.
   const status = await originalOf(orNotFound(quoted?.followersOnly ? null : quoted), context);
-  const position = orNotFound(positionOfNumber(context.services.logId, params.required('id')));
+  const position = orNotFound(parseNumericId(context.services.logId, params.required('id')));
   await commit(context, revokeQuoteAt(context, position));
   return status;
 }

@@ -1,4 +1,4 @@
-import { numberOf, positionOfNumber } from '../../../events/position.ts';
+import { toNumericId, parseNumericId } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { reportItems } from '../../../network/moderation/reports/service/file.ts';
 import type { ReportedItem } from '../../../network/moderation/reports/service/file.ts';
@@ -30,7 +30,7 @@ async function report(call: Call) {
   });
   const { position, reported } = await commit(context, filing);
   return {
-    id: numberOf(position!),
+    id: toNumericId(position!),
     action_taken: false,
     action_taken_at: null,
     category,
@@ -45,5 +45,5 @@ async function report(call: Call) {
 
 /** A status that is not a visible post may be a message, or a post that was deleted or hidden since. */
 async function itemAt(number: string, context: Context): Promise<ReportedItem | undefined> {
-  return (await postAt(number, context))?.id ?? positionOfNumber(context.services.logId, number);
+  return (await postAt(number, context))?.id ?? parseNumericId(context.services.logId, number);
 }

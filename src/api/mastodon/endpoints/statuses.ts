@@ -1,4 +1,4 @@
-import { numberOf } from '../../../events/position.ts';
+import { toNumericId } from '../../../events/position.ts';
 import { limits } from '../../../config/limits.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import type { Context } from '../../../network/model/context.ts';
@@ -27,7 +27,7 @@ import { getLine, listAncestors, listDescendants } from '../../../network/conten
 import { attachmentsForRedraft } from './media.ts';
 
 /** Mastodon's limits on ancestors and descendants. Apps do not paginate threads. */
-const threadMax = { signedIn: [4_096, 4_096], signedOut: [40, 60] } as const;
+const threadMax = { loggedIn: [4_096, 4_096], loggedOut: [40, 60] } as const;
 
 export const statusRoutes = [
   publicRoute('GET statuses/:id', 'read:statuses', async ({ params, context }) =>
@@ -55,7 +55,7 @@ async function statusAt(number: string, context: Context): Promise<object | null
 async function thread(call: Call) {
   const { context } = call;
   const post = await requirePost(call);
-  const [ancestorsMax, descendantsMax] = context.viewerId ? threadMax.signedIn : threadMax.signedOut;
+  const [ancestorsMax, descendantsMax] = context.viewerId ? threadMax.loggedIn : threadMax.loggedOut;
   const parts = await Promise.all([listAncestors(context, post, ancestorsMax), listDescendants(context, post, { first: descendantsMax })]);
   const [ancestors, descendants] = await Promise.all(parts.map((rows) => Promise.all(rows.map((row) => threadStatusOf(row, context)))));
   return { ancestors, descendants };
@@ -71,7 +71,7 @@ async function threadStatusOf(post: PostRow, context: Context) {
 
 async function source(call: Call) {
   const { position, text, contentWarning } = await requirePost(call);
-  return { id: numberOf(position), text, spoiler_text: contentWarning ?? '' };
+  return { id: toNumericId(position), text, spoiler_text: contentWarning ?? '' };
 }
 
 /** Oldest version first. */

@@ -1,4 +1,4 @@
-import { numberOf } from '../../../events/position.ts';
+import { toNumericId } from '../../../events/position.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { ConversationRow } from '../../../network/messaging/direct-messages/queries/conversations.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
@@ -26,7 +26,7 @@ export async function directStatusOf(message: MessageRow, context: Context, conv
   const parentAuthor = parent && (await context.loaders.users.load(parent.authorId));
   const recipients = [viewerOf(context), ...otherIds].filter((user) => user !== message.sender.id);
   const mentions = await mentionsOf(await awaitNonNull(recipients.map((user) => context.loaders.users.load(user))), context);
-  const [id, url] = [numberOf(message.position), `${root}/messages/${message.conversationId}`];
+  const [id, url] = [toNumericId(message.position), `${root}/messages/${message.conversationId}`];
   return {
     id,
     created_at: timeOf(message.createdAt),

@@ -1,4 +1,4 @@
-import { numberOf } from '../../../events/position.ts';
+import { toNumericId } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
 import { accountOf } from './account.ts';
@@ -12,7 +12,7 @@ export async function notificationOf({ position, kind, createdAt, actor, postId 
     accountOf(actor, context),
     postId === null ? undefined : context.loaders.posts.load(postId).then((post) => post && originalOf(post, context)),
   ]);
-  const id = numberOf(position);
+  const id = toNumericId(position);
   return status === null
     ? null
     : { id, type: typeOfKind[kind], created_at: timeOf(createdAt), group_key: `ungrouped-${id}`, account, status };

@@ -1,4 +1,4 @@
-import { numberOf } from '../../../events/position.ts';
+import { toNumericId } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import { timeOf } from './time.ts';
@@ -10,7 +10,7 @@ export async function pollOf(post: PostRow, context: Context) {
   if (!poll) return null;
   const votes = poll.options.reduce((sum, { voteCount }) => sum + (voteCount ?? 0), 0);
   return {
-    id: numberOf(post.position),
+    id: toNumericId(post.position),
     expires_at: timeOf(poll.endsAt),
     expired: poll.ended,
     multiple: poll.multiple,

@@ -1,4 +1,4 @@
-import { numberOf } from '../../../events/position.ts';
+import { toNumericId } from '../../../events/position.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { matchingFilters } from '../../../network/graph/filters/service/matches.ts';
@@ -37,7 +37,7 @@ export async function originalOf(post: PostRow, context: Context, isQuoted = fal
     post.quotedId ? quoteOf(post, context, isQuoted) : null,
   ]);
   const viewerState = viewerId && summary;
-  const id = numberOf(post.position);
+  const id = toNumericId(post.position);
   return {
     id,
     created_at: timeOf(timeOfPost(post.id, post.createdAt)),
@@ -45,8 +45,8 @@ export async function originalOf(post: PostRow, context: Context, isQuoted = fal
     account,
     content: htmlOf(post.text, clientInfo.publicUrl, (handle) => mentions.some(({ acct }) => acct === handle)) + (quoted?.line ?? ''),
     reblog: null,
-    in_reply_to_id: parent && numberOf(parent.post),
-    in_reply_to_account_id: parent && numberOf(parent.author),
+    in_reply_to_id: parent && toNumericId(parent.post),
+    in_reply_to_account_id: parent && toNumericId(parent.author),
     visibility: post.followersOnly ? 'private' : post.unlisted ? 'unlisted' : 'public',
     sensitive: post.sensitive,
     spoiler_text: post.contentWarning ?? '',
@@ -99,7 +99,7 @@ const notQuotable = { automatic: [], manual: [], current_user: 'denied' };
 async function quoteOf(post: PostRow, context: Context, shallow: boolean): Promise<{ readonly quote: object; readonly line?: string }> {
   const { state, post: quoted } = (await getQuote(context, post))!;
   if (!quoted) return { quote: { state: state === 'REVOKED' ? 'revoked' : 'deleted', quoted_status: null } };
-  const shown = shallow ? { quoted_status_id: numberOf(quoted.position) } : { quoted_status: await originalOf(quoted, context, true) };
+  const shown = shallow ? { quoted_status_id: toNumericId(quoted.position) } : { quoted_status: await originalOf(quoted, context, true) };
   return { quote: { state: 'accepted', ...shown }, line: quoteLineOf(postUrl(context, quoted)) };
 }
 
@@ -115,7 +115,7 @@ export async function repostOf(row: PostRow, context: Context) {
     context.loaders.users.load(repostedBy!).then((user) => user && accountOf(user, context)),
     getRepostTime(context, position),
   ]);
-  const id = numberOf(position);
+  const id = toNumericId(position);
   // A subscription event may be ahead of the read model.
   const own = { id, account, created_at: timeOf(at ?? context.services.clock.now()), uri: `${reblog.uri}?repost=${id}` };
   return account && { ...reblog, ...emptyContent, ...own, reblog, pinned: undefined };

@@ -1,4 +1,4 @@
-import { numberOf } from '../../../events/position.ts';
+import { toNumericId } from '../../../events/position.ts';
 import { loadConversation } from '../../../network/messaging/direct-messages/service/conversations.ts';
 import { getMessagePosition, loadNotifyingMessage, watchMessages } from '../../../network/messaging/direct-messages/service/read.ts';
 import type { MessageChange } from '../../../network/messaging/direct-messages/watchers.ts';
@@ -21,7 +21,7 @@ const payloads = {
 
   async delete({ deletedId }: MessageChange, context: Context) {
     const position = deletedId && (await getMessagePosition(context, deletedId));
-    return position && numberOf(position);
+    return position && toNumericId(position);
   },
 };
 

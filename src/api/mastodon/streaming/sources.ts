@@ -1,4 +1,4 @@
-import { numberOf } from '../../../events/position.ts';
+import { toNumericId } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { createNetworkContext } from '../../context.ts';
 import type { LiveStream, LiveItem } from '../../../gateway/live/live-stream.ts';
@@ -34,7 +34,7 @@ type Event = readonly [name: string, payload: object | string | null | undefined
 
 export function relayPosts<Item extends FeedItem>(listener: Listener, field: string, stream: LiveStream<Item>, onlyMedia = false): void {
   relay(listener, field, stream, async (item, context) => {
-    if (item instanceof Removal) return [['delete', numberOf(item.entry.position)]];
+    if (item instanceof Removal) return [['delete', toNumericId(item.entry.position)]];
     const post = item instanceof PostItem && item.entry?.row;
     return post && (!onlyMedia || post.media?.length) ? [['update', await newStatusOf(post, context)]] : [];
   });

@@ -20,7 +20,7 @@ export const accountEndpoints: readonly Endpoint[] = [
     path: '/session',
     description: 'Logs in and returns a token. Send it with other requests in the header "Authorization: Bearer TOKEN".',
     ignoresKey: true,
-    signedIn: false,
+    loggedIn: false,
     ignoresInvalidToken: true,
     input: { name, password },
     example: { token: 'st_…', expires_at: '2027-01-17T17:05:00.000Z', ...userExample },
@@ -35,7 +35,7 @@ export const accountEndpoints: readonly Endpoint[] = [
     path: '/session',
     description: 'Logs out and revokes the token.',
     ignoresKey: true,
-    signedIn: true,
+    loggedIn: true,
     example: { ended: true },
     async run(context) {
       await unwrap(logout(context));
@@ -46,7 +46,7 @@ export const accountEndpoints: readonly Endpoint[] = [
     method: 'GET',
     path: '/user',
     description: 'Returns a user. All responses omit "avatar_url" and "header_url" if the user has no such image.',
-    signedIn: false,
+    loggedIn: false,
     input: { user_id: userInput },
     example: { ...userExample, display_name: 'Ada Lovelace', bio: '', header_url: 'https://example.org/media/e82a…/original' },
     async run(context, { input }) {
@@ -63,7 +63,7 @@ export const accountEndpoints: readonly Endpoint[] = [
     method: 'POST',
     path: '/user',
     description: 'Creates an account. To get a token, log in with POST /rest/session.',
-    signedIn: false,
+    loggedIn: false,
     ignoresInvalidToken: true,
     input: {
       name,
@@ -86,7 +86,7 @@ export const accountEndpoints: readonly Endpoint[] = [
     path: '/user',
     description: 'Deletes your account. It disappears everywhere within a second, and its handle cannot be registered again.',
     ignoresKey: true,
-    signedIn: true,
+    loggedIn: true,
     input: { password },
     example: { deleted: true },
     async run(context, { input, commandId }) {

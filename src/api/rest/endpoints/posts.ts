@@ -18,7 +18,7 @@ export const postEndpoints: readonly Endpoint[] = [
     method: 'GET',
     path: '/tweet/:user_id',
     description: "Lists a user's posts, newest first.",
-    signedIn: false,
+    loggedIn: false,
     isList: true,
     example: tweetExample,
     async run(context, { path, page }) {
@@ -32,7 +32,7 @@ export const postEndpoints: readonly Endpoint[] = [
     path: '/tweet/:user_id',
     description:
       'Creates a post. The text is optional if "media_ids" is set. Responses include "visibility" only for followers-only posts.',
-    signedIn: true,
+    loggedIn: true,
     input: {
       tweet: {
         description: 'The text, up to 500 characters. Required unless "media_ids" is set. A link counts as at most 23 characters.',
@@ -74,7 +74,7 @@ export const postEndpoints: readonly Endpoint[] = [
     method: 'DELETE',
     path: '/tweet/:user_id',
     description: 'Deletes one of your posts.',
-    signedIn: true,
+    loggedIn: true,
     input: { tweet_id: { description: 'The id of the post.', required: true, example: '0196a2…' } },
     example: { tweet_id: '0196a2…' },
     async run(context, { path, input, commandId }) {
@@ -89,7 +89,7 @@ export const postEndpoints: readonly Endpoint[] = [
     method: 'GET',
     path: '/feed/:user_id',
     description: 'Lists posts from the accounts that you follow, newest first. Your own posts are excluded.',
-    signedIn: true,
+    loggedIn: true,
     isList: true,
     example: tweetExample,
     async run(context, { path, page }) {

@@ -10,7 +10,7 @@ export const trackerEndpoints: readonly Endpoint[] = [
     method: 'POST',
     path: '/launch',
     description: 'Starts a tracker, which collects every new public post that contains one of the keywords.',
-    signedIn: true,
+    loggedIn: true,
     input: { track: { description: 'Words, phrases or hashtags.', required: true, isList: true, example: 'moth' } },
     example: { process_started: true },
     async run(context, { input, commandId }) {
@@ -22,7 +22,7 @@ export const trackerEndpoints: readonly Endpoint[] = [
     method: 'GET',
     path: '/statistics',
     description: 'Returns totals for all your trackers: messages collected, running time in seconds, and messages per second.',
-    signedIn: true,
+    loggedIn: true,
     example: { amount: 1_200, speed: 0.5, elapsed_time: 2_400 },
     async run(context) {
       const { amount, seconds } = await sumOfTrackers(context);

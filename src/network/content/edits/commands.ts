@@ -1,5 +1,5 @@
 import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
-import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import type { PollsState } from '../polls/commands.ts';
 import { parseDetails } from '../posts/commands.ts';
@@ -35,7 +35,7 @@ export type EditPost = Omit<Required<PostEdited>, 'type' | 'history'> &
 
 const rejections = ['post-not-found', 'post-empty', 'post-too-long', 'too-many-edits', 'edited-meanwhile', 'poll-ended'] as const;
 
-const editPost: CommandEntry<EditPost, EditsState & PostsState & PollsState, (typeof rejections)[number]> = {
+const editPost: CommandDefinition<EditPost, EditsState & PostsState & PollsState, (typeof rejections)[number]> = {
   type: 'EditPost',
   rateLimit: { charges: ({ text, formerHandles }, author, namespace) => chargesOfPost({ text, formerHandles }, author, namespace) },
   format: 6,
@@ -77,7 +77,7 @@ const editPost: CommandEntry<EditPost, EditsState & PostsState & PollsState, (ty
   },
 };
 
-const changes: Changes<EditsState> = {
+const changes: EventHandlers<EditsState> = {
   PostEdited: (state, { postId, number }) => void ((state.editCounts ??= {})[postId] = number),
   PostDeleted: (state, { postId }) => void delete state.editCounts?.[postId],
 };

@@ -1,13 +1,13 @@
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { doesFollow, isHidden } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 
 /** The post ids of the last `count` edits, oldest first. */
-export async function findLastEdited(session: Session, count: number): Promise<PostId[]> {
-  const found = await session.query<{ id: PostId }>({
+export async function findLastEdited(db: Queryable, count: number): Promise<PostId[]> {
+  const found = await db.query<{ id: PostId }>({
     text: `select post_id as id from ${live}.post_edits order by place desc limit $1`,
     values: [count],
   });
@@ -15,8 +15,8 @@ export async function findLastEdited(session: Session, count: number): Promise<P
 }
 
 /** Returns the `viewers` who have the post in their home timeline: they, or someone they follow, wrote or reposted it. */
-export async function findHomesWith(session: Session, post: PostId, viewers: readonly UserId[]): Promise<UserId[]> {
-  const found = await session.query<{ id: UserId }>({
+export async function findHomesWith(db: Queryable, post: PostId, viewers: readonly UserId[]): Promise<UserId[]> {
+  const found = await db.query<{ id: UserId }>({
     name: 'homes-with',
     text: `select viewer.id from unnest($2::uuid[]) as viewer (id) join ${live}.posts on posts.id = $1
       where not ${isHidden('viewer.id', 'posts.author_id')} and exists (

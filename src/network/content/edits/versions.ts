@@ -1,6 +1,6 @@
 import type { EventLog } from '../../../events/event-log.ts';
-import { positionOf } from '../../../events/position.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import { unpackPosition } from '../../../events/position.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { timeOfPost } from '../../model/post-id.ts';
 import type { PostDetails } from '../posts/details.ts';
@@ -11,7 +11,7 @@ import type { PostRow } from '../../model/post-row.ts';
 // Earlier versions of a post exist only in the log. Nothing is stored twice, and `log copy --forget` erases them along with the post.
 
 interface Sources {
-  readonly database: Session;
+  readonly database: Queryable;
   readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt'>;
 }
 
@@ -38,7 +38,7 @@ export async function readVersions(
 }
 
 async function versionAt({ evidenceLog: log }: Sources, place: string): Promise<Version | undefined> {
-  const position = positionOf(log.id, place);
+  const position = unpackPosition(log.id, place);
   const commit = await log.commitAt(position);
   const event = commit?.events[position.index];
   if (!commit || (event?.type !== 'PostCreated' && event?.type !== 'PostEdited')) return undefined;

@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { accept, parsed, reject } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
@@ -14,7 +14,7 @@ interface PinsState {
 type Pin<Type> = { readonly type: Type; readonly postId: PostId };
 
 const rejections = ['cannot-pin-others', 'too-many-pins', 'post-not-found'] as const;
-type Entry<Type extends string> = CommandEntry<Pin<Type>, PinsState & PostsState, (typeof rejections)[number]>;
+type Entry<Type extends string> = CommandDefinition<Pin<Type>, PinsState & PostsState, (typeof rejections)[number]>;
 
 function entry<const Type extends string>(type: Type, decide: Entry<Type>['decide']): Entry<Type> {
   return {
@@ -42,7 +42,7 @@ const unpinPost = entry('UnpinPost', ({ postId }, state) =>
   state.pins?.has(postId) ? accept({ type: 'PostUnpinned', postId }) : accept(),
 );
 
-const changes: Changes<PinsState> = {
+const changes: EventHandlers<PinsState> = {
   PostPinned: (state, { postId }) => (state.pins ??= new IdSet()).add(postId),
   PostUnpinned: (state, { postId }) => state.pins?.delete(postId),
   PostDeleted: (state, { postId }) => state.pins?.delete(postId),

@@ -1,12 +1,12 @@
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 
 /** Each user's pinned posts, most recently pinned first. */
-export async function findPins(session: Session, users: readonly UserId[]): Promise<PostId[][]> {
-  const found = await session.query<{ posts: PostId[] }>({
+export async function findPins(db: Queryable, users: readonly UserId[]): Promise<PostId[][]> {
+  const found = await db.query<{ posts: PostId[] }>({
     name: 'pins',
     text: `select array(select post_id::text from ${live}.pins where user_id = owner.id order by place desc) as posts
       from unnest($1::uuid[]) with ordinality as owner (id, number) order by number`,

@@ -1,5 +1,5 @@
 import { accept, parsed, reject } from '../../../actors/decider.ts';
-import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
 import { changeIfPostHas } from '../posts/parts.ts';
@@ -17,7 +17,7 @@ type EndPoll = { readonly type: 'EndPoll'; readonly postId: PostId };
 
 const rejections = ['already-voted', 'poll-ended'] as const;
 
-const vote: CommandEntry<Vote, PollsState, (typeof rejections)[number]> = {
+const vote: CommandDefinition<Vote, PollsState, (typeof rejections)[number]> = {
   type: 'Vote',
   format: 6,
   parse({ postId: id, choices, isLate }) {
@@ -34,7 +34,7 @@ const vote: CommandEntry<Vote, PollsState, (typeof rejections)[number]> = {
   },
 };
 
-const endPoll: CommandEntry<EndPoll, PollsState, never> = {
+const endPoll: CommandDefinition<EndPoll, PollsState, never> = {
   type: 'EndPoll',
   format: 6,
   parse(body) {
@@ -46,7 +46,7 @@ const endPoll: CommandEntry<EndPoll, PollsState, never> = {
   decide: ({ postId }, state) => (state.openPolls?.has(postId) ? accept({ type: 'PollEnded', postId }) : accept()),
 };
 
-const changes: Changes<PollsState> = {
+const changes: EventHandlers<PollsState> = {
   PostCreated: changeIfPostHas('poll', (state, { postId }) => (state.openPolls ??= new IdSet()).add(postId)),
   PostDeleted: (state, { postId }) => state.openPolls?.delete(postId),
   PollEnded: (state, { postId }) => state.openPolls?.delete(postId),

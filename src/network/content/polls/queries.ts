@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { rewordingsOf } from './versions.ts';
@@ -24,8 +24,8 @@ export const tallyOf = (post: string, viewer: string): string => `(
     'own', (select choices from ${live}.votes where post_id = polls.post_id and user_id = ${viewer}))
   from ${live}.polls where polls.post_id = ${post})`;
 
-export async function findTallies(session: Session, viewer: UserId | null, posts: readonly PostId[]): Promise<(Tally | null)[]> {
-  const found = await session.query<{ tally: Tally | null }>({
+export async function findTallies(db: Queryable, viewer: UserId | null, posts: readonly PostId[]): Promise<(Tally | null)[]> {
+  const found = await db.query<{ tally: Tally | null }>({
     name: 'tallies',
     text: `select ${tallyOf('wanted.id', '$2::uuid')} as tally from unnest($1::uuid[]) with ordinality as wanted (id, number) order by number`,
     values: [plainArray(posts), viewer],

@@ -9,7 +9,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { limits } from '../../../config/limits.ts';
 import { accept, isStorable, parsed, reject, storableText } from '../../../actors/decider.ts';
-import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { operatorFlagFormat, parseOperatorFlag } from '../../model/operator-flag.ts';
 import { isValidPoll, fingerprintFieldsOfPoll } from '../../model/poll.ts';
@@ -46,7 +46,7 @@ export type ImportPost = Omit<CreatePost, 'type'> & { readonly type: 'ImportPost
 export type DeletePost = { readonly type: 'DeletePost'; readonly postId: PostId; readonly authorId: UserId } & OperatorFlag;
 
 const rejections = ['post-not-found', 'not-the-author', 'post-empty', 'post-too-long'] as const;
-type Entry<Command extends { readonly type: string }> = CommandEntry<
+type Entry<Command extends { readonly type: string }> = CommandDefinition<
   Command,
   PostsState & LockState & { readonly userId: UserId },
   (typeof rejections)[number]
@@ -173,7 +173,7 @@ function isSupported(details: PostDetails): boolean {
   return isPublicOrUnlisted(details) || details.visibility === 'followers';
 }
 
-const changes: Changes<PostsState> = {
+const changes: EventHandlers<PostsState> = {
   PostCreated(state, { postId }) {
     (state.posts ??= new IdSet()).add(postId);
   },

@@ -1,4 +1,4 @@
-import { numberOf, positionOf } from '../../../events/position.ts';
+import { toNumericId, unpackPosition } from '../../../events/position.ts';
 import { canViewPost } from '../../visibility/sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { ExportSource } from '../../model/export/exporter.ts';
@@ -18,6 +18,6 @@ export const actionsIn = (table: string, time = 'mark.reacted_at') => `select ma
   from ${live}.${table} mark join ${visiblePosts} on other.id = mark.post_id where mark.user_id = $1`;
 
 export const urlOf = ({ publicUrl, logId }: ExportSource, handle: string, place: string) =>
-  `${publicUrl}/@${handle}/${numberOf(positionOf(logId, place))}`;
+  `${publicUrl}/@${handle}/${toNumericId(unpackPosition(logId, place))}`;
 export const otherUrlOf = (source: ExportSource, entry: ExportedAction) =>
   entry.other_place && urlOf(source, entry.other_handle!, entry.other_place);

@@ -1,8 +1,8 @@
 import { live } from '../../model/live-schema.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { placeText, positionOf } from '../../../events/position.ts';
+import { positionParameter, unpackPosition } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostId } from '../../model/post-id.ts';
 
 const upperHalf = 'place >= (low + high) / 2 and place < high order by place limit 1';
@@ -23,9 +23,9 @@ const lastPlaceBefore = `
     where high - low > 1)
   select max(low) as place from bounds`;
 
-export async function findLastPositionBefore(session: Session, logId: LogId, time: number): Promise<Position> {
-  const [found] = await session.query<{ place: string }>({ name: 'last-place-before', text: lastPlaceBefore, values: [time] });
-  return positionOf(logId, found!.place);
+export async function findLastPositionBefore(db: Queryable, logId: LogId, time: number): Promise<Position> {
+  const [found] = await db.query<{ place: string }>({ name: 'last-place-before', text: lastPlaceBefore, values: [time] });
+  return unpackPosition(logId, found!.place);
 }
 
 interface EntryIds {
@@ -34,22 +34,22 @@ interface EntryIds {
 }
 
 /** The post or repost that was recorded at a position. Does not check visibility. */
-export async function findEntryAt(session: Session, position: Position): Promise<EntryIds | undefined> {
-  const [found] = await session.query<EntryIds>({
+export async function findEntryAt(db: Queryable, position: Position): Promise<EntryIds | undefined> {
+  const [found] = await db.query<EntryIds>({
     name: 'entry-at',
     text: `select id as "postId", null::uuid as "repostedBy" from ${live}.posts where place = $1
       union all select post_id, user_id from ${live}.reposts where place = $1`,
-    values: [placeText(position)],
+    values: [positionParameter(position)],
   });
   return found;
 }
 
 /** The post that was created at a position. Does not check visibility. */
-export async function findPostIdAt(session: Session, position: Position): Promise<PostId | null> {
-  const [found] = await session.query<{ id: PostId }>({
+export async function findPostIdAt(db: Queryable, position: Position): Promise<PostId | null> {
+  const [found] = await db.query<{ id: PostId }>({
     name: 'post-at',
     text: `select id from ${live}.posts where place = $1`,
-    values: [placeText(position)],
+    values: [positionParameter(position)],
   });
   return found?.id ?? null;
 }

@@ -3,7 +3,7 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { CountsOfPost, PostColumns, PostCountColumns, PostRow } from '../../model/post-row.ts';
 import type { UserColumns, UserCountColumns, UserRow } from '../../model/user-row.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { isBlocked } from '../../visibility/accounts-sql.ts';
 import { postColumns, postCountColumns, postCounts, postRow } from '../../model/post-row.ts';
 import { userColumns, userCountColumns, userCounts, userRow } from '../../model/user-row.ts';
@@ -13,8 +13,8 @@ import { sharedStatement } from '../../model/shared-statement.ts';
 import type { PostLookup } from '../../model/viewer-state.ts';
 
 /** Returns one result per lookup, with null for a post that does not exist or that its viewer may not see. */
-export async function findPosts(session: Session, logId: LogId, lookups: readonly PostLookup[]): Promise<(PostRow | null)[]> {
-  const found = await session.query<PostColumns & { number: string }>({
+export async function findPosts(db: Queryable, logId: LogId, lookups: readonly PostLookup[]): Promise<(PostRow | null)[]> {
+  const found = await db.query<PostColumns & { number: string }>({
     name: 'posts',
     text: visiblePostsSql,
     values: [plainArray(lookups.map(({ id }) => id)), plainArray(lookups.map(({ viewer }) => viewer))],
@@ -28,8 +28,8 @@ const visiblePostsSql = `
   select wanted.number, ${postColumns} from unnest($1::uuid[], $2::uuid[]) with ordinality as wanted (id, viewer, number)
   join ${live}.posts post on post.id = wanted.id join ${live}.users on users.id = post.author_id where ${canViewPost('wanted.viewer', 'post')}`;
 
-export async function findPostCounts(session: Session, ids: readonly PostId[]): Promise<ReadonlyMap<PostId, CountsOfPost>> {
-  const found = await session.query<PostCountColumns & UserCountColumns & { id: PostId }>({
+export async function findPostCounts(db: Queryable, ids: readonly PostId[]): Promise<ReadonlyMap<PostId, CountsOfPost>> {
+  const found = await db.query<PostCountColumns & UserCountColumns & { id: PostId }>({
     name: 'post-counts',
     text: `select post.id, ${postCountColumns}, ${userCountColumns}
       from ${live}.posts post join ${live}.users on users.id = post.author_id where post.id = any($1::uuid[])`,
@@ -39,8 +39,8 @@ export async function findPostCounts(session: Session, ids: readonly PostId[]): 
 }
 
 /** The users that each post mentions, in text order. Omits users who are inactive or have a block with the viewer. */
-export async function findMentions(session: Session, viewer: UserId | null, posts: readonly PostId[]): Promise<UserRow[][]> {
-  const found = await readMentions(session, { viewer, posts });
+export async function findMentions(db: Queryable, viewer: UserId | null, posts: readonly PostId[]): Promise<UserRow[][]> {
+  const found = await readMentions(db, { viewer, posts });
   const byPost = posts.map((): UserRow[] => []);
   for (const columns of found) byPost[Number(columns.number) - 1]!.push(userRow(columns));
   return byPost;

@@ -1,5 +1,5 @@
 import { accept, parsed, reject } from '../../../actors/decider.ts';
-import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import type { PostsState } from '../posts/commands.ts';
 import { parsePostId } from '../../model/post-id.ts';
@@ -12,7 +12,7 @@ interface QuotesState {
 /** The gateway has already checked that `postId` quotes `quotedId`. */
 type RevokeQuote = { readonly type: 'RevokeQuote'; readonly postId: PostId; readonly quotedId: PostId };
 
-const revokeQuote: CommandEntry<RevokeQuote, QuotesState & PostsState, 'not-quoted'> = {
+const revokeQuote: CommandDefinition<RevokeQuote, QuotesState & PostsState, 'not-quoted'> = {
   type: 'RevokeQuote',
   rateLimit: 'unlimited',
   format: 6,
@@ -28,7 +28,7 @@ const revokeQuote: CommandEntry<RevokeQuote, QuotesState & PostsState, 'not-quot
   },
 };
 
-const changes: Changes<QuotesState> = { QuoteRevoked: (state, { postId }) => (state.revokedQuotes ??= new IdSet()).add(postId) };
+const changes: EventHandlers<QuotesState> = { QuoteRevoked: (state, { postId }) => (state.revokedQuotes ??= new IdSet()).add(postId) };
 
 export const quoteCommands = {
   initial: { revokedQuotes: undefined } as QuotesState,

@@ -3,7 +3,7 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { readPages } from '../../../projections/pages.ts';
 import type { List, PageRange } from '../../../projections/pages.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { isBlocked, isHidden } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
@@ -19,8 +19,8 @@ export type QuoteState = 'SHOWN' | 'REVOKED' | 'UNAVAILABLE';
 export const isQuoteBlocked = isBlocked('quotes.author_id', 'quotes.quoted_author_id');
 
 /** `posts` are the quoting posts. The caller must still check that the viewer may see each quoted post. */
-export async function findQuoteStates(session: Session, viewer: UserId | null, posts: readonly PostId[]): Promise<QuoteState[]> {
-  const found = await session.query<{ state: QuoteState }>({
+export async function findQuoteStates(db: Queryable, viewer: UserId | null, posts: readonly PostId[]): Promise<QuoteState[]> {
+  const found = await db.query<{ state: QuoteState }>({
     name: 'quote-states',
     text: `select coalesce((
         select case when ${isQuoteBlocked} or ${isHidden('$2::uuid', 'quotes.quoted_author_id')} then 'UNAVAILABLE' else 'SHOWN' end
@@ -40,13 +40,13 @@ const quoteList: List = {
       and exists (select from ${live}.posts where posts.id = quotes.post_id and ${canViewPost('$4::uuid')}) and ${condition}`,
 };
 
-export function readQuotes(session: Session, logId: LogId, viewer: UserId | null, posts: readonly PostId[], range: PageRange) {
-  return readPages(session, logId, quoteList, entryRows, range, posts, [viewer]);
+export function readQuotes(db: Queryable, logId: LogId, viewer: UserId | null, posts: readonly PostId[], range: PageRange) {
+  return readPages(db, logId, quoteList, entryRows, range, posts, [viewer]);
 }
 
 /** The post of `author` that `quotingId` quotes, even if the quote is already revoked. */
-export async function findOwnQuotedPost(session: Session, author: UserId, quotingId: PostId): Promise<PostId | undefined> {
-  const [found] = await session.query<{ id: PostId }>({
+export async function findOwnQuotedPost(db: Queryable, author: UserId, quotingId: PostId): Promise<PostId | undefined> {
+  const [found] = await db.query<{ id: PostId }>({
     text: `select quoted_id as id from ${live}.posts join ${live}.entries on entries.post_id = quoted_id and not reposted
       where posts.id = $2 and owner_id = $1`,
     values: [author, quotingId],
@@ -54,8 +54,8 @@ export async function findOwnQuotedPost(session: Session, author: UserId, quotin
   return found?.id;
 }
 
-export async function listHiddenQuotes(session: Session, viewer: UserId, quotedId: PostId): Promise<PostId[]> {
-  const found = await session.query<{ id: PostId }>({
+export async function listHiddenQuotes(db: Queryable, viewer: UserId, quotedId: PostId): Promise<PostId[]> {
+  const found = await db.query<{ id: PostId }>({
     text: `select posts.id from ${live}.quotes join ${live}.posts on posts.id = quotes.post_id where quotes.quoted_id = $2 and not ${canViewPost('$1::uuid')}`,
     values: [viewer, quotedId],
   });

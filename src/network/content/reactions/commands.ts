@@ -4,7 +4,7 @@ import { parseUserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { accept, parsed } from '../../../actors/decider.ts';
-import type { CommandEntry } from '../../../actors/decider.ts';
+import type { CommandDefinition } from '../../../actors/decider.ts';
 
 // Likes, reposts and bookmarks. No decision depends on them, so they are not part of the actor state: every command appends an event, and
 // the read models ignore duplicates. The gateway has already looked up the post's author and checked that the user may see the post.
@@ -19,7 +19,7 @@ export type ReactionType = 'LikePost' | 'UnlikePost' | 'Repost' | 'UndoRepost' |
 function reaction<const Type extends ReactionType>(
   type: Type,
   eventOf: (target: { readonly postId: PostId; readonly authorId: UserId }) => UserEvent,
-): CommandEntry<Reaction<Type>, object, never> {
+): CommandDefinition<Reaction<Type>, object, never> {
   return {
     type,
     format: 4,

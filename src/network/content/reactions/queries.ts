@@ -6,16 +6,16 @@ import { canViewPost } from '../../visibility/sql.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Position } from '../../../events/position.ts';
-import { placeText, positionOrNull, positionOf } from '../../../events/position.ts';
+import { positionParameter, positionOrNull, unpackPosition } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
 import type { ViewerReactions } from '../../model/viewer-state.ts';
 
 /** Returns one result per post, in the same order. */
-export function findViewerReactions(session: Session, user: UserId, posts: readonly PostId[]): Promise<ViewerReactions[]> {
-  return readViewerReactions(session, { viewer: user, posts });
+export function findViewerReactions(db: Queryable, user: UserId, posts: readonly PostId[]): Promise<ViewerReactions[]> {
+  return readViewerReactions(db, { viewer: user, posts });
 }
 
 const has = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = post.id)`;
@@ -28,9 +28,9 @@ const readViewerReactions = sharedStatement<ViewerReactions, 'posts'>(
 );
 
 /** Whether the repost at each position still exists. Also returns the read model's position at the time of the query. */
-export async function findReposts(session: Session, logId: LogId, reposts: readonly Position[]) {
-  const places = reposts.map(placeText);
-  const [found] = await session.query<{ read_at: string | null; places: string | null }>({
+export async function findReposts(db: Queryable, logId: LogId, reposts: readonly Position[]) {
+  const places = reposts.map(positionParameter);
+  const [found] = await db.query<{ read_at: string | null; places: string | null }>({
     name: 'reposts',
     text: `
       select (select place from starling.checkpoints where projection = '${live}') as read_at,
@@ -53,24 +53,24 @@ const reactionList = (table: 'likes' | 'bookmarks'): List => ({
 const reactionLists = { likes: reactionList('likes'), bookmarks: reactionList('bookmarks') };
 
 export function readReactedPosts(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   table: keyof typeof reactionLists,
   user: UserId,
   range: PageRange,
 ): Promise<Page<PostRow>> {
-  return readPage(session, logId, reactionLists[table], entryRows, range, [user]);
+  return readPage(db, logId, reactionLists[table], entryRows, range, [user]);
 }
 
-export async function findRepostPosition(session: Session, logId: LogId, user: UserId, post: PostId): Promise<Position | undefined> {
+export async function findRepostPosition(db: Queryable, logId: LogId, user: UserId, post: PostId): Promise<Position | undefined> {
   const text = `select place from ${live}.reposts where user_id = $1 and post_id = $2`;
-  const [found] = await session.query<{ place: string }>({ name: 'own-repost', text, values: [user, post] });
-  return found && positionOf(logId, found.place);
+  const [found] = await db.query<{ place: string }>({ name: 'own-repost', text, values: [user, post] });
+  return found && unpackPosition(logId, found.place);
 }
 
 /** In the order of `places`. Null where there is no repost. */
-export async function findRepostTimes(session: Session, places: readonly string[]): Promise<(number | null)[]> {
-  const found = await session.query<{ at: number | null }>({
+export async function findRepostTimes(db: Queryable, places: readonly string[]): Promise<(number | null)[]> {
+  const found = await db.query<{ at: number | null }>({
     name: 'repost-times',
     text: `select (select reacted_at::float8 from ${live}.reposts where place = wanted.place) as at
       from unnest($1::bigint[]) with ordinality as wanted (place, number) order by number`,

@@ -19,7 +19,7 @@ import type { PostActionInput } from '../posts/input.ts';
 import type { PostResult } from '../posts/result.ts';
 import type { ReactionType } from './commands.ts';
 import { readReactedPosts, findRepostPosition, findRepostTimes } from './queries.ts';
-import { placeText } from '../../../events/position.ts';
+import { positionParameter } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 
 export function likePost(context: Context, input: PostActionInput): Promise<PostResult> {
@@ -75,7 +75,7 @@ export async function getOwnRepostPosition(context: Context, post: PostRow): Pro
 export function getRepostTime({ loaders, services }: Context, position: Position): Promise<number | null> {
   return loaders
     .once('repost times', () => new DataLoader((places: readonly string[]) => findRepostTimes(services.database, places)))
-    .load(placeText(position));
+    .load(positionParameter(position));
 }
 
 async function react(context: Context, type: ReactionType, { id, commandId }: PostActionInput): Promise<PostResult> {

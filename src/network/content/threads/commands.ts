@@ -1,5 +1,5 @@
 import { accept, parsed, reject } from '../../../actors/decider.ts';
-import type { CommandEntry } from '../../../actors/decider.ts';
+import type { CommandDefinition } from '../../../actors/decider.ts';
 import type { PostsState } from '../posts/commands.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
@@ -14,7 +14,7 @@ import type { ReplyRule } from './events.ts';
 type PostCommand<Type> = { readonly type: Type; readonly postId: PostId };
 
 const rejections = ['not-your-thread', 'post-not-found'] as const;
-type Entry<Command extends { readonly type: string }> = CommandEntry<Command, PostsState, (typeof rejections)[number]>;
+type Entry<Command extends { readonly type: string }> = CommandDefinition<Command, PostsState, (typeof rejections)[number]>;
 
 const changeReplyRule: Entry<PostCommand<'ChangeAnswerRule'> & { readonly rule: ReplyRule }> = {
   type: 'ChangeAnswerRule',

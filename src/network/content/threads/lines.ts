@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { isHidden } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
@@ -32,8 +32,8 @@ export const loadLine = createPostLoader<ThreadLine>(
 );
 
 /** The newest replies by `author` that the viewer may hide and has not hidden yet. */
-export async function findRepliesToHide(session: Session, viewer: UserId, author: UserId, count: number): Promise<PostId[]> {
-  const found = await session.query<{ id: PostId }>({
+export async function findRepliesToHide(db: Queryable, viewer: UserId, author: UserId, count: number): Promise<PostId[]> {
+  const found = await db.query<{ id: PostId }>({
     name: 'answers-to-hide',
     text: `select id from ${live}.posts where author_id = $2 and in_reply_to is not null and ${canHide('$1::uuid')}
       and not exists (select from ${live}.hidden_answers where post_id = posts.id and user_id = $1 and hides) order by place desc limit $3`,

@@ -3,7 +3,7 @@ import type { List, Page, PageRange } from '../../../projections/pages.ts';
 import { entryRows } from '../../model/entry-row.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { findPosts as readPosts } from '../posts/queries.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
@@ -19,13 +19,13 @@ const isShown = `${passesFeedRules('$1::uuid')} and ${isMeantFor('$1::uuid')}`;
 
 /** Returns up to `count` ancestors of a post, ending with its parent. The search stops at a deleted or hidden post. */
 export async function readAncestors(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   viewer: UserId | null,
   post: PostId,
   count: number,
 ): Promise<readonly PostRow[]> {
-  const found = await session.query<{ id: PostId }>({
+  const found = await db.query<{ id: PostId }>({
     name: 'ancestors',
     text: `
       with recursive ${hiddenFrom('$1::uuid')},
@@ -36,12 +36,12 @@ export async function readAncestors(
       select posts.id from above join ${live}.posts on posts.id = above.id where ${isShown} order by number desc`,
     values: [viewer, post, count],
   });
-  return findPosts(session, logId, viewer, found);
+  return findPosts(db, logId, viewer, found);
 }
 
 /** Returns the descendants of a post, depth first and oldest first. Replies below a deleted or hidden post are omitted. */
 export async function readDescendants(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   viewer: UserId | null,
   post: PostId,
@@ -52,7 +52,7 @@ export async function readDescendants(
   const replies = (parent: string) => `
     select replies.post_id, replies.parent_id, replies.place from ${live}.replies join ${live}.posts on posts.id = replies.post_id
     where replies.parent_id = ${parent} and ${isShown} order by replies.place limit $3`;
-  const found = await session.query<Link>({
+  const found = await db.query<Link>({
     name: 'thread',
     text: `
       with recursive ${hiddenFrom('$1::uuid')},
@@ -63,12 +63,12 @@ export async function readDescendants(
       select id, parent_id from (select * from below limit ${threadPostsMax}) found order by place`,
     values: [viewer, post, skip + count],
   });
-  return findPosts(session, logId, viewer, depthFirst(found, post, skip + count).slice(skip));
+  return findPosts(db, logId, viewer, depthFirst(found, post, skip + count).slice(skip));
 }
 
 /** Returns the ids of up to `count` ancestors, including deleted ones, ending with the parent. */
-export async function readAncestorIds(session: Session, post: PostId, count: number): Promise<PostId[]> {
-  const found = await session.query<{ id: PostId }>({
+export async function readAncestorIds(db: Queryable, post: PostId, count: number): Promise<PostId[]> {
+  const found = await db.query<{ id: PostId }>({
     name: 'ids-above',
     text: `
       with recursive above (id, number) as (
@@ -85,10 +85,10 @@ export async function readAncestorIds(session: Session, post: PostId, count: num
  * Returns the ids of all descendants, including deleted ones, depth first. A followers-only reply that the viewer may not see is omitted,
  * unless one of its own descendants is included.
  */
-export async function readDescendantIds(session: Session, viewer: UserId | null, post: PostId): Promise<PostId[]> {
+export async function readDescendantIds(db: Queryable, viewer: UserId | null, post: PostId): Promise<PostId[]> {
   const replies = (parent: string) => `
     select post_id, parent_id, place, closed from ${live}.thread_links where parent_id = ${parent} and post_id <> $1 order by place`;
-  const found = await session.query<Link & { readonly shown: boolean }>({
+  const found = await db.query<Link & { readonly shown: boolean }>({
     name: 'ids-below',
     text: `
       with recursive below (id, parent_id, place, closed) as (
@@ -105,15 +105,15 @@ export async function readDescendantIds(session: Session, viewer: UserId | null,
 }
 
 /** Includes deleted replies. */
-export async function findFollowersOnlyReplies(session: Session, posts: readonly PostId[]): Promise<PostId[]> {
+export async function findFollowersOnlyReplies(db: Queryable, posts: readonly PostId[]): Promise<PostId[]> {
   const text = `select post_id as id from ${live}.thread_links where post_id = any($1::uuid[]) and closed`;
-  return (await session.query<{ id: PostId }>({ name: 'closed-answers', text, values: [plainArray(posts)] })).map(({ id }) => id);
+  return (await db.query<{ id: PostId }>({ name: 'closed-answers', text, values: [plainArray(posts)] })).map(({ id }) => id);
 }
 
 /** In the order of `posts`. */
-export async function findThreadIds(session: Session, posts: readonly PostId[]): Promise<PostId[]> {
+export async function findThreadIds(db: Queryable, posts: readonly PostId[]): Promise<PostId[]> {
   const text = `select ${threadOf('wanted.id')} as id from unnest($1::uuid[]) with ordinality as wanted (id, number) order by number`;
-  return (await session.query<{ id: PostId }>({ name: 'thread-ids', text, values: [plainArray(posts)] })).map(({ id }) => id);
+  return (await db.query<{ id: PostId }>({ name: 'thread-ids', text, values: [plainArray(posts)] })).map(({ id }) => id);
 }
 
 interface Link {
@@ -133,10 +133,10 @@ function depthFirst(links: readonly Link[], start: PostId, count: number): { rea
   return found;
 }
 
-async function findPosts(session: Session, logId: LogId, viewer: UserId | null, found: readonly { readonly id: PostId }[]) {
+async function findPosts(db: Queryable, logId: LogId, viewer: UserId | null, found: readonly { readonly id: PostId }[]) {
   if (found.length === 0) return [];
   const posts = await readPosts(
-    session,
+    db,
     logId,
     found.map(({ id }) => ({ id, viewer })),
   );
@@ -155,11 +155,11 @@ const directReplies: List = {
 };
 
 export function readReplies(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   viewer: UserId | null,
   posts: readonly PostId[],
   range: PageRange,
 ): Promise<Page<PostRow>[]> {
-  return readPages(session, logId, directReplies, entryRows, range, posts, [viewer]);
+  return readPages(db, logId, directReplies, entryRows, range, posts, [viewer]);
 }

@@ -8,7 +8,7 @@ import type { FeedItem } from '../../model/live/feed-item.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import { changesAccount, otherUserOf } from '../../model/live/account-events.ts';
 import type { FeedEvent, LiveUpdates } from '../../model/live/watchers.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { findFollowersOnlyReplies, findThreadIds } from './queries.ts';
 
 // A queued event holds only a post id. Its line is read for each viewer at send time, so it is never stale and duplicates are harmless.
@@ -22,7 +22,7 @@ export interface ThreadChange {
 type Stream = LiveStream<FeedItem>;
 
 interface Ports {
-  readonly database: Session;
+  readonly database: Queryable;
   readonly clock: Clock;
 }
 

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
-import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { parseUserId } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
@@ -21,7 +21,7 @@ interface ListState {
 }
 
 const rejections = ['list-not-found', 'too-many-lists', 'too-many-list-members', 'member-not-followed'] as const;
-type Entry<Command extends { readonly type: string }> = CommandEntry<
+type Entry<Command extends { readonly type: string }> = CommandDefinition<
   Command,
   ListsState & FollowState & { readonly userId: UserId },
   (typeof rejections)[number]
@@ -106,7 +106,7 @@ const removeFromList = withMember('RemoveFromList', ({ listId, memberId }, state
   return members.includes(memberId) ? accept({ type: 'ListMemberRemoved', listId, memberId }) : accept();
 });
 
-const changes: Changes<ListsState> = {
+const changes: EventHandlers<ListsState> = {
   ListCreated: (state, { listId, title }) => ((state.lists ??= {})[listId] = { titleHash: hashOf(title), members: [] }),
   ListRenamed: (state, { listId, title }) => (state.lists![listId]!.titleHash = hashOf(title)),
   ListReplyPolicyChanged: (state, { listId, replyPolicy }) => (state.lists![listId]!.replyPolicy = replyPolicy),

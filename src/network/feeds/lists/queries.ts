@@ -1,7 +1,7 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { readPages } from '../../../projections/pages.ts';
 import type { List, PageRange } from '../../../projections/pages.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { doesFollow, isInactive } from '../../visibility/accounts-sql.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { relatedRows } from '../../graph/relationships/user-lists.ts';
@@ -28,8 +28,8 @@ export const activeMembersOf = (owner: UserSql, list: string): string =>
   `${membersOf(owner, list)} and not ${isInactive('member.member_id')}`;
 
 /** Oldest first. */
-export function findLists(session: Session, owner: UserId, only: { readonly id?: ListId; readonly member?: UserId } = {}) {
-  return session.query<ListRow>({
+export function findLists(db: Queryable, owner: UserId, only: { readonly id?: ListId; readonly member?: UserId } = {}) {
+  return db.query<ListRow>({
     name: 'lists',
     text: `select id, title, reply_policy as "replyPolicy",
         (select count(*)::int ${activeMembersOf('$1', 'lists.id')}) as "memberCount" from ${live}.lists
@@ -48,6 +48,6 @@ const members: List = {
 };
 
 /** In the order of `lists`. */
-export function readMembers(session: Session, logId: LogId, owner: UserId, lists: readonly ListId[], range: PageRange) {
-  return readPages(session, logId, members, relatedRows, range, lists, [owner]);
+export function readMembers(db: Queryable, logId: LogId, owner: UserId, lists: readonly ListId[], range: PageRange) {
+  return readPages(db, logId, members, relatedRows, range, lists, [owner]);
 }

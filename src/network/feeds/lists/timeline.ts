@@ -1,9 +1,9 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { placeText } from '../../../events/position.ts';
+import { positionParameter } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { readPage } from '../../../projections/pages.ts';
 import type { List, PageRange } from '../../../projections/pages.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { entryRows } from '../../model/entry-row.ts';
@@ -33,8 +33,8 @@ const timeline: List = {
   page: ({ condition, order, limit }) => `${entriesOfOwners('$3', condition)} order by place ${order} limit ${limit}`,
 };
 
-export function readListTimeline(session: Session, logId: LogId, viewer: UserId, list: ListId, range: PageRange) {
-  return readPage(session, logId, timeline, entryRows, range, [viewer, list]);
+export function readListTimeline(db: Queryable, logId: LogId, viewer: UserId, list: ListId, range: PageRange) {
+  return readPage(db, logId, timeline, entryRows, range, [viewer, list]);
 }
 
 const catchUpQuery = {
@@ -44,10 +44,10 @@ const catchUpQuery = {
   more: `, (select string_agg(id::text, ',') from known) as members, ${replyPolicyOf('$1')} as reply_policy`,
 };
 
-export async function readListCatchUp(session: Session, logId: LogId, viewer: UserId, list: ListId, after: Position, limit: number) {
-  const values = [viewer, placeText(after), limit + 1, list];
+export async function readListCatchUp(db: Queryable, logId: LogId, viewer: UserId, list: ListId, after: Position, limit: number) {
+  const values = [viewer, positionParameter(after), limit + 1, list];
   const { catchUp, more } = await readCatchUp<{ members: string | null; reply_policy: ReplyPolicy | null }>(
-    session,
+    db,
     logId,
     catchUpQuery,
     values,

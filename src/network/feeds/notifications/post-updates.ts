@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
-import { placeText } from '../../../events/position.ts';
+import { positionParameter } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { readModelTable } from '../../model/table.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { live } from '../../model/live-schema.ts';
@@ -59,11 +59,11 @@ export const postUpdates = readModelTable({
 });
 
 /** The users who may be notified about the edit or poll end at `position`. */
-export async function findPostUpdateRecipients(session: Session, post: PostId, position: Position): Promise<UserId[]> {
-  const found = await session.query<{ recipient: UserId }>({
+export async function findPostUpdateRecipients(db: Queryable, post: PostId, position: Position): Promise<UserId[]> {
+  const found = await db.query<{ recipient: UserId }>({
     name: 'post-update-recipients',
     text: `select distinct recipient from ${live}.post_news where post_id = $1 and place = $2`,
-    values: [post, placeText(position)],
+    values: [post, positionParameter(position)],
   });
   return found.map(({ recipient }) => recipient);
 }

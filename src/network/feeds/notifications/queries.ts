@@ -1,11 +1,11 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { placeText, positionOf, positionOrNull } from '../../../events/position.ts';
+import { positionParameter, unpackPosition, positionOrNull } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { readPage } from '../../../projections/pages.ts';
 import type { Page, PageRange, Rows } from '../../../projections/pages.ts';
 import { plainArray, textArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { hiddenFrom, isHidden } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow } from '../../model/user-row.ts';
 import type { UserColumns } from '../../model/user-row.ts';
@@ -43,24 +43,24 @@ const rows: Rows<Columns, NotificationRow> = {
     actor: userRow(found),
     postId: found.notified_post,
     createdAt: Number(found.notified_at),
-    position: positionOf(logId, found.place),
+    position: unpackPosition(logId, found.place),
   }),
 };
 
 export function readNotifications(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   recipient: UserId,
   range: PageRange,
   list: NotificationList = 'ALL',
   exceptGroups: readonly string[] = [],
 ): Promise<Page<NotificationRow>> {
-  return readPage(session, logId, notificationList(list, '$4'), rows, range, [recipient, textArray(exceptGroups)]);
+  return readPage(db, logId, notificationList(list, '$4'), rows, range, [recipient, textArray(exceptGroups)]);
 }
 
 /** Returns one result per key, with null if the notification does not exist or is hidden from its recipient. */
-export async function findNotifications(session: Session, logId: LogId, keys: readonly NotificationKey[]): Promise<NotificationsAsOf> {
-  const found = await session.query<{ read_at: string | null } & ((Columns & { number: string; place: string }) | { number: null })>({
+export async function findNotifications(db: Queryable, logId: LogId, keys: readonly NotificationKey[]): Promise<NotificationsAsOf> {
+  const found = await db.query<{ read_at: string | null } & ((Columns & { number: string; place: string }) | { number: null })>({
     name: 'notifications-at',
     text: `
       select always.read_at, rows.*
@@ -71,7 +71,7 @@ export async function findNotifications(session: Session, logId: LogId, keys: re
         cross join lateral (${notificationsSql('ALL', 'wanted.recipient', (other) => isHidden('wanted.recipient', other), 'place = wanted.place')}) page
         join ${live}.users on users.id = page.actor
       ) rows on true`,
-    values: [plainArray(keys.map(({ recipient }) => recipient)), plainArray(keys.map(({ position }) => placeText(position)))],
+    values: [plainArray(keys.map(({ recipient }) => recipient)), plainArray(keys.map(({ position }) => positionParameter(position)))],
   });
   const notifications = keys.map((): NotificationRow | null => null);
   for (const columns of found) if (columns.number !== null) notifications[Number(columns.number) - 1] = rows.toRow(logId, columns);
@@ -80,16 +80,16 @@ export async function findNotifications(session: Session, logId: LogId, keys: re
 
 /** Counts the notifications after a position, up to `max`. */
 export async function countNotifications(
-  session: Session,
+  db: Queryable,
   recipient: UserId,
   after: Position | null,
   max: number,
   list: NotificationList = 'ALL',
 ): Promise<number> {
-  const [found] = await session.query<{ count: string }>({
+  const [found] = await db.query<{ count: string }>({
     name: `count-notifications ${list}`,
     text: `with ${hiddenFrom('$3')} select count(*) as count from (${notificationList(list).entries('place > $1 order by place limit $2')}) counted`,
-    values: [after === null ? '-1' : placeText(after), max, recipient],
+    values: [after === null ? '-1' : positionParameter(after), max, recipient],
   });
   return Number(found?.count ?? 0);
 }

@@ -1,4 +1,4 @@
-import { comparePositions, numberOf } from '../../../events/position.ts';
+import { comparePositions, toNumericId } from '../../../events/position.ts';
 import { connectionOf, pageRange } from '../../../gateway/connections.ts';
 import { parseCursor, resumePosition } from '../../../gateway/cursors.ts';
 import { viewerOf } from '../../../gateway/context.ts';
@@ -38,7 +38,7 @@ export const resolvers = {
   },
 
   Notification: {
-    id: ({ recipient, position }) => `${numberOf(position)}-${recipient}`,
+    id: ({ recipient, position }) => `${toNumericId(position)}-${recipient}`,
     post: ({ postId }, _, { loaders }) => (postId === null ? null : loaders.posts.load(postId)),
     group: ({ kind, postId }) => (kind === 'LIKE' || kind === 'REPOST' ? `${kind}-${postId}` : null),
     isNew: async ({ position }, { since = null }, context) =>

@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { comparePositions, positionOf, placeText } from '../../../events/position.ts';
+import { comparePositions, unpackPosition, positionParameter } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { resumePosition } from '../../../gateway/cursors.ts';
 import { startOfLog } from '../../../gateway/connections.ts';
@@ -38,7 +38,7 @@ export async function listNotifications(
 export async function getNotification({ services, viewerId }: Context, id: string): Promise<NotificationRow | null> {
   const [, digits, recipient] = /^1(\d{17})-(.+)$/.exec(id) ?? [];
   if (digits === undefined || viewerId === null || recipient !== viewerId) return null;
-  const position = positionOf(services.logId, digits);
+  const position = unpackPosition(services.logId, digits);
   const older = { ...position, index: position.index - 1 };
   const findIn = async (list: NotificationList) => {
     const { rows } = await readNotifications(services.database, services.logId, viewerId, { take: 'last', count: 1, before: older }, list);
@@ -63,13 +63,13 @@ export function getReadMarker(context: Context): Promise<Position> {
   const { readMarkers, logId } = context.services;
   return context.loaders.once('read mark', async () => {
     const place = await readMarkers.find(viewerOf(context));
-    return place === null ? startOfLog(logId) : positionOf(logId, place);
+    return place === null ? startOfLog(logId) : unpackPosition(logId, place);
   });
 }
 
 /** The marker never moves back. */
 export async function markNotificationsRead(context: Context, upTo: Position): Promise<Result> {
-  await context.services.readMarkers.set(viewerOf(context), placeText(upTo));
+  await context.services.readMarkers.set(viewerOf(context), positionParameter(upTo));
   return { ok: true };
 }
 

@@ -1,6 +1,6 @@
 import type { Clock } from '../../../platform/clock.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { countedTags } from './search-hashtags.ts';
 import type { CountedTag } from './search-hashtags.ts';
@@ -24,9 +24,9 @@ export class PopularityCache {
   readonly #users: CachedRows<{ readonly id: UserId; readonly words: string }>;
   readonly #hashtags: CachedRows<CountedTag>;
 
-  constructor(session: Session, clock: Clock) {
-    this.#users = new CachedRows(() => session.query({ text: mostFollowed }), clock);
-    this.#hashtags = new CachedRows(() => session.query({ text: mostUsed }), clock);
+  constructor(db: Queryable, clock: Clock) {
+    this.#users = new CachedRows(() => db.query({ text: mostFollowed }), clock);
+    this.#hashtags = new CachedRows(() => db.query({ text: mostUsed }), clock);
   }
 
   /** Fills the cache so that the first search does not have to wait. Never rejects. */

@@ -3,7 +3,7 @@ import { readPage } from '../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../projections/pages.ts';
 import { positionOrNull } from '../../../events/position.ts';
 import { textArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostColumns, PostRow } from '../../model/post-row.ts';
 import { spanBits, spansOfPost, termsOfPost } from './tables.ts';
 import { authorWord } from './terms.ts';
@@ -140,7 +140,7 @@ function matchingHistory(matchCondition: string, { within, orderBy, limit }: His
 
 /** Finds the public posts that match all conditions of the search. */
 export async function searchPosts(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   viewer: UserId | null,
   { words, authors, dates, inLibrary = false }: PostSearch,
@@ -152,11 +152,11 @@ export async function searchPosts(
   const matchCondition = `${termsOfPost} @> $4::text[]${dates ? ` and ${termsOfPost} && $5::text[]` : ''}`;
   const variant = `${dates !== undefined} ${inLibrary}`;
   const list = (inLibrary ? matchingInLibrary : matchingPosts)(matchCondition, variant);
-  const [page] = await readPagesWithHistory(session, logId, range, {
+  const [page] = await readPagesWithHistory(db, logId, range, {
     listCount: 1,
-    regular: async (part) => [await readPage(session, logId, list, entryRows, part, values)],
+    regular: async (part) => [await readPage(db, logId, list, entryRows, part, values)],
     async history(part) {
-      const found = await session.query<PostColumns>({
+      const found = await db.query<PostColumns>({
         name: `found-history ${variant} ${part.variant}`,
         text: matchingHistory(inLibrary ? `${matchCondition} and post_id in (${library})` : matchCondition, part),
         values: [...part.values, ...values],

@@ -1,6 +1,6 @@
 import type { LogId } from '../../../events/ids.ts';
 import { plainArray, textArray } from '../../../projections/postgres/database.ts';
-import type { Session, Statement } from '../../../projections/postgres/database.ts';
+import type { Queryable, Statement } from '../../../projections/postgres/database.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import { isInactive, isLimited } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
@@ -19,19 +19,19 @@ const hasPrefix = 'tag >= $1 and tag < $2';
 
 /** Finds the hashtags that start with `prefix`, most used first. */
 export async function searchHashtags(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   prefix: string | null,
   popular: { hashtags(prefix: string): Promise<readonly CountedTag[]> },
 ): Promise<RankedResults<HashtagRow>> {
   // The upper bound sorts after every hashtag with the prefix.
   const bounds = [prefix, prefix && `${prefix}\u{10FFFF}`];
-  const overflow = await session.query({
+  const overflow = await db.query({
     name: 'many-hashtags',
     text: `select from ${live}.hashtags where ${hasPrefix} order by tag offset ${countedMax} limit 1`,
     values: bounds,
   });
-  const found = await session.query<{ read_at: string | null; tag: string | null; post_count: string; newest: string | null }>(
+  const found = await db.query<{ read_at: string | null; tag: string | null; post_count: string; newest: string | null }>(
     overflow.length === 0
       ? { name: 'found-hashtags', text: rankHashtags(countedTags(hasPrefix)), values: bounds }
       : rankWithPopular(bounds, (await popular.hashtags(prefix!)).slice(0, rankedResultsMax)),

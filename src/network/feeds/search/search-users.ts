@@ -1,7 +1,7 @@
 import type { Handle } from '../../../platform/handle.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { plainArray, textArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PopularityCache } from './popular.ts';
 import type { RankedResults } from './queries.ts';
 import type { UserColumns, UserRow } from '../../model/user-row.ts';
@@ -61,18 +61,18 @@ const ranking = `
  * matches ranks only the viewer's followees, the most followed users, and enough other matches to fill the list.
  */
 export async function searchUsers(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   viewer: UserId | null,
   { words, handle, isLookup = false }: UserSearch,
   popular: PopularityCache,
 ): Promise<RankedResults<UserRow>> {
-  const matches = await findMatches(session, words);
+  const matches = await findMatches(db, words);
   const candidates =
     matches.length > rankAllMax
       ? [matches, await popular.users(words)].map((ids) => plainArray(ids.slice(0, candidatesMax)))
       : [plainArray(matches), null];
-  const found = await session.query<{ read_at: string | null } & (UserColumns | { user_id: null })>({
+  const found = await db.query<{ read_at: string | null } & (UserColumns | { user_id: null })>({
     name: 'found-users',
     text: ranking,
     values: [prefixQuery(words), viewer, handle ?? '', ...candidates, isLookup],
@@ -87,12 +87,12 @@ const prefixQuery = (words: readonly string[]) => words.map((word) => `'${word}'
  * Returns up to `rankAllMax + 1` matches. The handle index is tried first because a scan of it can stop early, whereas the word index
  * collects every match before it returns any.
  */
-async function findMatches(session: Session, words: readonly string[]): Promise<UserId[]> {
+async function findMatches(db: Queryable, words: readonly string[]): Promise<UserId[]> {
   if (words.length === 0) return [];
   const initials = words.filter((word) => [...word].length <= 2);
   const longer = words.filter((word) => !initials.includes(word));
   const [hasLonger, hasInitials] = [longer.length > 0, initials.length > 0];
-  const found = await session.query<{ id: UserId }>({
+  const found = await db.query<{ id: UserId }>({
     name: `some-fitting-users ${hasLonger} ${hasInitials}`,
     text: `
       with by_handle as materialized (select id from ${live}.users where handle >= $2 and handle < $2 || '~' order by handle limit ${rankAllMax + 1}),

@@ -1,7 +1,7 @@
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { textArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { doesFollow, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { hasRequested } from '../../graph/follow-requests/queries.ts';
@@ -82,14 +82,14 @@ const exclusions = [
 
 /** `chosen` has the operators' recommendations. `now` is in milliseconds since the epoch. */
 export async function findSuggestions(
-  session: Session,
+  db: Queryable,
   viewer: UserId | null,
   { count, chosen, now }: { readonly count: number; readonly chosen: readonly Handle[]; readonly now: number },
 ): Promise<Suggestion[]> {
   const found = new Map<UserId, Suggestion>();
   for (const reason of Object.keys(sources) as Suggestion['reason'][]) {
     if (found.size >= count || (reason === 'CHOSEN' && chosen.length === 0)) continue;
-    const rows = await session.query<UserColumns & { through: UserId[] }>({
+    const rows = await db.query<UserColumns & { through: UserId[] }>({
       name: `suggestions ${reason}`,
       text: `select through, ${userColumns} from (
           select * from (${sources[reason]} order by score desc, id offset 0) candidate where (${exclusions}) is not true limit $3

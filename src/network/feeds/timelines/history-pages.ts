@@ -1,9 +1,9 @@
 import type { LogId } from '../../../events/ids.ts';
-import { placeText, positionOrNull } from '../../../events/position.ts';
+import { positionParameter, positionOrNull } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import type { Page, PageRange } from '../../../projections/pages.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostRow } from '../../model/post-row.ts';
 
@@ -37,8 +37,8 @@ interface HistoryCursors {
   readonly readAt: Position | null;
 }
 
-export async function readPagesWithHistory(session: Session, logId: LogId, range: PageRange, sections: Sections): Promise<Page<PostRow>[]> {
-  const cursors = await findHistoryCursors(session, logId, range);
+export async function readPagesWithHistory(db: Queryable, logId: LogId, range: PageRange, sections: Sections): Promise<Page<PostRow>[]> {
+  const cursors = await findHistoryCursors(db, logId, range);
   const pages = await readRegular(sections, range, cursors);
   // The start of the log is older than everything, including history.
   const endsAboveHistory = range.before !== undefined && range.before.commit > 0 && !cursors.before;
@@ -67,10 +67,10 @@ const writtenAt = (place: string): string =>
   `(select created_at from ${live}.history_dates where place between ${place}::bigint - 1 and ${place}::bigint + 1 limit 1)`;
 
 /** The sort keys of those cursors that point into history. */
-async function findHistoryCursors(session: Session, logId: LogId, range: PageRange): Promise<HistoryCursors> {
+async function findHistoryCursors(db: Queryable, logId: LogId, range: PageRange): Promise<HistoryCursors> {
   if (!range.after && !range.before) return { readAt: null };
-  const [after, before] = [range.after, range.before].map((position) => (position ? placeText(position) : null));
-  const [found] = await session.query<Record<'after_at' | 'before_at' | 'read_at', string | null>>({
+  const [after, before] = [range.after, range.before].map((position) => (position ? positionParameter(position) : null));
+  const [found] = await db.query<Record<'after_at' | 'before_at' | 'read_at', string | null>>({
     name: 'history-cursors',
     text: `select ${writtenAt('$1')} as after_at, ${writtenAt('$2')} as before_at,
       (select place from starling.checkpoints where projection = '${live}') as read_at`,

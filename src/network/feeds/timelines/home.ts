@@ -1,7 +1,7 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { readPage } from '../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../projections/pages.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { hiddenFrom, isMutedOrBlocked, isInactive } from '../../visibility/accounts-sql.ts';
 import { passesMutesAndBlocks, passesFeedRules, isWithheld, isListedFor } from '../../visibility/sql.ts';
@@ -82,6 +82,6 @@ function homeList(name: string, from?: string): List {
 const home = homeList('home-timeline');
 const homeWithoutOwn = homeList('home-timeline-without-own', '(select id from present where id <> $3)');
 
-export function readHomeTimeline(session: Session, logId: LogId, viewer: UserId, range: PageRange, own = true): Promise<Page<PostRow>> {
-  return readPage(session, logId, own ? home : homeWithoutOwn, entryRows, range, [viewer]);
+export function readHomeTimeline(db: Queryable, logId: LogId, viewer: UserId, range: PageRange, own = true): Promise<Page<PostRow>> {
+  return readPage(db, logId, own ? home : homeWithoutOwn, entryRows, range, [viewer]);
 }

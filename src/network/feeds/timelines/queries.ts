@@ -1,7 +1,7 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { readPage, readPages } from '../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../projections/pages.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostColumns, PostRow } from '../../model/post-row.ts';
 import { hiddenFrom, isBlocked } from '../../visibility/accounts-sql.ts';
 import { entryRows } from '../../model/entry-row.ts';
@@ -29,8 +29,8 @@ const publicTimeline: List = {
     select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not history and ${isListedFor('$3::uuid')} and ${condition}`,
 };
 
-export function readPublicTimeline(session: Session, logId: LogId, viewer: UserId | null, range: PageRange): Promise<Page<PostRow>> {
-  return readPage(session, logId, publicTimeline, entryRows, range, [viewer]);
+export function readPublicTimeline(db: Queryable, logId: LogId, viewer: UserId | null, range: PageRange): Promise<Page<PostRow>> {
+  return readPage(db, logId, publicTimeline, entryRows, range, [viewer]);
 }
 
 /** `$4` is the tag. */
@@ -44,13 +44,13 @@ const hashtagTimeline: List = {
 };
 
 export function readHashtagTimeline(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   viewer: UserId | null,
   tag: string,
   range: PageRange,
 ): Promise<Page<PostRow>> {
-  return readPage(session, logId, hashtagTimeline, entryRows, range, [viewer, tag]);
+  return readPage(db, logId, hashtagTimeline, entryRows, range, [viewer, tag]);
 }
 
 /** An SQL condition on a row of `posts`: the viewer `$4` sees it on the profile of `owner`. */
@@ -77,18 +77,18 @@ const profile = ({ replies, reposts }: ProfileFilter): List => ({
 
 /** In the order of `users`. */
 export function readUserTimelines(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   viewer: UserId | null,
   users: readonly UserId[],
   filter: ProfileFilter,
   range: PageRange,
 ): Promise<Page<PostRow>[]> {
-  return readPagesWithHistory(session, logId, range, {
+  return readPagesWithHistory(db, logId, range, {
     listCount: users.length,
-    regular: (part) => readPages(session, logId, profile(filter), entryRows, part, users, [viewer]),
+    regular: (part) => readPages(db, logId, profile(filter), entryRows, part, users, [viewer]),
     async history({ variant, within, orderBy, limit, values }) {
-      const found = await session.query<PostColumns>({
+      const found = await db.query<PostColumns>({
         name: `user-history ${filter.replies} ${variant}`,
         text: `
           select ${postColumns}, post.created_at, post.place from (select distinct unnest($3::uuid[]) as id) owner cross join lateral (

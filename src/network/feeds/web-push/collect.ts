@@ -2,10 +2,10 @@ import type { Clock } from '../../../platform/clock.ts';
 import type { EventLog, RecordedCommit } from '../../../events/event-log.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { comparePositions, lastPositionOf, placeText, positionOf } from '../../../events/position.ts';
+import { comparePositions, lastPositionOf, positionParameter, unpackPosition } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { newlyMentioned } from '../../content/edits/events.ts';
 import { appRecipients } from './apps/recipients.ts';
 import type { AppPushPorts } from './apps/recipients.ts';
@@ -16,17 +16,17 @@ import { pushTtlSeconds } from './queue.ts';
 
 interface Ports extends AppPushPorts {
   readonly log: EventLog;
-  readonly database: Session;
+  readonly database: Queryable;
   readonly clock: Clock;
 }
 
 /** The checkpoint does not advance while there are no subscriptions, so the first subscription moves it to the end of the log. */
-export async function beginCollecting(database: Session, tail: Position | undefined): Promise<void> {
+export async function beginCollecting(database: Queryable, tail: Position | undefined): Promise<void> {
   if (tail === undefined) return;
   await database.query({
     text: `insert into starling.push_checkpoints values ($1, $2)
       on conflict (log_id) do update set place = excluded.place where not exists (select from starling.push_subscriptions)`,
-    values: [tail.logId, placeText(tail)],
+    values: [tail.logId, positionParameter(tail)],
   });
 }
 
@@ -41,7 +41,7 @@ export async function collect(ports: Ports, signal: AbortSignal): Promise<boolea
   if (found === undefined) return false;
   const tail = (await log.tail())?.position;
   if (found.place === null || tail === undefined) await beginCollecting(database, tail);
-  else await collectBetween(ports, positionOf(log.id, found.place), tail, signal);
+  else await collectBetween(ports, unpackPosition(log.id, found.place), tail, signal);
   return true;
 }
 
@@ -63,7 +63,7 @@ async function advance(ports: Ports, from: Position, to: Position, commits: read
   const recent = commits.filter(({ time }) => time > clock.now() - pushTtlSeconds * 1_000);
   const recipients = recent.flatMap(({ commit, time, events }) =>
     events.flatMap((event, index) =>
-      recipientsOf(event, time, log.namespace).map((user) => ({ user, place: placeText({ logId: log.id, commit, index }) })),
+      recipientsOf(event, time, log.namespace).map((user) => ({ user, place: positionParameter({ logId: log.id, commit, index }) })),
     ),
   );
   const inApps = await appRecipients(ports, log.id, recent);
@@ -79,7 +79,7 @@ async function advance(ports: Ports, from: Position, to: Position, commits: read
         join starling.sessions using (user_id) join starling.push_subscriptions using (token_hash)
         where (on_site or subscription ? 'app') and exists (select from moved) order by notified.place for key share of push_subscriptions)
       select place from moved`,
-    values: [log.id, placeText(from), placeText(to), ...columnsOf(recipients), ...columnsOf(inApps)],
+    values: [log.id, positionParameter(from), positionParameter(to), ...columnsOf(recipients), ...columnsOf(inApps)],
   });
   return moved.length > 0;
 }

@@ -1,4 +1,4 @@
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 
 /** A VAPID key pair (RFC 8292), in base64url. */
 export interface PushKeys {
@@ -7,7 +7,7 @@ export interface PushKeys {
 }
 
 /** Returns the site's key pair, generating it on first use. If gateways race, the first insert wins. */
-export async function readKeys(database: Session, generate: () => Promise<PushKeys>): Promise<PushKeys> {
+export async function readKeys(database: Queryable, generate: () => Promise<PushKeys>): Promise<PushKeys> {
   const [found] = await database.query<{ keys: PushKeys }>({ name: 'push-keys', text: 'select keys from starling.push_keys' });
   if (found) return found.keys;
   await database.query({

@@ -1,10 +1,10 @@
 import type { UserId } from '../../../events/ids.ts';
-import { numberOf, positionOrNull } from '../../../events/position.ts';
+import { toNumericId, positionOrNull } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import { directionOf } from '../../../i18n/text.ts';
 import type { Language } from '../../../i18n/text.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { findPosts } from '../../content/posts/queries.ts';
 import { findThreadIds } from '../../content/threads/queries.ts';
 import { findNotificationWarning } from '../../graph/filters/queries.ts';
@@ -15,7 +15,7 @@ import type { ReadMarkers } from '../notifications/read-markers.ts';
 import type { Subscription } from './subscriptions.ts';
 
 export interface Reads {
-  readonly database: Session;
+  readonly database: Queryable;
   readonly readMarkers: ReadMarkers;
 }
 
@@ -50,7 +50,7 @@ export async function buildPushMessage(
   return {
     title: t(notification.kind === 'MENTION' ? 'push.mention' : notification.kind === 'QUOTE' ? 'push.quote' : 'push.reply', { name }),
     body: bodyOf(post, await findNotificationWarning(database, recipient, post), t),
-    path: `@${handle}/${numberOf(post.position)}`,
+    path: `@${handle}/${toNumericId(post.position)}`,
     tag: thread,
     unread: await countUnread(),
   };

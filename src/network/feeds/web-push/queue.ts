@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Language } from '../../../i18n/text.ts';
 import { isRevoked } from '../../identity/accounts/ended-sessions.ts';
 import type { QueueDefinition } from '../../instance/delivery/queue.ts';
@@ -35,7 +35,11 @@ export const pushQueue: QueueDefinition = {
   backoffMsMax: limits.pushBackoffMsMax,
 };
 
-export async function enqueue(database: Session, users: readonly UserId[], messages: Readonly<Record<string, PushMessage>>): Promise<void> {
+export async function enqueue(
+  database: Queryable,
+  users: readonly UserId[],
+  messages: Readonly<Record<string, PushMessage>>,
+): Promise<void> {
   await database.query({
     text: `insert into starling.pushes (token_hash, messages)
       select token_hash, $2::json from starling.sessions join starling.push_subscriptions using (token_hash)
@@ -45,7 +49,7 @@ export async function enqueue(database: Session, users: readonly UserId[], messa
 }
 
 /** Does nothing if the session has replaced the subscription since. */
-export async function endSubscriptionOf(database: Session, { subscription }: QueuedPush): Promise<void> {
+export async function endSubscriptionOf(database: Queryable, { subscription }: QueuedPush): Promise<void> {
   await database.query({
     text: `delete from starling.push_subscriptions where subscription->>'auth' = $1 and subscription->>'endpoint' = $2`,
     values: [subscription.auth, subscription.endpoint],
@@ -53,7 +57,7 @@ export async function endSubscriptionOf(database: Session, { subscription }: Que
 }
 
 /** Deletes expired notifications, and the subscriptions of revoked or expired sessions. Returns the number of expired notifications. */
-export async function cleanUp(database: Session): Promise<number> {
+export async function cleanUp(database: Queryable): Promise<number> {
   const expired = await database.query({ text: `delete from starling.pushes job where ${isExpired} returning 1` });
   await database.query({
     text: `delete from starling.push_subscriptions mine using starling.sessions where sessions.token_hash = mine.token_hash and ${hasSessionEnded}`,

@@ -1,4 +1,4 @@
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Language } from '../../../i18n/text.ts';
 
 export interface Subscription {
@@ -29,7 +29,7 @@ export interface AppAlerts {
  * A browser's subscription belongs to one session, so it is removed from any earlier session. An app may use the same keys for several
  * accounts.
  */
-export async function saveSubscription(database: Session, sessionId: string, subscription: Subscription): Promise<void> {
+export async function saveSubscription(database: Queryable, sessionId: string, subscription: Subscription): Promise<void> {
   await database.query({
     text: `with former as (delete from starling.push_subscriptions where subscription->>'auth' = $3 and token_hash <> $1 and not subscription ? 'app')
       insert into starling.push_subscriptions select token_hash, $2::jsonb from starling.sessions where token_hash = $1 for key share
@@ -38,14 +38,14 @@ export async function saveSubscription(database: Session, sessionId: string, sub
   });
 }
 
-export async function saveSealedToken(database: Session, sessionId: string, sealedToken: string): Promise<void> {
+export async function saveSealedToken(database: Queryable, sessionId: string, sealedToken: string): Promise<void> {
   await database.query({
     text: `update starling.push_subscriptions set subscription = jsonb_set(subscription, '{app,sealedToken}', to_jsonb($2::text)) where token_hash = $1`,
     values: [Buffer.from(sessionId, 'base64url'), sealedToken],
   });
 }
 
-export async function deleteSubscription(database: Session, sessionId: string): Promise<void> {
+export async function deleteSubscription(database: Queryable, sessionId: string): Promise<void> {
   await database.query({
     text: 'delete from starling.push_subscriptions where token_hash = $1',
     values: [Buffer.from(sessionId, 'base64url')],
@@ -54,8 +54,8 @@ export async function deleteSubscription(database: Session, sessionId: string): 
 
 export type AppSubscription = Subscription & { readonly app: AppAlerts };
 
-export async function findAppSubscription(session: Session, sessionId: string): Promise<AppSubscription | undefined> {
-  const [row] = await session.query<{ subscription: AppSubscription }>({
+export async function findAppSubscription(db: Queryable, sessionId: string): Promise<AppSubscription | undefined> {
+  const [row] = await db.query<{ subscription: AppSubscription }>({
     text: `select subscription from starling.push_subscriptions where token_hash = $1 and subscription ? 'app'`,
     values: [Buffer.from(sessionId, 'base64url')],
   });

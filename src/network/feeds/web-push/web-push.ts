@@ -1,5 +1,5 @@
 import type { EventLog } from '../../../events/event-log.ts';
-import { positionOf } from '../../../events/position.ts';
+import { unpackPosition } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import type { SiteKey } from '../../../platform/site-key.ts';
@@ -42,7 +42,7 @@ interface Ports extends Pick<Reads, 'readMarkers'>, OutcomePorts, Pick<GatewaySe
 }
 
 const readModelWaitMs = 1_000;
-const cleanUpEveryMs = 60_000;
+const cleanUpIntervalMs = 60_000;
 const timeoutMs = 10_000;
 /** Each user has at most one notification in flight, so one user's unresponsive push service cannot delay the others. */
 const concurrentUsersMax = 32;
@@ -56,7 +56,7 @@ export function startWebPush(ports: Ports, ownServices: readonly string[]): WebP
 
   async function prepare(signal: AbortSignal): Promise<boolean> {
     const isUsed = await collect(ports, signal);
-    if (isUsed && clock.monotonicMs() - cleanedAt > cleanUpEveryMs) {
+    if (isUsed && clock.monotonicMs() - cleanedAt > cleanUpIntervalMs) {
       cleanedAt = clock.monotonicMs();
       metrics.webPushes.inc({ outcome: 'expired' }, await cleanUp(database));
     }
@@ -64,7 +64,7 @@ export function startWebPush(ports: Ports, ownServices: readonly string[]): WebP
   }
 
   async function attempt(push: QueuedPush & Lease, signal: AbortSignal): Promise<AttemptResult> {
-    const position = push.place === null ? undefined : positionOf(log.id, push.place);
+    const position = push.place === null ? undefined : unpackPosition(log.id, push.place);
     if (position && !(await caughtUp.waitFor(['network'], position, readModelWaitMs, true))) return { type: 'retry' };
     const payload = await render(push, position);
     if (payload === undefined) return { type: 'discard' };

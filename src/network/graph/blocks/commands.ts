@@ -1,7 +1,7 @@
 import { parseUserId } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { accept, parsed, reject } from '../../../actors/decider.ts';
-import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import type { FollowState } from '../follows/commands.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { parseMuteTiming } from '../relationships/mute-term.ts';
@@ -19,7 +19,7 @@ export type MuteUser = { readonly type: 'MuteUser'; readonly otherId: UserId } &
 export type UnmuteUser = { readonly type: 'UnmuteUser'; readonly otherId: UserId } & MuteTiming;
 
 const rejections = ['cannot-block-self', 'cannot-mute-self'] as const;
-type Entry<Command extends { readonly type: string }> = CommandEntry<
+type Entry<Command extends { readonly type: string }> = CommandDefinition<
   Command,
   BlocksState & { readonly userId: UserId },
   (typeof rejections)[number]
@@ -78,7 +78,7 @@ const unmuteUser = muteCommand<UnmuteUser>('UnmuteUser', ({ otherId: mutedId, du
   due === undefined || due === muteEnds?.[mutedId] ? accept({ type: 'UserUnmuted', mutedId }) : accept(),
 );
 
-const changes: Changes<BlocksState & FollowState> = {
+const changes: EventHandlers<BlocksState & FollowState> = {
   UserBlocked(state, { blockedId }) {
     (state.blocked ??= new IdSet()).add(blockedId);
     state.followees?.delete(blockedId);

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
-import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { patternOf } from './patterns.ts';
 import { parseMuteTiming } from '../relationships/mute-term.ts';
@@ -14,7 +14,7 @@ interface MutedWordsState {
 type WordCommand<Type> = { readonly type: Type; readonly word: string } & MuteTiming;
 
 const rejections = ['too-many-muted-words'] as const;
-type Entry<Type extends string> = CommandEntry<WordCommand<Type>, MutedWordsState, (typeof rejections)[number]>;
+type Entry<Type extends string> = CommandDefinition<WordCommand<Type>, MutedWordsState, (typeof rejections)[number]>;
 
 /** Words are hashed, so that actor state and snapshots contain no user text. */
 const keyOf = (word: string): string => hash('sha256', patternOf(word), 'base64url').slice(0, 16);
@@ -45,7 +45,7 @@ const unmuteWord = entry('UnmuteWord', ({ word, due }, { mutedWords }) => {
   return until === undefined || (due !== undefined && due !== until) ? accept() : accept({ type: 'WordUnmuted', word });
 });
 
-const changes: Changes<MutedWordsState> = {
+const changes: EventHandlers<MutedWordsState> = {
   WordMuted: (state, { word, until }) => ((state.mutedWords ??= {})[keyOf(word)] = until),
   WordUnmuted: (state, { word }) => delete state.mutedWords?.[keyOf(word)],
 };

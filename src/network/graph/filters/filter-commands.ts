@@ -1,5 +1,5 @@
 import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
-import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { isFilterId } from './filter.ts';
 import type { Filter, FilterSettings, Keyword } from './filter.ts';
@@ -30,7 +30,7 @@ type UpdateFilter = {
 };
 
 const rejections = ['filter-not-found', 'too-many-filters', 'too-many-filter-keywords'] as const;
-type Entry<Command extends { readonly type: string }> = CommandEntry<Command, FiltersState, (typeof rejections)[number]>;
+type Entry<Command extends { readonly type: string }> = CommandDefinition<Command, FiltersState, (typeof rejections)[number]>;
 
 const createFilter: Entry<CreateFilter> = {
   type: 'CreateFilter',
@@ -96,7 +96,7 @@ const deleteFilter: Entry<{ readonly type: 'DeleteFilter'; readonly filterId: st
 
 const countKeywords = (state: FiltersState): number => Object.values(state.filters ?? {}).flat().length;
 
-const changes: Changes<FiltersState> = {
+const changes: EventHandlers<FiltersState> = {
   FilterSaved: (state, { filterId }) => ((state.filters ??= {})[filterId] ??= []),
   FilterDeleted: (state, { filterId }) => delete state.filters![filterId],
   FilterKeywordSaved(state, { filterId, id }) {

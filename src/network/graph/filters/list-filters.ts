@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { numberOfText } from '../../model/numeric-ids.ts';
 import { filterContexts } from './filter.ts';
 import type { Filter } from './filter.ts';
@@ -19,10 +19,10 @@ export interface ListedFilter extends Filter {
 const expirySkewMs = 60_000;
 
 /** Lists a user's filters. Each muted word is presented as a filter too, since Mastodon apps have no other place for it. */
-export async function listFilters(session: Session, user: UserId): Promise<ListedFilter[]> {
+export async function listFilters(db: Queryable, user: UserId): Promise<ListedFilter[]> {
   // Groups are read first: a converted one is deleted only after its filter is in the read model.
-  const groups = await findWordGroups(session, user);
-  const { words, filters } = await findRules(session, user);
+  const groups = await findWordGroups(db, user);
+  const { words, filters } = await findRules(db, user);
   const wordsById = new Map(words.map((word) => [idOfWord(word.word), word]));
   const membersOf = (group: WordGroup) => group.words.flatMap((id) => wordsById.get(id) ?? []);
   const filterIds = new Set(filters.map(({ id }) => id));

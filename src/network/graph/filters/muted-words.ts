@@ -6,7 +6,7 @@ import { comparePositions } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { LargeMap } from '../../../platform/collections/large-collections.ts';
 import type { PageRange } from '../../../projections/pages.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { changesMutedWords } from './events.ts';
 import type { FilterContext } from './filter.ts';
@@ -30,7 +30,7 @@ const patternsMax = 5_000;
  * lookup.
  */
 export class MutedWords {
-  readonly #database: Session;
+  readonly #database: Queryable;
   readonly #clock: Clock;
   /** Emits the ids of users whose rules have changed. */
   readonly #changes = new EventEmitter().setMaxListeners(0);
@@ -40,7 +40,7 @@ export class MutedWords {
   /** The events received from the log subscriber during the initial load. Undefined once loading has finished. */
   #buffered: Change[] | undefined = [];
 
-  constructor(database: Session, clock: Clock) {
+  constructor(database: Queryable, clock: Clock) {
     this.#clock = clock;
     this.#database = database;
   }

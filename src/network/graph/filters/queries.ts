@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostRow } from '../../model/post-row.ts';
@@ -16,15 +16,15 @@ const rulesOf = (user: UserSql): string => `
       from ${keywordsOfFilter})) order by place), '[]')
     from ${live}.filters where user_id = ${user}) as filters`;
 
-export async function findRules(session: Session, user: UserId): Promise<Rules> {
-  return (await session.query<Rules>({ name: 'filter-rules', text: `select ${rulesOf('$1')}`, values: [user] }))[0]!;
+export async function findRules(db: Queryable, user: UserId): Promise<Rules> {
+  return (await db.query<Rules>({ name: 'filter-rules', text: `select ${rulesOf('$1')}`, values: [user] }))[0]!;
 }
 
 /** Pages through all users who have rules. The page after the last user is empty. */
-export function findRulesAfter(session: Session, user: UserId | undefined) {
+export function findRulesAfter(db: Queryable, user: UserId | undefined) {
   const page = 'order by user_id limit 2000';
   const ownersIn = (table: string) => `(select distinct user_id from ${live}.${table} where user_id > $1 ${page})`;
-  return session.query<{ user_id: UserId } & Rules>({
+  return db.query<{ user_id: UserId } & Rules>({
     text: `select user_id, ${rulesOf('owners.user_id')} from (${ownersIn('muted_words')} union ${ownersIn('filters')} ${page}) owners order by user_id`,
     values: [user ?? '00000000-0000-0000-0000-000000000000'],
   });
@@ -50,9 +50,9 @@ export function hasMutedWord(viewer: UserSql, post: `${string}.${string}`): stri
 }
 
 /** The title of a notification filter that matches the post. A Web Push notification shows it in place of the text. */
-export async function findNotificationWarning(session: Session, recipient: UserId, post: PostRow): Promise<string | undefined> {
+export async function findNotificationWarning(db: Queryable, recipient: UserId, post: PostRow): Promise<string | undefined> {
   if (post.author.id === recipient) return undefined;
   const text = `select title from ${notificationFilters('$1')} and ${hasKeywordIn('$2')} order by place limit 1`;
-  const [filter] = await session.query<{ title: string }>({ name: 'notification-warning', text, values: [recipient, patternOfPost(post)] });
+  const [filter] = await db.query<{ title: string }>({ name: 'notification-warning', text, values: [recipient, patternOfPost(post)] });
   return filter?.title;
 }

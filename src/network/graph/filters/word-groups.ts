@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { numberOfText } from '../../model/numeric-ids.ts';
 import type { Filter } from './filter.ts';
 import { stablePatternOf } from './patterns.ts';
@@ -20,17 +20,17 @@ export const idOfWord = (word: string): string => numberOfText(stablePatternOf(w
 
 const groupsOfUser = `starling.app_notes where user_id = $1 and kind = 'filter'`;
 
-export async function findWordGroups(session: Session, user: UserId): Promise<WordGroup[]> {
+export async function findWordGroups(db: Queryable, user: UserId): Promise<WordGroup[]> {
   const text = `select value from ${groupsOfUser} order by name`;
-  return (await session.query<{ value: WordGroup }>({ name: 'word-groups', text, values: [user] })).map(({ value }) => value);
+  return (await db.query<{ value: WordGroup }>({ name: 'word-groups', text, values: [user] })).map(({ value }) => value);
 }
 
-export async function saveWordGroup(session: Session, user: UserId, { id, title, expiresAt, keywords }: Filter): Promise<void> {
+export async function saveWordGroup(db: Queryable, user: UserId, { id, title, expiresAt, keywords }: Filter): Promise<void> {
   const group: WordGroup = { id, title, until: expiresAt, words: keywords.map(({ keyword }) => idOfWord(keyword)) };
   const text = `insert into starling.app_notes values ($1, 'filter', $2, $3) on conflict (user_id, kind, name) do update set value = $3`;
-  await session.query({ text, values: [user, id, JSON.stringify(group)] });
+  await db.query({ text, values: [user, id, JSON.stringify(group)] });
 }
 
-export async function deleteWordGroup(session: Session, user: UserId, id: string): Promise<void> {
-  await session.query({ text: `delete from ${groupsOfUser} and name = $2`, values: [user, id] });
+export async function deleteWordGroup(db: Queryable, user: UserId, id: string): Promise<void> {
+  await db.query({ text: `delete from ${groupsOfUser} and name = $2`, values: [user, id] });
 }

@@ -1,5 +1,5 @@
 import { accept, parsed, reject } from '../../../actors/decider.ts';
-import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { parseUserId } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
 
@@ -7,7 +7,7 @@ export interface LockState {
   locked: boolean;
 }
 
-const changeLock: CommandEntry<{ readonly type: 'ChangeLock'; readonly locked: boolean }, LockState, never> = {
+const changeLock: CommandDefinition<{ readonly type: 'ChangeLock'; readonly locked: boolean }, LockState, never> = {
   type: 'ChangeLock',
   rateLimit: 'own-counter',
   format: 6,
@@ -21,7 +21,7 @@ const changeLock: CommandEntry<{ readonly type: 'ChangeLock'; readonly locked: b
 function followerCommand<const Type extends string>(
   type: Type,
   event: 'FollowerAccepted' | 'FollowerRemoved',
-): CommandEntry<{ readonly type: Type; readonly followerId: UserId }, { readonly userId: UserId }, 'cannot-follow-self'> {
+): CommandDefinition<{ readonly type: Type; readonly followerId: UserId }, { readonly userId: UserId }, 'cannot-follow-self'> {
   return {
     type,
     format: 6,
@@ -35,7 +35,7 @@ function followerCommand<const Type extends string>(
   };
 }
 
-const changes: Changes<LockState> = {
+const changes: EventHandlers<LockState> = {
   AccountLocked: (state) => (state.locked = true),
   AccountUnlocked: (state) => (state.locked = false),
 };

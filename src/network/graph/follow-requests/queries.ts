@@ -1,9 +1,9 @@
 import type { DomainEvent } from '../../../events/event-types.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { placeText, positionOrNull } from '../../../events/position.ts';
+import { positionParameter, positionOrNull } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 
@@ -21,8 +21,8 @@ export interface LoggedEvent {
  * For each event, returns the users whose follows took effect with it. For accepted requests, the result omits follows that have ended
  * since, and may include some that were already in effect.
  */
-export async function findNewFollowers(session: Session, logId: LogId, events: readonly LoggedEvent[]) {
-  const found = await session.query<{ read_at: string | null; followers: UserId[] }>({
+export async function findNewFollowers(db: Queryable, logId: LogId, events: readonly LoggedEvent[]) {
+  const found = await db.query<{ read_at: string | null; followers: UserId[] }>({
     name: 'follows-begun',
     text: `
       select (select place from starling.checkpoints where projection = '${live}') as read_at, case
@@ -40,7 +40,7 @@ export async function findNewFollowers(session: Session, logId: LogId, events: r
       events.map(({ event }) => event.type === 'UserFollowed'),
       events.map(({ event, user }) => (event.type === 'UserFollowed' ? user : event.type === 'FollowerAccepted' ? event.followerId : null)),
       events.map(({ event, user }) => (event.type === 'UserFollowed' ? event.followeeId : user)),
-      events.map(({ position }) => placeText(position)),
+      events.map(({ position }) => positionParameter(position)),
     ].map((column) => plainArray(column)),
   });
   return { position: positionOrNull(logId, found[0]?.read_at ?? null), followers: found.map(({ followers }) => followers) };

@@ -1,7 +1,7 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import { userOfStream } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { placeOfEvent } from '../../../events/position.ts';
+import { packEventPosition } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Write } from '../../../projections/postgres/database.ts';
 import type { SchemaName } from '../../../projections/projection.ts';
@@ -25,7 +25,7 @@ function* transitionsOf(schema: SchemaName, commits: readonly RecordedCommit[]):
     values,
   });
   if (followed.size > 0)
-    yield statement('hold back', demoteNewFollows, plainArray([...followed]), String(placeOfEvent(commits[0]!.commit, 0)));
+    yield statement('hold back', demoteNewFollows, plainArray([...followed]), String(packEventPosition(commits[0]!.commit, 0)));
   if (accepting.size > 0) yield statement('let in', promoteRequests, plainArray([...accepting]));
 }
 

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
-import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { keyOfTag } from './events.ts';
 import type { WithTag } from './events.ts';
@@ -11,7 +11,7 @@ interface TagsState {
 }
 
 const rejections = ['too-many-followed-tags'] as const;
-type Entry<Type extends string> = CommandEntry<WithTag<Type>, TagsState, (typeof rejections)[number]>;
+type Entry<Type extends string> = CommandDefinition<WithTag<Type>, TagsState, (typeof rejections)[number]>;
 
 /** Hashtags are hashed, so that actor state and snapshots contain no user text. */
 const hashOf = (tag: string): string => hash('sha256', keyOfTag(tag), 'base64url').slice(0, 16);
@@ -41,7 +41,7 @@ const unfollowTag = entry('UnfollowTag', ({ tag }, state) =>
   state.followedTags?.[hashOf(tag)] ? accept({ type: 'TagUnfollowed', tag }) : accept(),
 );
 
-const changes: Changes<TagsState> = {
+const changes: EventHandlers<TagsState> = {
   TagFollowed: (state, { tag }) => ((state.followedTags ??= {})[hashOf(tag)] = true),
   TagUnfollowed: (state, { tag }) => delete state.followedTags?.[hashOf(tag)],
 };

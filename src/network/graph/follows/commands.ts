@@ -1,7 +1,7 @@
 import { parseUserId } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { accept, parsed, reject } from '../../../actors/decider.ts';
-import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 
 export interface FollowState {
@@ -21,7 +21,7 @@ export type FollowUser = {
 export type UnfollowUser = { readonly type: 'UnfollowUser'; readonly followeeId: UserId };
 
 const rejections = ['cannot-follow-self'] as const;
-type Entry<Command extends { readonly type: string }> = CommandEntry<
+type Entry<Command extends { readonly type: string }> = CommandDefinition<
   Command,
   FollowState & { readonly userId: UserId },
   (typeof rejections)[number]
@@ -64,7 +64,7 @@ const unfollowUser: Entry<UnfollowUser> = {
   },
 };
 
-const changes: Changes<FollowState> = {
+const changes: EventHandlers<FollowState> = {
   UserFollowed(state, { followeeId }) {
     (state.followees ??= new IdSet()).add(followeeId);
   },

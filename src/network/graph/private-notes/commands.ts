@@ -1,5 +1,5 @@
 import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
-import type { ActorState, Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { ActorState, EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
 import { parseUserId } from '../../../events/ids.ts';
@@ -15,7 +15,7 @@ type SetPrivateNote = { readonly type: 'SetPrivateNote'; readonly otherId: UserI
 
 const rejections = ['cannot-note-self', 'too-many-private-notes'] as const;
 
-const setPrivateNote: CommandEntry<SetPrivateNote, PrivateNotesState & ActorState, (typeof rejections)[number]> = {
+const setPrivateNote: CommandDefinition<SetPrivateNote, PrivateNotesState & ActorState, (typeof rejections)[number]> = {
   type: 'SetPrivateNote',
   format: 7,
   parse(body) {
@@ -37,7 +37,7 @@ const setPrivateNote: CommandEntry<SetPrivateNote, PrivateNotesState & ActorStat
 
 const initial: PrivateNotesState = { notedUsers: undefined };
 
-const changes: Changes<PrivateNotesState> = {
+const changes: EventHandlers<PrivateNotesState> = {
   PrivateNoteSaved: (state, { otherId }) => (state.notedUsers ??= new IdSet()).add(otherId),
   PrivateNoteCleared: (state, { otherId }) => state.notedUsers?.delete(otherId),
 };

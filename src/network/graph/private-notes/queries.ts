@@ -1,11 +1,11 @@
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 
 /** Returns the author's note about each user, in the order of `otherIds`. */
-export async function findPrivateNotes(session: Session, authorId: UserId, otherIds: readonly UserId[]): Promise<(string | null)[]> {
-  const rows = await session.query<{ other_id: UserId; text: string }>({
+export async function findPrivateNotes(db: Queryable, authorId: UserId, otherIds: readonly UserId[]): Promise<(string | null)[]> {
+  const rows = await db.query<{ other_id: UserId; text: string }>({
     name: 'private notes',
     text: `select other_id, text from ${live}.private_notes where user_id = $1 and other_id = any($2::uuid[])`,
     values: [authorId, plainArray(otherIds)],

@@ -1,13 +1,13 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { hasRequested } from '../follow-requests/queries.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
 import type { Relation } from '../../model/viewer-state.ts';
 
 /** The viewer's relationship with each of `others`, in the same order. */
-export function findRelations(session: Session, viewer: UserId | null, others: readonly UserId[]): Promise<Relation[]> {
-  return readRelations(session, { viewer, others });
+export function findRelations(db: Queryable, viewer: UserId | null, others: readonly UserId[]): Promise<Relation[]> {
+  return readRelations(db, { viewer, others });
 }
 
 const readRelations = sharedStatement<Relation, 'others'>(

@@ -1,7 +1,7 @@
 import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { findUserId, parseHandleInput } from '../../model/lookups.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
@@ -36,19 +36,19 @@ export async function findSuspendedByHandle(input: string, { services }: Context
   return handle && findSuspended(services.database, userIdOf(handle, services.namespace));
 }
 
-export async function findSuspended(session: Session, id: UserId): Promise<SuspendedAccount | undefined> {
-  return (await session.query<SuspendedAccount>({ text: `${suspended} and user_id = $1`, values: [id] }))[0];
+export async function findSuspended(db: Queryable, id: UserId): Promise<SuspendedAccount | undefined> {
+  return (await db.query<SuspendedAccount>({ text: `${suspended} and user_id = $1`, values: [id] }))[0];
 }
 
 /** Lists the suspended accounts that are missing from one of the viewer's lists, ordered by handle. */
 export function listSuspended(
-  session: Session,
+  db: Queryable,
   viewer: UserId,
   relation: SuspendedRelation,
   afterHandle: string,
   count: number,
 ): Promise<SuspendedAccount[]> {
-  return session.query({
+  return db.query({
     text: `${suspended} and ${relations[relation]} and handle > $2 order by handle limit $3`,
     values: [viewer, afterHandle, count],
   });

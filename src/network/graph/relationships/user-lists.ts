@@ -1,9 +1,9 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { positionOf } from '../../../events/position.ts';
+import { unpackPosition } from '../../../events/position.ts';
 import { readPages } from '../../../projections/pages.ts';
 import type { List, Page, PageRange, Rows } from '../../../projections/pages.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { isInactive, isBlocked } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow } from '../../model/user-row.ts';
 import type { UserColumns, UserRow } from '../../model/user-row.ts';
@@ -54,18 +54,18 @@ export const relatedRows: Rows<UserColumns & { readonly related_at: string | nul
   toRow: (logId, found) => ({
     user: userRow(found),
     relatedAt: found.related_at === null ? null : Number(found.related_at),
-    position: positionOf(logId, found.place),
+    position: unpackPosition(logId, found.place),
   }),
 };
 
 /** Returns one page per owner, in the same order. Each page has the most recently added user first. */
 export function readUserLists(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   viewer: UserId | null,
   list: UserList,
   owners: readonly (UserId | PostId)[],
   range: PageRange,
 ): Promise<Page<RelatedUserRow>[]> {
-  return readPages(session, logId, lists[list], relatedRows, range, owners, [viewer]);
+  return readPages(db, logId, lists[list], relatedRows, range, owners, [viewer]);
 }

@@ -1,6 +1,6 @@
-import { placeText } from '../../../events/position.ts';
+import { positionParameter } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import type { UserRow } from '../../model/user-row.ts';
@@ -19,11 +19,11 @@ export async function getAnyUserAt({ services, loaders }: Context, position: Pos
   return (await loaders.users.load(user.id)) ?? { ...user, name: '', bio: '', postCount: 0, followerCount: 0, followingCount: 0 };
 }
 
-async function findUserAt(session: Session, position: Position) {
-  const [found] = await session.query<Pick<UserRow, 'id' | 'handle' | 'createdAt'>>({
+async function findUserAt(db: Queryable, position: Position) {
+  const [found] = await db.query<Pick<UserRow, 'id' | 'handle' | 'createdAt'>>({
     name: 'user-at',
     text: `select id, handle, created_at::float8 as "createdAt" from ${live}.users where place = $1`,
-    values: [placeText(position)],
+    values: [positionParameter(position)],
   });
   return found;
 }

@@ -2,7 +2,7 @@ import type { Handle } from '../../../platform/handle.ts';
 import { parseHandle, userIdOf } from '../../../events/ids.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
-import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { operatorFlagFormat, parseOperatorFlag } from '../../model/operator-flag.ts';
 import { areProfileImages } from './events.ts';
 import type { ProfileImages } from './events.ts';
@@ -49,7 +49,7 @@ export type SuspendAccount = { readonly type: 'SuspendAccount' } & Required<Oper
 export type RestoreAccount = { readonly type: 'RestoreAccount' } & Required<OperatorFlag>;
 
 const rejections = ['handle-taken', 'account-suspended'] as const;
-type Entry<Command extends { readonly type: string }> = CommandEntry<Command, AccountState, (typeof rejections)[number]>;
+type Entry<Command extends { readonly type: string }> = CommandDefinition<Command, AccountState, (typeof rejections)[number]>;
 
 const registerUser: Entry<RegisterUser> = {
   type: 'RegisterUser',
@@ -183,7 +183,7 @@ export function checkAccountStatus(command: { readonly type: string } & Operator
   return standing === 'suspended' && !command.byOperator ? 'account-suspended' : undefined;
 }
 
-const changes: Changes<AccountState> = {
+const changes: EventHandlers<AccountState> = {
   UserRegistered(state) {
     state.registered = true;
   },

@@ -5,11 +5,11 @@ import { accountCommands } from './commands.ts';
 import { accountErrors } from './errors.ts';
 import { accountEvents } from './events.ts';
 import { users, recoveryCodes, reauthenticationColumn } from './table.ts';
-import { signInMethodCommands } from './sign-in-methods.ts';
+import { loginMethodCommands } from './login-methods.ts';
 
 export const accountsFeature: Feature<'accounts'> = {
   events: accountEvents,
-  commands: [accountCommands, signInMethodCommands],
+  commands: [accountCommands, loginMethodCommands],
   errors: accountErrors,
   tables: [users, recoveryCodes, inactiveAccounts],
   state: {
@@ -33,7 +33,7 @@ declare module '../../model/feature.ts' {
   interface FeatureTypes {
     accounts: {
       events: typeof accountEvents;
-      commands: [typeof accountCommands, typeof signInMethodCommands];
+      commands: [typeof accountCommands, typeof loginMethodCommands];
       errors: typeof accountErrors;
     };
   }

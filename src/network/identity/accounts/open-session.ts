@@ -19,18 +19,18 @@ export interface OpenedSession {
 export type SessionResult = (Success & OpenedSession) | (Failure & { readonly suspendedId?: UserId });
 
 /** The last step of every login method. Pass `authenticatedAt` if the user authenticated before this request. */
-export async function completeSignIn(context: Context, credentials: Credentials, authenticatedAt?: number): Promise<SessionResult> {
+export async function completeLogin(context: Context, credentials: Credentials, authenticatedAt?: number): Promise<SessionResult> {
   const { services } = context;
   if (credentials.suspended) return { ...fail('account-suspended'), suspendedId: credentials.userId };
   const position: Position = (await services.readModel.position('network')) ?? startOfLog(services.logId);
-  return { ok: true, position, ...signIn(context, credentials.userId, credentials.sessionsFrom, undefined, authenticatedAt) };
+  return { ok: true, position, ...openSession(context, credentials.userId, credentials.sessionsFrom, undefined, authenticatedAt) };
 }
 
 /**
  * `place` is a log position at which the credentials were valid. If the password was changed or the account suspended after it, the new
  * session is already revoked.
  */
-export function signIn(
+export function openSession(
   { services, clientInfo }: Pick<Context, 'services' | 'clientInfo'>,
   userId: UserId,
   place: string,

@@ -1,12 +1,12 @@
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { UserColumns, UserRow } from '../../model/user-row.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
-import type { KeptSignInMethods } from './sign-in-methods.ts';
+import type { KeptLoginMethods } from './login-methods.ts';
 
 export interface Credentials {
   readonly userId: UserId;
@@ -17,9 +17,9 @@ export interface Credentials {
 }
 
 /** Returns one result per id, in order, with null for unknown or inactive users. */
-export async function findUsersById(session: Session, ids: readonly UserId[]): Promise<(UserRow | null)[]> {
+export async function findUsersById(db: Queryable, ids: readonly UserId[]): Promise<(UserRow | null)[]> {
   if (ids.length === 0) return [];
-  const found = await session.query<UserColumns>({
+  const found = await db.query<UserColumns>({
     name: 'users-by-id',
     text: `select ${userColumns} from ${live}.users where id = any($1::uuid[]) and not ${isInactive('users.id')}`,
     values: [plainArray(ids)],
@@ -28,8 +28,8 @@ export async function findUsersById(session: Session, ids: readonly UserId[]): P
   return ids.map((id) => byId.get(id) ?? null);
 }
 
-export async function findUserByHandle(session: Session, handle: Handle): Promise<UserRow | null> {
-  const [found] = await session.query<UserColumns>({
+export async function findUserByHandle(db: Queryable, handle: Handle): Promise<UserRow | null> {
+  const [found] = await db.query<UserColumns>({
     name: 'user-by-handle',
     text: `select ${userColumns} from ${live}.users where handle = $1 and not ${isInactive('users.id')}`,
     values: [handle],
@@ -39,11 +39,11 @@ export async function findUserByHandle(session: Session, handle: Handle): Promis
 
 /** Returns null for unknown and deleted users. Suspended users are included. */
 export async function findCredentials(
-  session: Session,
+  db: Queryable,
   handleOrId: Handle | UserId,
   by: 'handle' | 'id' = 'handle',
 ): Promise<Credentials | null> {
-  const [found] = await session.query<{ id: UserId; password_hash: string; sessions_from: string; suspended: boolean }>({
+  const [found] = await db.query<{ id: UserId; password_hash: string; sessions_from: string; suspended: boolean }>({
     name: `credentials-by-${by}`,
     text: `select id, password_hash, sessions_from, state is not null as suspended
       from ${live}.users left join ${live}.absences on user_id = id where ${by} = $1 and coalesce(state, 'suspended') = 'suspended'`,
@@ -55,9 +55,9 @@ export async function findCredentials(
 }
 
 /** Returns the user's current login methods that were added at or before this log position. */
-export async function findSignInMethodsUpTo(session: Session, userId: UserId, place: string): Promise<KeptSignInMethods> {
+export async function findLoginMethodsUpTo(db: Queryable, userId: UserId, place: string): Promise<KeptLoginMethods> {
   const old = (table: string) => `from ${live}.${table} where user_id = $1 and place <= $2`;
-  const [found] = await session.query<KeptSignInMethods>({
+  const [found] = await db.query<KeptLoginMethods>({
     text: `select array(select key_id ${old('passkeys')} union all select code_hash ${old('recovery_codes')}) as kept,
       exists (select ${old('identities')}) as "keepsIdentity"`,
     values: [userId, place],
@@ -65,8 +65,8 @@ export async function findSignInMethodsUpTo(session: Session, userId: UserId, pl
   return found!;
 }
 
-export async function findRecoveryCode(session: Session, userId: UserId) {
-  const [found] = await session.query<{ codeHash: string; madeAt: number }>({
+export async function findRecoveryCode(db: Queryable, userId: UserId) {
+  const [found] = await db.query<{ codeHash: string; madeAt: number }>({
     text: `select code_hash as "codeHash", made_at::float8 as "madeAt" from ${live}.recovery_codes where user_id = $1`,
     values: [userId],
   });

@@ -1,7 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Context } from '../../model/context.ts';
 import { fail } from '../../model/result.ts';
 import type { Failure, Result } from '../../model/result.ts';
@@ -40,7 +40,7 @@ export async function recordReauthentication(context: Context): Promise<Result> 
 }
 
 /** `time` is in epoch milliseconds. */
-export async function setAuthenticatedAt(database: Session, sessionId: string, time: number): Promise<void> {
+export async function setAuthenticatedAt(database: Queryable, sessionId: string, time: number): Promise<void> {
   await database.query({
     text: 'update starling.sessions set proved_at = $2 where token_hash = $1',
     values: [Buffer.from(sessionId, 'base64url'), time],

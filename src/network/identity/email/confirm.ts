@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import { placeText } from '../../../events/position.ts';
+import { positionParameter } from '../../../events/position.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 import { enforceAttemptLimit } from '../accounts/check-password.ts';
@@ -27,11 +27,11 @@ export async function proposeAddress(
   enforceAttemptLimit(await countMail(services, 'confirmations of user', userId));
   enforceAttemptLimit(await countMail(services, 'confirmations to address', mailboxOf(recipient.address)));
   await waitForLogTail(services);
-  await services.mail.transaction(async (session, send) => {
-    await lockAddress(session, userId);
-    await deleteLinks(session, userId, ['confirm']);
+  await services.mail.transaction(async (db, send) => {
+    await lockAddress(db, userId);
+    await deleteLinks(db, userId, ['confirm']);
     const ttlMs = limits.confirmLinkMs;
-    const link = await createLink(session, services.random, { purpose: 'confirm', userId, recipient, ttlMs });
+    const link = await createLink(db, services.random, { purpose: 'confirm', userId, recipient, ttlMs });
     if (link === undefined) return;
     await send({ ...recipient, userId }, (t, site) => ({
       subject: t('mail.confirm.subject', { site }),
@@ -57,21 +57,21 @@ export async function replaceAddress(
   confirmed: Link | null,
 ): Promise<boolean> {
   const tail = await logTail();
-  return mail.transaction(async (session, send) => {
-    await lockAddress(session, userId);
-    if (confirmed && !(await consumeLink(session, confirmed))) return false;
-    const old = await findAddress(session, userId);
-    await storeAddress(session, userId, confirmed?.recipient ?? null);
-    await deleteLinks(session, userId, ['confirm', 'reset']);
+  return mail.transaction(async (db, send) => {
+    await lockAddress(db, userId);
+    if (confirmed && !(await consumeLink(db, confirmed))) return false;
+    const old = await findAddress(db, userId);
+    await storeAddress(db, userId, confirmed?.recipient ?? null);
+    await deleteLinks(db, userId, ['confirm', 'reset']);
     if (!mail.enabled || old === undefined || old.address === confirmed?.recipient?.address) return true;
 
     const undo = old.isEstablished
-      ? await createLink(session, random, {
+      ? await createLink(db, random, {
           purpose: 'undo',
           userId,
           recipient: old,
           ttlMs: limits.undoLinkMs,
-          place: tail && placeText(tail),
+          place: tail && positionParameter(tail),
           endsOnPromotion: !operators.named.includes(userId),
         })
       : undefined;
@@ -82,40 +82,40 @@ export async function replaceAddress(
 
 /** For an operator's reset. The current address may be an intruder's too, so the owner gets a day to replace it without an undo link. */
 export function revokeUndoLinks(database: Database, userId: UserId): Promise<void> {
-  return database.transaction({}, async (session) => {
-    await lockAddress(session, userId);
-    await deleteLinks(session, userId, ['undo']);
-    await setEstablished(session, userId, false);
+  return database.transaction({}, async (db) => {
+    await lockAddress(db, userId);
+    await deleteLinks(db, userId, ['undo']);
+    await setEstablished(db, userId, false);
   });
 }
 
 /** Removes the address and all links. The address may be an intruder's, so its notice has no undo link. A gateway sends it from the queue. */
 export function purgeAddress(database: Database, userId: UserId, siteName: string): Promise<void> {
-  return database.transaction({}, async (session) => {
-    await lockAddress(session, userId);
-    const old = await findAddress(session, userId);
-    await storeAddress(session, userId, null);
-    await deleteLinks(session, userId, ['confirm', 'reset', 'undo']);
+  return database.transaction({}, async (db) => {
+    await lockAddress(db, userId);
+    const old = await findAddress(db, userId);
+    await storeAddress(db, userId, null);
+    await deleteLinks(db, userId, ['confirm', 'reset', 'undo']);
     if (old === undefined) return;
     const { message } = compose(addressChanged(old.handle), old.language, { name: siteName, url: '' });
-    await enqueue(session, { userId, address: old.address, message }, limits.mailKeptMs);
+    await enqueue(db, { userId, address: old.address, message }, limits.mailKeptMs);
   });
 }
 
 /** Restores the address in an undo link. Returns a password reset token, or undefined if the link has already been used. */
 export function restoreAddress({ mail, random }: NetworkServices, undo: Link): Promise<string | undefined> {
   const { userId } = undo;
-  return mail.transaction(async (session, send) => {
-    await lockAddress(session, userId);
-    if (!(await consumeLink(session, undo))) return undefined;
-    const displaced = await findAddress(session, userId);
+  return mail.transaction(async (db, send) => {
+    await lockAddress(db, userId);
+    if (!(await consumeLink(db, undo))) return undefined;
+    const displaced = await findAddress(db, userId);
     if (displaced && displaced.address !== undo.recipient?.address) await send(displaced, addressChanged(displaced.handle));
-    await storeAddress(session, userId, undo.recipient);
-    await setEstablished(session, userId, true);
-    await deleteLinks(session, userId, ['confirm', 'reset']);
+    await storeAddress(db, userId, undo.recipient);
+    await setEstablished(db, userId, true);
+    await deleteLinks(db, userId, ['confirm', 'reset']);
     // An attacker who changed the address twice also holds an undo link. The older link wins, whichever is used first.
-    await deleteLinks(session, userId, ['undo'], undo);
-    return (await createLink(session, random, { purpose: 'reset', userId, ttlMs: limits.resetLinkMs }))?.token;
+    await deleteLinks(db, userId, ['undo'], undo);
+    return (await createLink(db, random, { purpose: 'reset', userId, ttlMs: limits.resetLinkMs }))?.token;
   });
 }
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Random } from '../../../platform/random.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
@@ -56,13 +56,13 @@ const expiresAt = 'floor(extract(epoch from expires_at) * 1000)::float8 as "expi
 
 /** Undefined for a user who is unknown, suspended or deleted. */
 export async function createLink(
-  session: Session,
+  db: Queryable,
   random: Random,
   { purpose, userId, ttlMs, recipient, place, issuer, endsOnPromotion = false }: NewLink,
 ): Promise<{ token: string; path: string; expiresAt: number } | undefined> {
   // Hex rather than base64url, because email clients drop a trailing dash from links.
   const token = Buffer.from(random.bytes(20)).toString('hex');
-  const [created] = await session.query<{ expiresAt: number }>({
+  const [created] = await db.query<{ expiresAt: number }>({
     text: `insert into starling.links
         (token_hash, purpose, user_id, place, address, language, expires_at, issuer_id, issuer_role, issuer_term, ends_on_promotion)
       select $1, $2, id, coalesce($7::bigint, sessions_from), $4, $5, ${inMs('$6')}, $8, $9, $10, $11
@@ -113,13 +113,13 @@ export async function findOpenLinks({ database, operators }: Ports, userId: User
 }
 
 /** Deletes the link atomically. Only one concurrent caller gets true. */
-export async function consumeLink(session: Session, { hash }: Link): Promise<boolean> {
-  return (await session.query({ text: 'delete from starling.links where token_hash = $1 returning 1', values: [hash] })).length > 0;
+export async function consumeLink(db: Queryable, { hash }: Link): Promise<boolean> {
+  return (await db.query({ text: 'delete from starling.links where token_hash = $1 returning 1', values: [hash] })).length > 0;
 }
 
 /** If `after` is set, deletes only links created after it. */
-export async function deleteLinks(session: Session, userId: UserId, purposes: readonly Purpose[], after?: Link): Promise<void> {
-  await session.query({
+export async function deleteLinks(db: Queryable, userId: UserId, purposes: readonly Purpose[], after?: Link): Promise<void> {
+  await db.query({
     text: 'delete from starling.links where user_id = $1 and purpose = any($2) and number > $3',
     values: [userId, purposes, after?.number ?? 0],
   });

@@ -1,7 +1,7 @@
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Language } from '../../../i18n/text.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Recipient } from '../../instance/mail/recipient.ts';
@@ -23,30 +23,30 @@ const owned = `select user_id as "userId", handle, address, language, refused,
   from starling.addresses join ${live}.users on id = user_id
   where not exists (select from ${live}.absences where absences.user_id = id and state <> 'suspended')`;
 
-export function findAddresses(session: Session, users: readonly UserId[]): Promise<OwnedAddress[]> {
-  return session.query({ text: `${owned} and user_id = any($1::uuid[])`, values: [users] });
+export function findAddresses(db: Queryable, users: readonly UserId[]): Promise<OwnedAddress[]> {
+  return db.query({ text: `${owned} and user_id = any($1::uuid[])`, values: [users] });
 }
 
-export async function findAddress(session: Session, userId: UserId): Promise<OwnedAddress | undefined> {
-  return (await findAddresses(session, [userId]))[0];
+export async function findAddress(db: Queryable, userId: UserId): Promise<OwnedAddress | undefined> {
+  return (await findAddresses(db, [userId]))[0];
 }
 
 /** Matches case-insensitively. */
-export function findOwners(session: Session, address: string): Promise<OwnedAddress[]> {
-  return session.query({ text: `${owned} and lower(address) = lower($1) order by handle limit ${ownersMax}`, values: [address] });
+export function findOwners(db: Queryable, address: string): Promise<OwnedAddress[]> {
+  return db.query({ text: `${owned} and lower(address) = lower($1) order by handle limit ${ownersMax}`, values: [address] });
 }
 
 /** Blocks other changes to the user's address, and new links for it, until the transaction ends. */
-export async function lockAddress(session: Session, userId: UserId): Promise<void> {
-  await session.query({ text: 'select pg_advisory_xact_lock(hashtextextended($1, 0))', values: [`address ${userId}`] });
+export async function lockAddress(db: Queryable, userId: UserId): Promise<void> {
+  await db.query({ text: 'select pg_advisory_xact_lock(hashtextextended($1, 0))', values: [`address ${userId}`] });
 }
 
-export async function storeAddress(session: Session, userId: UserId, recipient: Recipient | null): Promise<void> {
+export async function storeAddress(db: Queryable, userId: UserId, recipient: Recipient | null): Promise<void> {
   if (recipient === null) {
-    await session.query({ text: 'delete from starling.addresses where user_id = $1', values: [userId] });
+    await db.query({ text: 'delete from starling.addresses where user_id = $1', values: [userId] });
     return;
   }
-  await session.query({
+  await db.query({
     text: `insert into starling.addresses as former (user_id, address, language, trusted_since) values ($1, $2, $3, now())
       on conflict (user_id) do update set address = $2, language = $3, refused = false,
         trusted_since = case when former.address = $2 then former.trusted_since else now() end`,
@@ -55,13 +55,13 @@ export async function storeAddress(session: Session, userId: UserId, recipient: 
 }
 
 /** With false, the address counts as if it had just been confirmed. */
-export async function setEstablished(session: Session, userId: UserId, isEstablished: boolean): Promise<void> {
-  await session.query({
+export async function setEstablished(db: Queryable, userId: UserId, isEstablished: boolean): Promise<void> {
+  await db.query({
     text: 'update starling.addresses set trusted_since = case when $2 then null else now() end where user_id = $1',
     values: [userId, isEstablished],
   });
 }
 
-export async function storeLanguage(session: Session, userId: UserId, language: Language): Promise<void> {
-  await session.query({ text: 'update starling.addresses set language = $2 where user_id = $1', values: [userId, language] });
+export async function storeLanguage(db: Queryable, userId: UserId, language: Language): Promise<void> {
+  await db.query({ text: 'update starling.addresses set language = $2 where user_id = $1', values: [userId, language] });
 }

@@ -10,8 +10,8 @@ import type { Result, Success } from '../../model/result.ts';
 import { loadViewer } from '../../model/viewer.ts';
 import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import { requireReauthentication } from '../accounts/reauthentication.ts';
-import { findSignInMethodsUpTo } from '../accounts/queries.ts';
-import { noPassword } from '../accounts/sign-in-methods.ts';
+import { findLoginMethodsUpTo } from '../accounts/queries.ts';
+import { noPassword } from '../accounts/login-methods.ts';
 import { proposeAddress, replaceAddress, restoreAddress } from './confirm.ts';
 import { deleteLinks, findLink, findOpenLinks } from './links.ts';
 import type { Link } from './links.ts';
@@ -83,7 +83,7 @@ export async function undoEmailChange(
   await waitForLogTail(services);
   const link = await findLink(services, input.token);
   if (link?.purpose !== 'undo') return linkInvalid;
-  const older = await findSignInMethodsUpTo(services.database, link.userId, link.place);
+  const older = await findLoginMethodsUpTo(services.database, link.userId, link.place);
   // Do this first, so that the link remains valid if it fails. The password is removed too, or an attacker could log in again before a new
   // one is set.
   const reset = await sendCommand(context, { type: 'ResetWaysIn', passwordHash: noPassword, ...older }, null, link.userId);

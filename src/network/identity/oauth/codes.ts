@@ -3,7 +3,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import { createChallengeStore } from '../accounts/challenges.ts';
 import { findCredentials } from '../accounts/queries.ts';
-import { signIn } from '../accounts/open-session.ts';
+import { openSession } from '../accounts/open-session.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { makeAppPermanent } from './idle-apps.ts';
@@ -61,6 +61,6 @@ async function grant(context: Context, { code, appId, redirectUri, verifier }: C
   const credentials = await findCredentials(services.database, authorization.userId, 'id');
   const sessions = await services.sessions.list(authorization.userId);
   if (credentials === null || !sessions.some(({ sessionId }) => sessionId === authorization.sessionId)) return undefined;
-  const { token } = await signIn(context, authorization.userId, credentials.sessionsFrom, authorization.app).session;
+  const { token } = await openSession(context, authorization.userId, credentials.sessionsFrom, authorization.app).session;
   return { token: token!, scopes: authorization.app.scopes };
 }

@@ -1,11 +1,11 @@
 import { limits } from '../../../config/limits.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 
 // Anyone can register apps and request tokens without a user, so they must not pile up forever. But clients cache their credentials, and many cannot
 // recover from losing them: Mastodon withdrew its own cleanup for that reason. So an app that a user has ever authorized is permanent, and the
 // others are deleted only when more of them are idle than ordinary use leaves behind.
 
-export async function makeAppPermanent(database: Session, id: string): Promise<void> {
+export async function makeAppPermanent(database: Queryable, id: string): Promise<void> {
   await database.query({ text: 'update starling.apps set idle_since = null where id = $1 and idle_since is not null', values: [id] });
 }
 
@@ -14,7 +14,7 @@ export function recordUse(table: 'apps' | 'app_tokens', where: string): string {
   return `update starling.${table} set idle_since = now() where ${where} and idle_since < now() - interval '1 hour'`;
 }
 
-export async function deleteIdleApps(database: Session): Promise<void> {
+export async function deleteIdleApps(database: Queryable): Promise<void> {
   const surplus = `where idle_since < now() - $1::float8 * interval '1 ms' order by idle_since desc offset $2 limit $2`;
   const values = [limits.appIdleMs, limits.idleAppsMax];
   await database.query({

@@ -4,7 +4,7 @@ import type { Context } from '../../model/context.ts';
 import { fail, resultOf } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
 import { sendSecurityNotice } from '../accounts/security-notices.ts';
-import { noPassword } from '../accounts/sign-in-methods.ts';
+import { noPassword } from '../accounts/login-methods.ts';
 import { findApplicationState, removeApplicationsOf } from '../registration/applications.ts';
 import { signUp } from '../registration/sign-up.ts';
 import type { SignUpResult, SignUpRequest } from '../registration/sign-up.ts';

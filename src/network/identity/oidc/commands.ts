@@ -1,11 +1,11 @@
 import { accept, parsed } from '../../../actors/decider.ts';
-import type { Changes } from '../../../actors/decider.ts';
+import type { EventHandlers } from '../../../actors/decider.ts';
 import { parseDigest } from '../accounts/commands.ts';
-import { removeUnlessLast } from '../accounts/sign-in-methods.ts';
-import type { SignInMethodEntry, SignInMethodsState } from '../accounts/sign-in-methods.ts';
+import { removeUnlessLast } from '../accounts/login-methods.ts';
+import type { LoginMethodCommand, LoginMethodsState } from '../accounts/login-methods.ts';
 
 /** The gateway must first check that no other account has this identity. */
-const linkIdentity: SignInMethodEntry<{ readonly type: 'LinkIdentity'; readonly identity: string }> = {
+const linkIdentity: LoginMethodCommand<{ readonly type: 'LinkIdentity'; readonly identity: string }> = {
   type: 'LinkIdentity',
   format: 6,
   parse(body) {
@@ -17,7 +17,7 @@ const linkIdentity: SignInMethodEntry<{ readonly type: 'LinkIdentity'; readonly 
   decide: ({ identity }) => accept({ type: 'IdentityLinked', identity }),
 };
 
-const unlinkIdentity: SignInMethodEntry<{ readonly type: 'UnlinkIdentity' }> = {
+const unlinkIdentity: LoginMethodCommand<{ readonly type: 'UnlinkIdentity' }> = {
   type: 'UnlinkIdentity',
   rateLimit: 'unlimited',
   format: 6,
@@ -27,7 +27,7 @@ const unlinkIdentity: SignInMethodEntry<{ readonly type: 'UnlinkIdentity' }> = {
   decide: (_, state) => (state.hasIdentity ? removeUnlessLast(state, { type: 'IdentityUnlinked' }) : accept()),
 };
 
-const changes: Changes<SignInMethodsState> = {
+const changes: EventHandlers<LoginMethodsState> = {
   IdentityLinked: (state) => void (state.hasIdentity = true),
   IdentityUnlinked: (state) => void (state.hasIdentity = false),
 };

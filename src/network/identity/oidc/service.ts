@@ -1,4 +1,4 @@
-import { placeText } from '../../../events/position.ts';
+import { positionParameter } from '../../../events/position.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
@@ -8,7 +8,7 @@ import { fail } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
 import { createChallengeStore } from '../accounts/challenges.ts';
 import { parseName } from '../accounts/names.ts';
-import { completeSignIn, signIn } from '../accounts/open-session.ts';
+import { completeLogin, openSession } from '../accounts/open-session.ts';
 import type { OpenedSession, SessionResult } from '../accounts/open-session.ts';
 import { requireReauthentication, recordReauthentication } from '../accounts/reauthentication.ts';
 import { findCredentials } from '../accounts/queries.ts';
@@ -53,7 +53,7 @@ export async function loginByProvider(context: Context, input: ProviderResponse)
   const credentials = owner && (await findCredentials(services.database, owner, 'id'));
   // Otherwise logging in through an old session at the provider would get around reauthentication.
   const authenticatedAt = providerUser.authenticatedAt && Math.min(providerUser.authenticatedAt, services.clock.now());
-  if (credentials) return { ...(await completeSignIn(context, credentials, authenticatedAt)), logoutUrl };
+  if (credentials) return { ...(await completeLogin(context, credentials, authenticatedAt)), logoutUrl };
   const application = await findApplicationState(services, identity);
   const claims = await providerUser.claims();
   const [ticket, handle] = await Promise.all([pendingSignUps.create(context, { identity }), proposeHandle(services, claims)]);
@@ -73,7 +73,7 @@ export async function joinByProvider(context: Context, input: JoinInput): Promis
   const result = await signUpWithIdentity(context, identity, { ...input, handle, name });
   if (!result.ok) return result;
   await pendingSignUps.consume(context, input.ticket);
-  return { ...result, ...signIn(context, result.userId, placeText(result.position)) };
+  return { ...result, ...openSession(context, result.userId, positionParameter(result.position)) };
 }
 
 export async function beginProviderLink(context: Context, input: BeginInput): Promise<BeginResult> {

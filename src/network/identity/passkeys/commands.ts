@@ -1,15 +1,15 @@
 import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
-import type { Changes } from '../../../actors/decider.ts';
+import type { EventHandlers } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { parseDigest } from '../accounts/commands.ts';
-import { removeUnlessLast } from '../accounts/sign-in-methods.ts';
-import type { SignInMethodEntry, SignInMethodsState } from '../accounts/sign-in-methods.ts';
+import { removeUnlessLast } from '../accounts/login-methods.ts';
+import type { LoginMethodCommand, LoginMethodsState } from '../accounts/login-methods.ts';
 import type { Passkey } from './events.ts';
 
 /** The length limit for each field. A credential id has at most 1,364 characters, and an RSA-4096 key about 710. */
 const partLengthMax = 4_096;
 
-export const addPasskey: SignInMethodEntry<{ readonly type: 'AddPasskey' } & Passkey, 'too-many-passkeys'> = {
+export const addPasskey: LoginMethodCommand<{ readonly type: 'AddPasskey' } & Passkey, 'too-many-passkeys'> = {
   type: 'AddPasskey',
   format: 6,
   parse(body) {
@@ -28,7 +28,7 @@ export const addPasskey: SignInMethodEntry<{ readonly type: 'AddPasskey' } & Pas
   },
 };
 
-const removePasskey: SignInMethodEntry<{ readonly type: 'RemovePasskey'; readonly keyId: string }> = {
+const removePasskey: LoginMethodCommand<{ readonly type: 'RemovePasskey'; readonly keyId: string }> = {
   type: 'RemovePasskey',
   rateLimit: 'unlimited',
   format: 6,
@@ -41,7 +41,7 @@ const removePasskey: SignInMethodEntry<{ readonly type: 'RemovePasskey'; readonl
   decide: ({ keyId }, state) => (state.passkeys.includes(keyId) ? removeUnlessLast(state, { type: 'PasskeyRemoved', keyId }) : accept()),
 };
 
-const changes: Changes<SignInMethodsState> = {
+const changes: EventHandlers<LoginMethodsState> = {
   PasskeyAdded: (state, { keyId }) => void (state.passkeys = [...state.passkeys, keyId]),
   PasskeyRemoved: (state, { keyId }) => void (state.passkeys = state.passkeys.filter((id) => id !== keyId)),
 };

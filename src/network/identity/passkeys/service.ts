@@ -11,7 +11,7 @@ import type { Failure, Result } from '../../model/result.ts';
 import { createChallengeStore } from '../accounts/challenges.ts';
 import { parseDigest } from '../accounts/commands.ts';
 import { parseName } from '../accounts/names.ts';
-import { completeSignIn } from '../accounts/open-session.ts';
+import { completeLogin } from '../accounts/open-session.ts';
 import type { SessionResult } from '../accounts/open-session.ts';
 import { requireReauthentication, recordReauthentication } from '../accounts/reauthentication.ts';
 import { findCredentials } from '../accounts/queries.ts';
@@ -95,7 +95,7 @@ export async function loginByPasskey(context: Context, input: CredentialInput): 
   const { userId } = parsed;
   const credentials = userId && (await verifyAssertion(context, userId, parsed)) && (await findCredentials(database, userId, 'id'));
   metrics.logInAttempts.inc({ outcome: credentials ? 'succeeded' : 'wrong-credentials' });
-  return credentials ? completeSignIn(context, credentials) : wrongPasskey;
+  return credentials ? completeLogin(context, credentials) : wrongPasskey;
 }
 
 export async function beginPasskeyReauthentication(context: Context): Promise<OptionsResult> {

@@ -1,6 +1,6 @@
 import { parseEmailAddress } from '../../../config/addresses/mail-address.ts';
 import { userIdOf } from '../../../events/ids.ts';
-import { positionOf } from '../../../events/position.ts';
+import { unpackPosition } from '../../../events/position.ts';
 import { networkOf } from '../../../gateway/attempts/client-network.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
@@ -14,7 +14,7 @@ import { fail } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { enforceAttemptLimit } from '../accounts/check-password.ts';
-import { signIn } from '../accounts/open-session.ts';
+import { openSession } from '../accounts/open-session.ts';
 import type { SessionResult } from '../accounts/open-session.ts';
 import { findCredentials } from '../accounts/queries.ts';
 import type { Credentials } from '../accounts/queries.ts';
@@ -54,7 +54,7 @@ export async function resetPassword(
   const { userId } = link;
   await sendSecurityNotice(services, userId, { kind: 'password-reset' });
   const { sessionsFrom } = credentials;
-  return { ok: true, position: positionOf(services.logId, sessionsFrom), ...signIn(context, userId, sessionsFrom) };
+  return { ok: true, position: unpackPosition(services.logId, sessionsFrom), ...openSession(context, userId, sessionsFrom) };
 }
 
 /**

@@ -1,5 +1,5 @@
 import { accept } from '../../../actors/decider.ts';
-import type { CommandEntry } from '../../../actors/decider.ts';
+import type { CommandDefinition } from '../../../actors/decider.ts';
 import { parseOperatorFlag } from '../../model/operator-flag.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { isDefaultVisibility, privacyChoices } from './events.ts';
@@ -17,7 +17,7 @@ const chosenIn = (command: ChangePrivacy) =>
   privacyChoices.flatMap((choice) => (command[choice] === undefined ? [] : { choice, on: command[choice] }));
 
 /** The actor does not track these settings, so it records an event even if nothing changes. */
-const changePrivacy: CommandEntry<ChangePrivacy, object, never> = {
+const changePrivacy: CommandDefinition<ChangePrivacy, object, never> = {
   type: 'ChangePrivacy',
   rateLimit: 'own-counter',
   format: 6,
@@ -29,7 +29,7 @@ const changePrivacy: CommandEntry<ChangePrivacy, object, never> = {
 
 type ChooseDefaultVisibility = { readonly type: 'ChooseDefaultVisibility' } & VisibilityChoice & OperatorFlag;
 
-const chooseDefaultVisibility: CommandEntry<ChooseDefaultVisibility, object, never> = {
+const chooseDefaultVisibility: CommandDefinition<ChooseDefaultVisibility, object, never> = {
   type: 'ChooseDefaultVisibility',
   format: 7,
   parse(body) {

@@ -12,7 +12,7 @@ import type { DefaultVisibility, VisibilityChoice } from './events.ts';
 // A user's default post visibility is an event, and also a row of `app_notes`. Earlier versions know only the row, and it stays valid while the read
 // model is behind or being rebuilt. If the two disagree, the narrower audience applies.
 
-const migrateEveryMs = 60_000;
+const migrateIntervalMs = 60_000;
 const retryMs = 1_000;
 const rowsPerRound = 200;
 
@@ -60,7 +60,7 @@ export async function chooseDefaultVisibility(context: GatewayContext, { visibil
 /** Records the choices that exist only as rows, as soon as every node can read the event. Returns a function that stops it. */
 export function startVisibilityMigration(services: GatewayServices): () => Promise<void> {
   const failure = 'could not migrate default post visibilities to the event log; retrying every minute';
-  return repeat(services, { firstMs: 0, everyMs: migrateEveryMs, failure }, (signal) => migrateRows(services, signal));
+  return repeat(services, { firstMs: 0, everyMs: migrateIntervalMs, failure }, (signal) => migrateRows(services, signal));
 }
 
 /** Returns the delay until the next round, in milliseconds. */
@@ -83,5 +83,5 @@ async function migrateRows(services: GatewayServices, signal: AbortSignal): Prom
     // Suspended accounts accept commands only from operators.
     await commands.send(userId, { type: 'ChooseDefaultVisibility', ...choice, byOperator: true });
   }
-  return rows.length > 0 ? retryMs : migrateEveryMs;
+  return rows.length > 0 ? retryMs : migrateIntervalMs;
 }

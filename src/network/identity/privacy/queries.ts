@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { privacyChoices } from './events.ts';
 import { hasChosen } from './table.ts';
 
@@ -7,6 +7,6 @@ export type PrivacySettings = Readonly<Record<(typeof privacyChoices)[number], b
 
 const chosen = `select ${privacyChoices.map((choice) => `${hasChosen('$1', choice)} as "${choice}"`).join(', ')}`;
 
-export async function findPrivacySettings(session: Session, userId: UserId): Promise<PrivacySettings> {
-  return (await session.query<PrivacySettings>({ name: 'privacy', text: chosen, values: [userId] }))[0]!;
+export async function findPrivacySettings(db: Queryable, userId: UserId): Promise<PrivacySettings> {
+  return (await db.query<PrivacySettings>({ name: 'privacy', text: chosen, values: [userId] }))[0]!;
 }

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import { parseHandleInput } from '../../model/lookups.ts';
-import { noPassword } from '../accounts/sign-in-methods.ts';
+import { noPassword } from '../accounts/login-methods.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { findApplication } from './applications.ts';

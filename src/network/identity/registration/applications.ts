@@ -50,15 +50,15 @@ export function createApplication(
   const { database, clock, random, namespace } = services;
   const now = clock.now();
   const network = hash('sha256', `${namespace} ${networkOf(clientInfo.address)}`, 'base64url');
-  return database.transaction({}, async (session) => {
-    await session.query({ text: 'select pg_advisory_xact_lock(hashtextextended($1, 0))', values: [`applications ${network}`] });
-    const pending = await session.query({
+  return database.transaction({}, async (db) => {
+    await db.query({ text: 'select pg_advisory_xact_lock(hashtextextended($1, 0))', values: [`applications ${network}`] });
+    const pending = await db.query({
       text: `select from starling.applications where ${isPending} and network = $2`,
       values: [now, network],
     });
     if (pending.length >= limits.applicationsPerAddressMax)
       throw apiError('RATE_LIMITED', serverMessage('error.tooManyApplications'), { retryAfterMs });
-    const added = await session.query({
+    const added = await db.query({
       text: `insert into starling.applications as former (handle, id, name, reason, mailbox, command, state, created_at, expires_at, network)
         values ($1, $2, $3, $4, $5, $6, 'waiting', $7, $8, $9)
         on conflict (handle) do update

@@ -1,11 +1,11 @@
 import { accept, parsed } from '../../../actors/decider.ts';
-import type { CommandEntry } from '../../../actors/decider.ts';
+import type { CommandDefinition } from '../../../actors/decider.ts';
 import { parseUserId } from '../../../events/ids.ts';
 import { isAdmission } from './events.ts';
 import type { Admission } from './events.ts';
 
 /** The gateway has checked that `by` is a staff member. */
-const recordAdmission: CommandEntry<{ readonly type: 'RecordAdmission' } & Admission, object, never> = {
+const recordAdmission: CommandDefinition<{ readonly type: 'RecordAdmission' } & Admission, object, never> = {
   type: 'RecordAdmission',
   rateLimit: 'unlimited',
   format: 7,

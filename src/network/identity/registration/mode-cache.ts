@@ -1,5 +1,5 @@
 import { closedKey, closeRegistration, openRegistration } from '../../../gateway/sessions/operator-locks.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 
 // The row that caches the registration mode (`mode-store.ts`). Earlier versions take its presence to mean that registration is not open, and
 // its count to say who may register anyway.
@@ -11,13 +11,13 @@ export const registrationModes = ['OPEN', ...restrictedModes] as const;
 export type RegistrationMode = (typeof registrationModes)[number];
 
 /** For display. Use `RegistrationModeStore.read` to decide whether to admit someone. */
-export async function readCachedMode(database: Session): Promise<RegistrationMode> {
+export async function readCachedMode(database: Queryable): Promise<RegistrationMode> {
   const text = 'select count from starling.log_in_attempts where key = $1';
   const [row] = await database.query<{ count: number }>({ name: 'way-of-joining', text, values: [closedKey] });
   return row === undefined ? 'OPEN' : (restrictedModes[row.count] ?? 'CLOSED');
 }
 
 /** Changes only the row. Use `RegistrationModeStore.set` to change the mode. */
-export async function writeCachedMode(database: Session, mode: RegistrationMode): Promise<void> {
+export async function writeCachedMode(database: Queryable, mode: RegistrationMode): Promise<void> {
   await (mode === 'OPEN' ? openRegistration(database) : closeRegistration(database, restrictedModes.indexOf(mode)));
 }

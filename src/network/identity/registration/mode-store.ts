@@ -2,7 +2,7 @@ import { LogUnavailable } from '../../../events/event-log.ts';
 import type { EventLog, ExpectedVersion } from '../../../events/event-log.ts';
 import type { ClusterView, GatewayServices } from '../../../gateway/context.ts';
 import { repeat } from '../../../platform/repeat.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Projection } from '../../../projections/projection.ts';
 import { findLostEnd } from '../../../projections/runner/checkpoints.ts';
 import { registrationEvents, registrationStream } from './events.ts';
@@ -27,7 +27,7 @@ interface Ports extends Pick<GatewayServices, 'database' | 'clock'> {
   readonly cluster: Pick<ClusterView, 'understands'>;
 }
 
-const synchronizeEveryMs = 60_000;
+const synchronizeIntervalMs = 60_000;
 const retryMs = 1_000;
 
 export function createRegistrationModeStore({ log, database, clock, cluster, projections }: Ports): RegistrationModeStore {
@@ -40,15 +40,15 @@ export function createRegistrationModeStore({ log, database, clock, cluster, pro
   }
 
   /** Without `wanted`, keeps the current mode. Returns whether the log agrees with the row afterwards. */
-  async function update(session: Session, wanted?: RegistrationMode): Promise<boolean> {
-    await session.query({ text: `select pg_advisory_xact_lock(hashtext('starling.registration'))` });
-    const [recorded, cached] = await Promise.all([readRecorded(), readCachedMode(session)]);
+  async function update(db: Queryable, wanted?: RegistrationMode): Promise<boolean> {
+    await db.query({ text: `select pg_advisory_xact_lock(hashtext('starling.registration'))` });
+    const [recorded, cached] = await Promise.all([readRecorded(), readCachedMode(db)]);
     const mode = wanted ?? recorded.mode ?? cached;
-    if (mode !== cached) await writeCachedMode(session, mode);
+    if (mode !== cached) await writeCachedMode(db, mode);
     if (mode === (recorded.mode ?? 'OPEN')) return true;
     if (recorded.mode === undefined && !cluster.understands?.(registrationEvents.RegistrationModeChanged.generation)) return false;
     // Appending to a truncated log would hide the data loss.
-    const lostEnd = await findLostEnd(session, log, projections);
+    const lostEnd = await findLostEnd(db, log, projections);
     if (lostEnd) throw new LogUnavailable(lostEnd.message);
     await log.append(registrationStream, recorded.head, { time: clock.now(), events: [{ type: 'RegistrationModeChanged', mode }] });
     return true;
@@ -56,7 +56,7 @@ export function createRegistrationModeStore({ log, database, clock, cluster, pro
 
   return {
     read: async () => (await readRecorded()).mode ?? readCachedMode(database),
-    set: async (mode) => void (await database.transaction({}, (session) => update(session, mode))),
+    set: async (mode) => void (await database.transaction({}, (db) => update(db, mode))),
     synchronize: () => database.transaction({}, update),
   };
 }
@@ -66,9 +66,9 @@ export async function startRegistrationSync(
   mode: RegistrationModeStore,
   ports: Pick<GatewayServices, 'clock' | 'logger'>,
 ): Promise<() => Promise<void>> {
-  const round = async (): Promise<number> => ((await mode.synchronize()) ? synchronizeEveryMs : retryMs);
+  const round = async (): Promise<number> => ((await mode.synchronize()) ? synchronizeIntervalMs : retryMs);
   // A failure must not keep the gateway from starting. The next round logs it.
   const firstMs = await round().catch(() => retryMs);
   const failure = 'could not synchronize the registration mode with the event log; retrying every minute';
-  return repeat(ports, { firstMs, everyMs: synchronizeEveryMs, failure }, round);
+  return repeat(ports, { firstMs, everyMs: synchronizeIntervalMs, failure }, round);
 }

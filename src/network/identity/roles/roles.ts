@@ -4,14 +4,14 @@ import type { GatewayContext, GatewayServices } from '../../../gateway/context.t
 import { apiError } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 
 /** Operators are listed in `--operators`, and appoint the moderators. `*` gives no one a role. */
 export type Role = 'OPERATOR' | 'MODERATOR';
 
-type Services = Pick<GatewayServices, 'operators'> & { readonly database: Session };
+type Services = Pick<GatewayServices, 'operators'> & { readonly database: Queryable };
 
 export async function roleOf({ operators, database }: Services, userId: UserId): Promise<Role | null> {
   if (operators.named.includes(userId)) return 'OPERATOR';

@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { textArray } from '../../../projections/postgres/database.ts';
-import type { Database, Session } from '../../../projections/postgres/database.ts';
+import type { Database, Queryable } from '../../../projections/postgres/database.ts';
 import { printableReason } from '../health/describe.ts';
 
 // The delivery queue, for everything that gateways send to other systems.
@@ -76,19 +76,19 @@ export function createDeliveryQueue<Payload extends object>(database: Database, 
   const jobs = `${table} job ${joins} left join ${destinations} breaker on breaker.queue = $1 and breaker.destination = ${destination}`;
   const backoffMs = (failures: number): number => Math.min(limits.deliveryBackoffMsMin * 2 ** (failures - 1), backoffMsMax);
 
-  async function remove(session: Session, { id }: Lease): Promise<void> {
-    await session.query({ name: `remove-${name}`, text: `delete from ${table} where id = $1`, values: [id] });
+  async function remove(db: Queryable, { id }: Lease): Promise<void> {
+    await db.query({ name: `remove-${name}`, text: `delete from ${table} where id = $1`, values: [id] });
   }
 
-  async function postpone(session: Session, { id, leasedUntil }: Lease, ms: number): Promise<void> {
-    await session.query({
+  async function postpone(db: Queryable, { id, leasedUntil }: Lease, ms: number): Promise<void> {
+    await db.query({
       text: `update ${table} set due_at = ${fromNow('$3')} where id = $1 and due_at = $2`,
       values: [id, leasedUntil, ms],
     });
   }
 
-  async function recordFailure(session: Session, lease: Lease, reason: string, pauseMs: number): Promise<void> {
-    await session.query({
+  async function recordFailure(db: Queryable, lease: Lease, reason: string, pauseMs: number): Promise<void> {
+    await db.query({
       text: `insert into ${destinations} as breaker (queue, destination, last_error, paused_until, expires_at)
         values ($1, $2, $3, ${fromNow('$4')}, ${fromNow('$5')})
         on conflict (queue, destination) do update set failures = breaker.failures + 1, last_error = excluded.last_error,
@@ -99,32 +99,32 @@ export function createDeliveryQueue<Payload extends object>(database: Database, 
   }
 
   /** Only the probe can close the breaker: a job that was already in flight must not cancel a pause that began after it. */
-  async function endProbe(session: Session, lease: Lease, hasRecovered: boolean): Promise<void> {
+  async function endProbe(db: Queryable, lease: Lease, hasRecovered: boolean): Promise<void> {
     if (lease.failures === 0) return;
     const change = hasRecovered ? `delete from ${destinations}` : `update ${destinations} set probe_until = null`;
-    await session.query({
+    await db.query({
       text: `${change} where queue = $1 and destination = $2 and probe_until = $3`,
       values: [name, lease.destination, lease.leasedUntil],
     });
   }
 
-  async function apply(session: Session, lease: Lease, result: AttemptResult): Promise<void> {
+  async function apply(db: Queryable, lease: Lease, result: AttemptResult): Promise<void> {
     switch (result.type) {
       case 'done':
       case 'discard':
-        await remove(session, lease);
-        return endProbe(session, lease, result.type === 'done');
+        await remove(db, lease);
+        return endProbe(db, lease, result.type === 'done');
       case 'retry':
-        await postpone(session, lease, backoffMs(lease.attempts));
-        return endProbe(session, lease, false);
+        await postpone(db, lease, backoffMs(lease.attempts));
+        return endProbe(db, lease, false);
       case 'rejected':
-        await remove(session, lease);
-        return recordFailure(session, lease, result.reason, 0);
+        await remove(db, lease);
+        return recordFailure(db, lease, result.reason, 0);
       case 'unavailable': {
         const pauseMs = Math.max(backoffMs(lease.failures + 1), Math.min(result.retryAfterMs ?? 0, limits.deliveryRetryAfterMsMax));
         // The job also backs off by itself, in case it is the cause: otherwise it would pause the destination after every success.
-        await postpone(session, lease, Math.max(pauseMs, backoffMs(lease.attempts)));
-        return recordFailure(session, lease, result.reason, pauseMs);
+        await postpone(db, lease, Math.max(pauseMs, backoffMs(lease.attempts)));
+        return recordFailure(db, lease, result.reason, pauseMs);
       }
     }
   }
@@ -156,7 +156,7 @@ export function createDeliveryQueue<Payload extends object>(database: Database, 
 
     settle(lease, result) {
       const isOneStatement = lease.failures === 0 && !('reason' in result);
-      return isOneStatement ? apply(database, lease, result) : database.transaction({}, (session) => apply(session, lease, result));
+      return isOneStatement ? apply(database, lease, result) : database.transaction({}, (db) => apply(db, lease, result));
     },
 
     async parkPausedJobs() {

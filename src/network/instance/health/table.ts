@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import type { StateTableSql } from '../../../projections/migrate.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 
 /** The external systems whose health is tracked. These names are also metric labels. */
 export const dependencies = ['mail', 'push', 'storage', 'identity-provider'] as const;
@@ -45,8 +45,8 @@ export interface DependencyFailure {
 }
 
 /** Gateways write with some delay, so `ageMs` decides which of their observations is the latest. */
-export async function saveObservation(session: Session, { dependency, part, failure }: Observation, ageMs: number): Promise<void> {
-  await session.query({
+export async function saveObservation(db: Queryable, { dependency, part, failure }: Observation, ageMs: number): Promise<void> {
+  await db.query({
     text: `insert into starling.dependency_health as saved
       select $1, $2, at, $3::text, $4, case when $3 is not null then at end, at + $6::float8 * interval '1 ms'
       from (select now() - $5::float8 * interval '1 ms' as at) as observed
@@ -60,9 +60,9 @@ export async function saveObservation(session: Session, { dependency, part, fail
 }
 
 /** Problems come first. A failure that has not recurred lately is only a warning, since nobody knows whether it persists. */
-export async function readDependencyFailures(session: Session): Promise<readonly DependencyFailure[]> {
+export async function readDependencyFailures(db: Queryable): Promise<readonly DependencyFailure[]> {
   const iso = (column: string): string => `to_char(${column} at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"')`;
-  return session.query<DependencyFailure>({
+  return db.query<DependencyFailure>({
     text: `select dependency, part, reason, ${iso('failing_since')} as since, ${iso('observed_at')} as "lastFailedAt",
         case when observed_at > now() - $1::float8 * interval '1 ms' then severity else 'warning' end as severity
       from starling.dependency_health where reason is not null and expires_at > now()
@@ -72,7 +72,7 @@ export async function readDependencyFailures(session: Session): Promise<readonly
 }
 
 /** Whether a problem was reported, with no success since. */
-export async function hasProblem(session: Session, dependency: Dependency, part: string): Promise<boolean> {
+export async function hasProblem(db: Queryable, dependency: Dependency, part: string): Promise<boolean> {
   const text = `select from starling.dependency_health where dependency = $1 and part = $2 and severity = 'problem'`;
-  return (await session.query({ text, values: [dependency, part] })).length > 0;
+  return (await db.query({ text, values: [dependency, part] })).length > 0;
 }

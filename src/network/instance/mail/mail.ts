@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { compose } from './compose.ts';
 import type { MailTemplate } from './compose.ts';
 import { enqueue } from './queue.ts';
@@ -20,7 +20,7 @@ export interface Mail {
   toUsers(users: readonly UserId[], template: MailTemplate): Promise<void>;
   readonly toAddress: Send;
   /** Commits database changes and their emails atomically. */
-  transaction<T>(work: (session: Session, send: Send) => Promise<T>): Promise<T>;
+  transaction<T>(work: (db: Queryable, send: Send) => Promise<T>): Promise<T>;
   /**
    * Runs tasks in order, outside the request, so that response times cannot reveal which email addresses are registered. @throws OVERLOADED
    */
@@ -30,7 +30,7 @@ export interface Mail {
 
 interface MailPorts extends SenderPorts {
   readonly about: { read(): Promise<{ readonly name: string }> };
-  findAddresses(session: Session, users: readonly UserId[]): Promise<readonly (Recipient & { userId: UserId; refused: boolean })[]>;
+  findAddresses(db: Queryable, users: readonly UserId[]): Promise<readonly (Recipient & { userId: UserId; refused: boolean })[]>;
 }
 
 const backgroundMax = 1_000;
@@ -45,10 +45,10 @@ export function startMail(
 
   const transaction: Mail['transaction'] = async (work) => {
     const site = { name: (await about.read()).name, url: publicUrl };
-    const result = await database.transaction({}, (session) =>
-      work(session, async ({ userId = null, address, language }, template) => {
+    const result = await database.transaction({}, (db) =>
+      work(db, async ({ userId = null, address, language }, template) => {
         const { message, ttlMs = limits.mailKeptMs } = compose(template, language, site);
-        if (sender) await enqueue(session, { userId, address, message }, ttlMs);
+        if (sender) await enqueue(db, { userId, address, message }, ttlMs);
       }),
     );
     sender?.wake();
@@ -62,8 +62,8 @@ export function startMail(
 
     async toUsers(users, template) {
       if (!sender) return;
-      await transaction(async (session, send) => {
-        for (const to of await ports.findAddresses(session, users)) if (!to.refused) await send(to, template);
+      await transaction(async (db, send) => {
+        for (const to of await ports.findAddresses(db, users)) if (!to.refused) await send(to, template);
       });
     },
 

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import type { MailServer } from '../../../config/addresses/mail-server.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { QueueDefinition } from '../delivery/queue.ts';
 import type { Message } from './compose.ts';
 import { inMs } from './tables.ts';
@@ -29,23 +29,23 @@ export function mailQueueOf({ host, port, from }: MailServer): QueueDefinition {
   };
 }
 
-export async function enqueue(session: Session, mail: Omit<QueuedMail, 'id'>, ttlMs: number): Promise<void> {
-  await session.query({
+export async function enqueue(db: Queryable, mail: Omit<QueuedMail, 'id'>, ttlMs: number): Promise<void> {
+  await db.query({
     text: `insert into starling.mails (user_id, address, message, expires_at) values ($1, $2, $3, ${inMs('$4')})`,
     values: [mail.userId, mail.address, JSON.stringify(mail.message), ttlMs],
   });
 }
 
 /** Records whether the mail server rejected the user's address, even if it is not confirmed yet. */
-export async function markAddress(session: Session, { userId, address }: QueuedMail, refused: boolean): Promise<void> {
+export async function markAddress(db: Queryable, { userId, address }: QueuedMail, refused: boolean): Promise<void> {
   for (const table of ['addresses', 'links'])
-    await session.query({
+    await db.query({
       text: `update starling.${table} set refused = $3 where user_id = $1 and address = $2 and refused <> $3`,
       values: [userId, address, refused],
     });
 }
 
-export async function countWaiting(session: Session): Promise<number> {
-  const [row] = await session.query<{ count: number }>({ text: 'select count(*)::integer from starling.mails where expires_at > now()' });
+export async function countWaiting(db: Queryable): Promise<number> {
+  const [row] = await db.query<{ count: number }>({ text: 'select count(*)::integer from starling.mails where expires_at > now()' });
   return row!.count;
 }

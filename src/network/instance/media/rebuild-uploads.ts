@@ -1,5 +1,5 @@
 import type { EventLog } from '../../../events/event-log.ts';
-import { positionOf } from '../../../events/position.ts';
+import { unpackPosition } from '../../../events/position.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import type { Variant } from '../../../media/image.ts';
 import type { MediaStore } from '../../../media/store/media-store.ts';
@@ -14,7 +14,7 @@ import { insertMissingUploads } from './uploads.ts';
 // If the database is lost, the log still describes every image that was ever posted, and the store still has the files. This job rebuilds
 // `uploads` from both. Images of deleted posts get a row too, because the sweeper deletes only files that have one.
 
-const rebuildEveryMs = 3_600_000;
+const rebuildIntervalMs = 3_600_000;
 const retryMs = 1_000;
 const imagesPerBatch = 500;
 
@@ -25,12 +25,12 @@ interface Ports extends Pick<GatewayServices, 'database' | 'caughtUp' | 'clock' 
 /** Returns a function that stops the job. */
 export function startRebuildingUploads(ports: Ports, store: MediaStore): () => Promise<void> {
   const failure = 'could not check the uploads table against the media store; retrying every hour';
-  return repeat(ports, { firstMs: 0, everyMs: rebuildEveryMs, failure }, async (signal) => {
+  return repeat(ports, { firstMs: 0, everyMs: rebuildIntervalMs, failure }, async (signal) => {
     const end = (await ports.log.tail())?.position;
     if (end && !(await ports.caughtUp.waitFor(['network'], end, retryMs, true))) return retryMs;
     await scanStoreOnce(ports.database, store, signal);
     await completeRows(ports, store, signal);
-    return rebuildEveryMs;
+    return rebuildIntervalMs;
   });
 }
 
@@ -66,7 +66,7 @@ async function completeRows({ database, log }: Ports, store: MediaStore, signal:
       for await (const { variant, found } of readFiles(store, [id], signal))
         if (found) files[variant] = { bytes: found.bytes, sha256: found.sha256 };
       if (!files.original || !files.small) continue;
-      const commit = place === null ? undefined : await log.commitAt(positionOf(log.id, place));
+      const commit = place === null ? undefined : await log.commitAt(unpackPosition(log.id, place));
       const image = commit?.events.flatMap(imagesInEvent).find((each) => each.id === id);
       await database.query({
         text: 'update starling.uploads set picture = $2, files = $3, bytes = $4 where id = $1 and files is null',

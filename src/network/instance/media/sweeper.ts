@@ -5,8 +5,8 @@ import type { Logger } from '../../../platform/logger.ts';
 import { variants } from '../../../media/image.ts';
 import type { MediaStore } from '../../../media/store/media-store.ts';
 import type { Metrics } from '../../../platform/metrics.ts';
-import { placeText } from '../../../events/position.ts';
-import type { Database, Session } from '../../../projections/postgres/database.ts';
+import { positionParameter } from '../../../events/position.ts';
+import type { Database, Queryable } from '../../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import type { Images } from './images.ts';
@@ -24,7 +24,7 @@ import { live } from '../../model/live-schema.ts';
 // step.
 
 const firstSweepMs = 60_000;
-const sweepEveryMs = 3_600_000;
+const sweepIntervalMs = 3_600_000;
 
 export interface SweeperPorts {
   readonly images: Pick<Images, 'uploads' | 'storage'>;
@@ -42,7 +42,7 @@ interface SweeperSettings {
 }
 
 export function startSweeper(ports: SweeperPorts, settings: SweeperSettings): { stop(): Promise<void> } {
-  const routine = { firstMs: firstSweepMs, everyMs: sweepEveryMs, failure: 'could not delete unused images; retrying every hour' };
+  const routine = { firstMs: firstSweepMs, everyMs: sweepIntervalMs, failure: 'could not delete unused images; retrying every hour' };
   return { stop: repeat(ports, routine, async (signal) => void (await sweep(ports, settings, signal))) };
 }
 
@@ -58,11 +58,11 @@ export async function sweep(
   const [cutoff] = await database.query<{ now: string }>({ text: 'select now()::text' });
   const end = (await log.tail())?.position;
   if (end === undefined || !(await caughtUp.waitFor(['network'], end, limits.caughtUpTimeoutMs, true))) return;
-  const spared = await database.transaction({ unlimited: true }, async (session) => {
+  const spared = await database.transaction({ unlimited: true }, async (db) => {
     // Concurrent sweepers could deadlock by locking rows in different orders.
-    await session.query({ text: `select pg_advisory_xact_lock(hashtext('starling.sweeper'))` });
-    await updateLeases(session);
-    return mark(session, cutoff!.now, placeText(end), sweepMax);
+    await db.query({ text: `select pg_advisory_xact_lock(hashtext('starling.sweeper'))` });
+    await updateLeases(db);
+    return mark(db, cutoff!.now, positionParameter(end), sweepMax);
   });
   metrics.mediaSpared.set(spared);
   if (spared > 0)
@@ -92,22 +92,22 @@ const isInUse = `exists (select from ${live}.picture_uses where picture_uses.id 
  * Updates leases from the read model. An image that is no longer used gets one more lease, so that its owner can delete and redraft a post.
  * No statement here shortens an image's life.
  */
-async function updateLeases(session: Session): Promise<void> {
+async function updateLeases(db: Queryable): Promise<void> {
   const statements = [
     // Recreates rows after the loss of PostgreSQL. The uses themselves are replayed from the log.
     insertMissingUploads(isRetained),
     `update starling.uploads set lease_ends = null, state = 'claimed' where lease_ends is not null and state <> 'going' and ${isInUse}`,
     `update starling.uploads set lease_ends = ${newLease} where lease_ends is null and not ${isInUse}`,
   ];
-  for (const text of statements) await session.query({ text });
+  for (const text of statements) await db.query({ text });
 }
 
 /**
  * Marks unused uploads for deletion, and returns how many doubtful ones it skipped. An upload is doubtful if it was claimed but never
  * appeared in the read model. Rejected posts leave a few of these, but a large number suggests data loss.
  */
-async function mark(session: Session, cutoff: string, end: string, doubtfulMax: number): Promise<number> {
-  const [found] = await session.query<{ count: string }>({
+async function mark(db: Queryable, cutoff: string, end: string, doubtfulMax: number): Promise<number> {
+  const [found] = await db.query<{ count: string }>({
     text: `
       with unused as (
         select id, state = 'claimed' and not ${wasUsed} as doubtful from starling.uploads

@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Encoded } from '../../../media/image.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Database, Session } from '../../../projections/postgres/database.ts';
+import type { Database, Queryable } from '../../../projections/postgres/database.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import type { Image, Purpose } from '../../model/image.ts';
 import { live } from '../../model/live-schema.ts';
@@ -123,8 +123,8 @@ export function createUploads(database: Database) {
   };
 }
 
-export async function pauseSweeper(session: Session): Promise<void> {
-  await session.query({ text: 'insert into starling.sweeper_rests default values' });
+export async function pauseSweeper(db: Queryable): Promise<void> {
+  await db.query({ text: 'insert into starling.sweeper_rests default values' });
 }
 
 interface UploadRow {
@@ -136,10 +136,10 @@ interface UploadRow {
 }
 
 /** All rows, page by page. */
-export async function* readUploads(session: Session): AsyncIterable<readonly UploadRow[]> {
+export async function* readUploads(db: Queryable): AsyncIterable<readonly UploadRow[]> {
   const text = 'select id, state, files::json, to_jsonb(uploads)::text as json from starling.uploads where id > $1 order by id limit 500';
   for (let after = ''; ;) {
-    const rows = await session.query<UploadRow>({ text, values: [after] });
+    const rows = await db.query<UploadRow>({ text, values: [after] });
     if (rows.length === 0) return;
     yield rows;
     after = rows.at(-1)!.id;

@@ -1,16 +1,16 @@
 import { accept, reject } from '../../../actors/decider.ts';
-import type { CommandEntry } from '../../../actors/decider.ts';
+import type { CommandDefinition } from '../../../actors/decider.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
 
 // Only the actor knows whether a command is a retry or changes nothing. The gateway therefore flags a command that exceeds a limit with
 // `overRate`, and the actor rejects it only if it would record something new.
 
-type Entry = CommandEntry<{ readonly type: string; readonly overRate?: true }, unknown, string>;
+type Entry = CommandDefinition<{ readonly type: string; readonly overRate?: true }, unknown, string>;
 
 type SetRateLimitExemption = { readonly type: 'SetRateLimitExemption'; readonly exempt: boolean } & Required<OperatorFlag>;
 
 /** It is always recorded: the actor does not know whether an upgrade has exempted the account. */
-const setExemption: CommandEntry<SetRateLimitExemption, object, never> = {
+const setExemption: CommandDefinition<SetRateLimitExemption, object, never> = {
   type: 'SetRateLimitExemption',
   rateLimit: 'unlimited',
   format: 7,

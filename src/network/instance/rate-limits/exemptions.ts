@@ -1,6 +1,6 @@
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { readModelTable } from '../../model/table.ts';
 import { live } from '../../model/live-schema.ts';
 
@@ -21,8 +21,8 @@ export interface Exemptions {
   readonly createdBefore: string | null;
 }
 
-export async function isExempt(session: Session, user: UserId): Promise<boolean> {
-  const [found] = await session.query<{ exempt: boolean | null }>({
+export async function isExempt(db: Queryable, user: UserId): Promise<boolean> {
+  const [found] = await db.query<{ exempt: boolean | null }>({
     name: 'rate-limit-exemption',
     text: `select coalesce((select exempt from ${live}.rate_limit_exemptions where user_id = $1),
       (select created_at < exempt_before from ${live}.users, starling.rate_limit_upgrade where id = $1)) as exempt`,
@@ -31,8 +31,8 @@ export async function isExempt(session: Session, user: UserId): Promise<boolean>
   return found?.exempt ?? false;
 }
 
-export async function readExemptions(session: Session): Promise<Exemptions> {
-  const [found] = await session.query<{ accounts: Handle[]; before: number | null }>({
+export async function readExemptions(db: Queryable): Promise<Exemptions> {
+  const [found] = await db.query<{ accounts: Handle[]; before: number | null }>({
     text: `select array(select handle from ${live}.rate_limit_exemptions join ${live}.users on id = user_id where exempt order by handle) as accounts,
       (select exempt_before::float8 from starling.rate_limit_upgrade) as before`,
   });

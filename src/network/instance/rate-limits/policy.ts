@@ -22,7 +22,7 @@ interface ComputedCharges<Limited> {
 }
 
 declare module '../../../actors/decider.ts' {
-  interface CommandEntry<Handled extends { readonly type: string }, State, Reason extends string> {
+  interface CommandDefinition<Handled extends { readonly type: string }, State, Reason extends string> {
     /** Defaults to `commands`. */
     readonly rateLimit?: RateLimitPolicy<Handled>;
   }

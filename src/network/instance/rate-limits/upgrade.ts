@@ -5,7 +5,7 @@ import type { EventLog } from '../../../events/event-log.ts';
 import type { EventTypes } from '../../../events/event-types.ts';
 import { userOfStream } from '../../../events/ids.ts';
 import type { Clock } from '../../../platform/clock.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 
 // Bots that were written before Starling had rate limits do not expect them. An upgrade from such a release therefore exempts the existing accounts until
 // the operator sets --rates. Data does not record which release wrote it, so the first start looks for traces of a later one and stores the result.
@@ -13,7 +13,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 const firstGenerationWithRateLimits = 4;
 
 interface Ports {
-  readonly database: Session;
+  readonly database: Queryable;
   readonly log: EventLog;
   readonly eventTypes: EventTypes;
   readonly clock: Clock;

@@ -1,5 +1,5 @@
 import { accept, isStorable, parsed, reject, storableText } from '../../../actors/decider.ts';
-import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
 import { isTimedId, parseUserId } from '../../../events/ids.ts';
@@ -37,7 +37,7 @@ type UnlikeMessage = { readonly type: 'UnlikeMessage'; readonly messageId: Messa
 const rejections = ['message-empty', 'message-too-long', 'message-not-found', 'conversation-closed'] as const;
 type Rejection = (typeof rejections)[number];
 
-const sendMessage: CommandEntry<SendMessage, MessagesState, Rejection> = {
+const sendMessage: CommandDefinition<SendMessage, MessagesState, Rejection> = {
   type: 'SendMessage',
   rateLimit: { charges: chargesOfMessage },
   format: 6,
@@ -70,7 +70,7 @@ const sendMessage: CommandEntry<SendMessage, MessagesState, Rejection> = {
   replyFields: ({ messageId }, recorded) => ({ messageId: recorded.find((event) => event.type === 'MessageSent')?.messageId ?? messageId }),
 };
 
-const deleteMessage: CommandEntry<DeleteMessage, MessagesState, Rejection> = {
+const deleteMessage: CommandDefinition<DeleteMessage, MessagesState, Rejection> = {
   type: 'DeleteMessage',
   rateLimit: 'unlimited',
   format: 6,
@@ -86,7 +86,7 @@ const deleteMessage: CommandEntry<DeleteMessage, MessagesState, Rejection> = {
   },
 };
 
-const likeMessage: CommandEntry<LikeMessage, MessagesState, never> = {
+const likeMessage: CommandDefinition<LikeMessage, MessagesState, never> = {
   type: 'LikeMessage',
   format: 7,
   parse(body) {
@@ -100,7 +100,7 @@ const likeMessage: CommandEntry<LikeMessage, MessagesState, never> = {
     state.likedMessages?.has(messageId) ? accept() : accept({ type: 'MessageLiked', messageId, senderId }),
 };
 
-const unlikeMessage: CommandEntry<UnlikeMessage, MessagesState, never> = {
+const unlikeMessage: CommandDefinition<UnlikeMessage, MessagesState, never> = {
   type: 'UnlikeMessage',
   format: 7,
   parse(body) {
@@ -129,7 +129,7 @@ function areRecipients(to: unknown): to is UserId[] {
   return Array.isArray(to) && to.length > 0 && to.length < limits.conversationPeopleMax && to.every((id) => parsed(id, parseUserId));
 }
 
-const changes: Changes<MessagesState> = {
+const changes: EventHandlers<MessagesState> = {
   MessageSent: (state, { messageId }) => (state.messages ??= new IdSet()).add(messageId),
   MessageDeleted(state, { messageId }) {
     state.messages?.delete(messageId);

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PushMessage } from '../../model/push-notifier.ts';
 import { shouldNotify } from './policy.ts';
 import { findConversation } from './queries/conversations.ts';
@@ -9,7 +9,7 @@ import { findMessage } from './queries/messages.ts';
 
 /** The Web Push notification for the message at `position`. Undefined if the recipient has read it, or is not notified of it. */
 export async function pushOfMessage(
-  database: Session,
+  database: Queryable,
   recipient: UserId,
   position: Position,
   t: Translate,

@@ -1,4 +1,4 @@
-import { numberOf } from '../../../events/position.ts';
+import { toNumericId } from '../../../events/position.ts';
 import { pageRange } from '../../../gateway/connections.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
@@ -68,7 +68,7 @@ export const resolvers = {
   },
 
   Message: {
-    number: ({ position }) => numberOf(position),
+    number: ({ position }) => toNumericId(position),
     media: ({ media }) => media.map((image) => ({ ...image, signed: true })),
     likeCount: ({ likerIds }) => likerIds.length,
     viewerLikes: ({ likerIds }, _, context) => likerIds.includes(viewerOf(context)),

@@ -4,7 +4,7 @@ import type { Position } from '../../../events/position.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import { isRecord } from '../../../platform/json.ts';
 import type { Logger } from '../../../platform/logger.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Stop, Transport } from '../../../transport/transport.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
@@ -26,7 +26,7 @@ export interface MessageChange {
 }
 
 interface Ports {
-  readonly database: Session;
+  readonly database: Queryable;
   readonly transport: Transport;
   readonly space: string;
   readonly logger: Logger;

@@ -1,7 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { ReportId } from '../../model/report-id.ts';
 import { isShownToUser } from '../record/queries.ts';
@@ -19,8 +19,8 @@ export interface OwnReport {
 const notices = `(select place from ${live}.mod_record entry where user_id = $1 and ${isShownToUser} and kind <> 'APPEAL'
   union all select closed_place from ${live}.reports where reporter_id = $1 and closed_place is not null) notices`;
 
-export async function readUnreadCount(session: Session, userId: UserId): Promise<number> {
-  const [found] = await session.query<{ count: number }>({
+export async function readUnreadCount(db: Queryable, userId: UserId): Promise<number> {
+  const [found] = await db.query<{ count: number }>({
     name: 'unread-standing',
     text: `select count(*)::int from ${notices} where place > coalesce((select place from starling.standing_marks where user_id = $1), 0)`,
     values: [userId],
@@ -28,16 +28,16 @@ export async function readUnreadCount(session: Session, userId: UserId): Promise
   return found!.count;
 }
 
-export async function advanceReadMarker(session: Session, userId: UserId): Promise<void> {
-  await session.query({
+export async function advanceReadMarker(db: Queryable, userId: UserId): Promise<void> {
+  await db.query({
     text: `insert into starling.standing_marks select $1::uuid, max(place) from ${notices} having count(*) > 0
       on conflict (user_id) do update set place = excluded.place`,
     values: [userId],
   });
 }
 
-export function readOwnReports(session: Session, userId: UserId): Promise<OwnReport[]> {
-  return session.query({
+export function readOwnReports(db: Queryable, userId: UserId): Promise<OwnReport[]> {
+  return db.query({
     text: `select reports.id, reported_at::float8 as at, handle, reason, outcome from ${live}.reports join ${live}.users on users.id = user_id
       where reporter_id = $1 order by coalesce(closed_place, reports.place) desc limit ${limits.pageSizeMax}`,
     values: [userId],

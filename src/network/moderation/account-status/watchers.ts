@@ -1,9 +1,9 @@
 import type { UserId } from '../../../events/ids.ts';
-import { placeText } from '../../../events/position.ts';
+import { positionParameter } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import { live } from '../../model/live-schema.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
@@ -13,10 +13,10 @@ import { isShownToUser } from '../record/queries.ts';
 
 /** The `standingChanges` subscriptions of one gateway. */
 export class AccountStatusWatchers {
-  readonly #database: Session;
+  readonly #database: Queryable;
   readonly #byViewer = new SetsByKey<UserId, LiveStream<FeedItem>>();
 
-  constructor(database: Session) {
+  constructor(database: Queryable) {
     this.#database = database;
   }
 
@@ -40,7 +40,7 @@ export class AccountStatusWatchers {
     const users = await this.#database.query<{ id: UserId }>({
       text: `select user_id as id from ${live}.mod_record entry where place = any($1::bigint[]) and ${isShownToUser}
         union select reporter_id from ${live}.reports where id = any($2::uuid[])`,
-      values: [plainArray(recorded.map(({ position }) => placeText(position))), plainArray(reportIds)],
+      values: [plainArray(recorded.map(({ position }) => positionParameter(position))), plainArray(reportIds)],
     });
     for (const { id } of users) for (const stream of this.#byViewer.get(id)) stream.push(itemAt(recorded.at(-1)!.position));
   }

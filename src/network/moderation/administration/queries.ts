@@ -1,7 +1,7 @@
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 
 // Operators see everything, so these queries apply no visibility rules.
@@ -36,13 +36,13 @@ const startsWith = (prefix: string) => `handle >= ${prefix} and handle < ${prefi
 
 /** Excludes deleted accounts. `total` counts all pages. */
 export async function readAccounts(
-  session: Session,
+  db: Queryable,
   { prefix, onlySuspended, newest, after, count }: AccountFilter,
 ): Promise<{ readonly accounts: readonly AccountRow[]; readonly total: number }> {
   const matching = `from ${usersWithStatus} where ${startsWith('$1::text')} and ${onlySuspended ? isSuspended : isNotDeleted}`;
   const afterCursor = newest ? `users.place < (select place from ${live}.users where handle = $2)` : 'handle > $2';
   // The driver returns float8 as a number, but bigint as a string.
-  const accounts = await session.query<AccountRow>({
+  const accounts = await db.query<AccountRow>({
     text: `select id, handle, name, created_at::float8 as "createdAt", post_count::float8 as posts,
       follower_count::float8 as followers, following_count::float8 as following, state is not null as suspended
       ${matching} and ($2::text is null or ${afterCursor}) order by ${newest ? 'users.place desc' : 'handle'} limit $3`,
@@ -54,28 +54,28 @@ export async function readAccounts(
   const total = onlySuspended
     ? countInactive(isSuspended)
     : `(select count(*) from ${live}.users where ${startsWith('$1::text')}) - ${countInactive(`not (${isSuspended})`)}`;
-  const [all] = await session.query<{ total: string }>({ text: `select ${total} as total`, values: [prefix] });
+  const [all] = await db.query<{ total: string }>({ text: `select ${total} as total`, values: [prefix] });
   return { accounts, total: Number(all!.total) };
 }
 
-export async function isDeletedAccount(session: Session, handle: Handle): Promise<boolean> {
+export async function isDeletedAccount(db: Queryable, handle: Handle): Promise<boolean> {
   const text = `select from ${usersWithStatus} where handle = $1 and not ${isNotDeleted}`;
-  return (await session.query({ text, values: [handle] })).length > 0;
+  return (await db.query({ text, values: [handle] })).length > 0;
 }
 
 /** Candidates for a mistyped handle: those of nearly the same length. */
-export async function similarHandles(session: Session, input: string, count: number): Promise<readonly Handle[]> {
+export async function similarHandles(db: Queryable, input: string, count: number): Promise<readonly Handle[]> {
   const similar = (where: string) =>
     `(select handle from ${usersWithStatus} where ${isNotDeleted} and abs(length(handle) - $1) <= 2 and ${where} limit $3)`;
   const sameInitial = startsWith('$2::text');
-  const rows = await session.query<{ handle: Handle }>({
+  const rows = await db.query<{ handle: Handle }>({
     text: `${similar(sameInitial)} union all ${similar(`not (${sameInitial})`)} limit $3`,
     values: [input.length, input.slice(0, 1), count],
   });
   return rows.map(({ handle }) => handle);
 }
 
-export async function findAuthor(session: Session, post: PostId): Promise<{ readonly id: UserId; readonly handle: Handle } | undefined> {
+export async function findAuthor(db: Queryable, post: PostId): Promise<{ readonly id: UserId; readonly handle: Handle } | undefined> {
   const text = `select users.id, handle from ${live}.posts join ${live}.users on users.id = author_id where posts.id = $1`;
-  return (await session.query<{ id: UserId; handle: Handle }>({ text, values: [post] }))[0];
+  return (await db.query<{ id: UserId; handle: Handle }>({ text, values: [post] }))[0];
 }

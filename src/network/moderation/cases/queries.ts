@@ -1,6 +1,6 @@
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { Database, Session } from '../../../projections/postgres/database.ts';
+import type { Database, Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Case } from '../decisions/case.ts';
 
@@ -8,21 +8,21 @@ import type { Case } from '../decisions/case.ts';
 const queue = `from ${live}.reports where (closed_at is not null) = false and user_id <> $1 group by user_id, post_id`;
 
 /** Oldest first. */
-export function readQueue(session: Session, viewer: UserId, count: number): Promise<Case[]> {
-  return session.query({
+export function readQueue(db: Queryable, viewer: UserId, count: number): Promise<Case[]> {
+  return db.query({
     text: `select user_id as "userId", post_id as "postId" ${queue} order by min(place) limit $2`,
     values: [viewer, count],
   });
 }
 
-export async function countCases(session: Session, viewer: UserId): Promise<number> {
-  const [found] = await session.query<{ count: string }>({ text: `select count(*) from (select ${queue}) cases`, values: [viewer] });
+export async function countCases(db: Queryable, viewer: UserId): Promise<number> {
+  const [found] = await db.query<{ count: string }>({ text: `select count(*) from (select ${queue}) cases`, values: [viewer] });
   return Number(found!.count);
 }
 
 /** Records that the viewer has the case open, for 30 seconds. Returns the other moderators who are viewing it. */
-export async function recordCaseView(session: Session, viewer: UserId, { userId, postId }: Case): Promise<Handle[]> {
-  const others = await session.query<{ handle: Handle }>({
+export async function recordCaseView(db: Queryable, viewer: UserId, { userId, postId }: Case): Promise<Handle[]> {
+  const others = await db.query<{ handle: Handle }>({
     text: `with noted as (
         insert into starling.case_looks values ($1, $2, now() + interval '30 seconds')
         on conflict (user_id) do update set about = excluded.about, until = excluded.until)
@@ -33,9 +33,9 @@ export async function recordCaseView(session: Session, viewer: UserId, { userId,
 }
 
 /** Runs `work` under a lock that all gateways share. */
-export function withOperatorLock<Value>(database: Database, work: (session: Session) => Promise<Value>): Promise<Value> {
-  return database.transaction({}, async (session) => {
-    await session.query({ text: `select pg_advisory_xact_lock(hashtext('starling.operators'))` });
-    return work(session);
+export function withOperatorLock<Value>(database: Database, work: (db: Queryable) => Promise<Value>): Promise<Value> {
+  return database.transaction({}, async (db) => {
+    await db.query({ text: `select pg_advisory_xact_lock(hashtext('starling.operators'))` });
+    return work(db);
   });
 }

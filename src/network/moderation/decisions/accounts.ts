@@ -1,7 +1,7 @@
 import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { parseHandleInput } from '../../model/lookups.ts';
@@ -21,8 +21,8 @@ export interface ModeratedAccount {
   readonly deleted: boolean;
 }
 
-export async function findAccount(session: Session, id: UserId): Promise<ModeratedAccount | undefined> {
-  const [found] = await session.query<ModeratedAccount>({
+export async function findAccount(db: Queryable, id: UserId): Promise<ModeratedAccount | undefined> {
+  const [found] = await db.query<ModeratedAccount>({
     name: 'moderated-person',
     text: `select id, handle, name, avatar::json, header::json,
         created_at::float8 as "createdAt", ${isLimited('users.id')} as limited, ${isDeleted('users.id')} as deleted,

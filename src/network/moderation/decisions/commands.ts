@@ -1,5 +1,5 @@
 import { accept, isStorable, parsed, reject } from '../../../actors/decider.ts';
-import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
 import { parseUserId } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
@@ -34,7 +34,7 @@ interface ModerationState {
 
 const rejections = ['already-decided', 'cannot-appeal', 'account-deleted', 'post-not-found'] as const;
 type State = ModerationState & AccountState & PostsState & MessagesState;
-type Entry<Type extends string, Fields> = CommandEntry<{ readonly type: Type } & Readonly<Fields>, State, (typeof rejections)[number]>;
+type Entry<Type extends string, Fields> = CommandDefinition<{ readonly type: Type } & Readonly<Fields>, State, (typeof rejections)[number]>;
 
 const common = { format: 6, conflictKey: () => undefined };
 
@@ -175,7 +175,7 @@ function unlessDeleted({ standing }: State, event: UserEvent) {
   return standing === 'deleted' ? reject('account-deleted') : accept(event);
 }
 
-const changes: Changes<ModerationState> = {
+const changes: EventHandlers<ModerationState> = {
   ModerationDecided: (state, { decisionId, measures }) =>
     change(state, ({ appealable = [] }) => ({
       lastDecision: decisionId,

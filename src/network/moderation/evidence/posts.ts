@@ -1,8 +1,8 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { positionOf } from '../../../events/position.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import { unpackPosition } from '../../../events/position.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { readVersions } from '../../content/edits/versions.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Image } from '../../model/image.ts';
@@ -16,7 +16,7 @@ import type { DomainEvent } from '../../../events/event-types.ts';
 // Evidence is read from the event log, so editing or deleting a post cannot destroy it.
 
 export interface EvidenceServices {
-  readonly database: Session;
+  readonly database: Queryable;
   readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt'>;
 }
 
@@ -145,7 +145,7 @@ export async function eventAt(
   { evidenceLog: log }: EvidenceServices,
   place: string,
 ): Promise<(DomainEvent & { readonly time: number }) | undefined> {
-  const position = positionOf(log.id, place);
+  const position = unpackPosition(log.id, place);
   const commit = await log.commitAt(position);
   return commit && { ...commit.events[position.index]!, time: commit.time };
 }

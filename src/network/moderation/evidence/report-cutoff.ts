@@ -1,4 +1,4 @@
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Case } from '../decisions/case.ts';
 import type { Cutoff } from './posts.ts';
@@ -8,8 +8,8 @@ export const reportCutoff = `least(reports.place, (select edit.place from ${live
   where edit.post_id = reports.post_id and reports.last_version is not null order by edit.place offset reports.last_version limit 1))`;
 
 /** Returns the versions covered by the reports that were open at `place`, or are open now if it is null. Undefined if there are none. */
-export async function findReportCutoff(session: Session, { userId, postId }: Case, place: string | null): Promise<Cutoff | undefined> {
-  const [found] = await session.query<Cutoff>({
+export async function findReportCutoff(db: Queryable, { userId, postId }: Case, place: string | null): Promise<Cutoff | undefined> {
+  const [found] = await db.query<Cutoff>({
     name: 'report-cutoff',
     text: `select min(cutoff) as shown, max(cutoff) as history, min(coalesce(first_version, 0)) as "firstVersion" from (
         select ${reportCutoff} as cutoff, first_version from ${live}.reports

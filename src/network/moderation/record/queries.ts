@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { admissionKinds } from '../../identity/registration/events.ts';
 import { live } from '../../model/live-schema.ts';
 import { byCommandLine } from '../decisions/events.ts';
@@ -18,8 +18,8 @@ const appealOfEntry = `select case later.kind when 'APPEAL_GRANTED' then 'GRANTE
   order by later.place desc limit 1`;
 
 /** Newest first. `where` can refer to `entry`, and to `users` for the affected account. */
-function read(session: Session, where: string, values: readonly unknown[], count: number): Promise<RecordEntry[]> {
-  return session.query({
+function read(db: Queryable, where: string, values: readonly unknown[], count: number): Promise<RecordEntry[]> {
+  return db.query({
     text: `select entry.place as id, at::float8, kind, users.id as "userId", users.handle, ${isDeleted('users.id')} as "userDeleted",
         (select handle from ${live}.users where id = by_id) as by, decision_id as "decisionId",
         coalesce(entry.post_id, reports.post_id) as "postId", measures, rule, words, until::float8, people::float8, (${appealOfEntry}) as appeal,
@@ -38,45 +38,43 @@ const isAdmission = `entry.kind in ('${admissionKinds.join("', '")}')`;
 export const isShownToUser = `(entry.kind not in ('NOTE', 'REPORT_CLOSED') and not ${isAdmission} and (entry.kind <> 'DECISION' or entry.measures <> '{}'))`;
 
 /** Moderators see no more about themselves than any other user does. */
-export async function readRecord(session: Session, viewer: UserId, after: string | null, count: number): Promise<RecordEntry[]> {
+export async function readRecord(db: Queryable, viewer: UserId, after: string | null, count: number): Promise<RecordEntry[]> {
   const where = `(users.id <> $1 or ${isShownToUser} or ${isAdmission}) and ($2::bigint is null or entry.place < $2)`;
-  const entries = await read(session, where, [viewer, after], count);
+  const entries = await read(db, where, [viewer, after], count);
   return entries.map((each) => (each.userId === viewer && each.by !== each.handle ? { ...each, by: null } : each));
 }
 
-export function readHistory(session: Session, user: UserId): Promise<RecordEntry[]> {
+export function readHistory(db: Queryable, user: UserId): Promise<RecordEntry[]> {
   // A moderator's own invitations must not push decisions about that moderator off the page.
-  return read(session, 'entry.user_id = $1 and report_id is null and people is null', [user], limits.pageSizeMax);
+  return read(db, 'entry.user_id = $1 and report_id is null and people is null', [user], limits.pageSizeMax);
 }
 
 /** Omits the moderators' names. */
-export async function readNotices(session: Session, user: UserId): Promise<RecordEntry[]> {
-  const entries = await read(session, `entry.user_id = $1 and ${isShownToUser}`, [user], limits.pageSizeMax);
+export async function readNotices(db: Queryable, user: UserId): Promise<RecordEntry[]> {
+  const entries = await read(db, `entry.user_id = $1 and ${isShownToUser}`, [user], limits.pageSizeMax);
   return entries.map((notice) => ({ ...notice, by: null }));
 }
 
-export async function readUnreadNotices(session: Session, user: UserId): Promise<RecordEntry[]> {
+export async function readUnreadNotices(db: Queryable, user: UserId): Promise<RecordEntry[]> {
   const isUnread = `kind <> 'APPEAL' and entry.place > coalesce((select place from starling.standing_marks where user_id = $1), 0)`;
-  const entries = await read(session, `entry.user_id = $1 and ${isShownToUser} and ${isUnread}`, [user], limits.pageSizeMax);
+  const entries = await read(db, `entry.user_id = $1 and ${isShownToUser} and ${isUnread}`, [user], limits.pageSizeMax);
   return entries.map((unread) => ({ ...unread, by: null }));
 }
 
-export async function findDecision(session: Session, user: UserId, id: DecisionId): Promise<RecordEntry | undefined> {
-  return (await read(session, `entry.user_id = $1 and decision_id = $2 and kind = 'DECISION'`, [user, id], 1))[0];
+export async function findDecision(db: Queryable, user: UserId, id: DecisionId): Promise<RecordEntry | undefined> {
+  return (await read(db, `entry.user_id = $1 and decision_id = $2 and kind = 'DECISION'`, [user, id], 1))[0];
 }
 
-export async function findLastDecision(session: Session, user: UserId): Promise<RecordEntry | undefined> {
-  return (await read(session, `entry.user_id = $1 and by_id is not null and kind = 'DECISION'`, [user], 1))[0];
+export async function findLastDecision(db: Queryable, user: UserId): Promise<RecordEntry | undefined> {
+  return (await read(db, `entry.user_id = $1 and by_id is not null and kind = 'DECISION'`, [user], 1))[0];
 }
 
-export async function findAppealOutcome(session: Session, user: UserId, id: DecisionId): Promise<RecordEntry | undefined> {
-  return (
-    await read(session, `entry.user_id = $1 and decision_id = $2 and kind in ('APPEAL_GRANTED', 'APPEAL_DECLINED')`, [user, id], 1)
-  )[0];
+export async function findAppealOutcome(db: Queryable, user: UserId, id: DecisionId): Promise<RecordEntry | undefined> {
+  return (await read(db, `entry.user_id = $1 and decision_id = $2 and kind in ('APPEAL_GRANTED', 'APPEAL_DECLINED')`, [user, id], 1))[0];
 }
 
 /** The oldest open appeals, except the viewer's own. */
-export async function readOpenAppeals(session: Session, viewer: UserId, count: number): Promise<RecordEntry[]> {
+export async function readOpenAppeals(db: Queryable, viewer: UserId, count: number): Promise<RecordEntry[]> {
   const oldest = `select place from ${live}.open_appeals where user_id <> $1 order by place limit ${count}`;
-  return (await read(session, `entry.place in (${oldest})`, [viewer], count)).toReversed();
+  return (await read(db, `entry.place in (${oldest})`, [viewer], count)).toReversed();
 }

@@ -9,7 +9,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { limits } from '../../../config/limits.ts';
 import { accept, parsed, storableText } from '../../../actors/decider.ts';
-import type { CommandEntry } from '../../../actors/decider.ts';
+import type { CommandDefinition } from '../../../actors/decider.ts';
 
 // No command depends on earlier reports, so they are not part of the actor state. The gateway checks that the reported user or post exists.
 
@@ -25,7 +25,7 @@ export type MakeReport = {
 /** Sent by an operator to the reporter's actor. */
 export type CloseReport = { readonly type: 'CloseReport'; readonly reportId: ReportId } & Required<OperatorFlag>;
 
-const makeReport: CommandEntry<MakeReport, object, never> = {
+const makeReport: CommandDefinition<MakeReport, object, never> = {
   type: 'MakeReport',
   rateLimit: 'unlimited',
   format: 5,
@@ -46,7 +46,7 @@ const makeReport: CommandEntry<MakeReport, object, never> = {
   decide: (command) => accept({ ...command, type: 'ReportMade' }),
 };
 
-const closeReport: CommandEntry<CloseReport, object, never> = {
+const closeReport: CommandDefinition<CloseReport, object, never> = {
   type: 'CloseReport',
   format: 5,
   parse(body) {

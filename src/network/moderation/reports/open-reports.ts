@@ -1,7 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { ReportId } from '../../model/report-id.ts';
 import type { Case } from '../decisions/case.ts';
@@ -21,20 +21,16 @@ const reportColumns = `id, reported_at::float8 as at, reason, reporter_id as "re
   from ${live}.reports`;
 
 /** Oldest first. */
-export function readOpenReports(
-  session: Session,
-  { userId, postId }: Case,
-  count: number = limits.reportsPerDecisionMax,
-): Promise<Report[]> {
-  return session.query({
+export function readOpenReports(db: Queryable, { userId, postId }: Case, count: number = limits.reportsPerDecisionMax): Promise<Report[]> {
+  return db.query({
     text: `select ${reportColumns} where user_id = $1 and post_id is not distinct from $2 and closed_at is null order by place limit $3`,
     values: [userId, postId, count],
   });
 }
 
 /** The other reports about the same account, newest first. */
-export function readOtherReports(session: Session, { userId, postId }: Case): Promise<Report[]> {
-  return session.query({
+export function readOtherReports(db: Queryable, { userId, postId }: Case): Promise<Report[]> {
+  return db.query({
     text: `select ${reportColumns} where user_id = $1 and (post_id is distinct from $2 or closed_at is not null) order by place desc limit $3`,
     values: [userId, postId, limits.pageSizeDefault],
   });

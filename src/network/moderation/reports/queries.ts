@@ -2,7 +2,7 @@ import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { ReportId } from '../../model/report-id.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { reportCutoff } from '../evidence/report-cutoff.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
@@ -49,22 +49,22 @@ const reportColumns = `reports.id, reported_at::float8 as "reportedAt", closed_a
 
 /** Lists open reports before closed ones, each newest first. */
 export async function readReports(
-  session: Session,
+  db: Queryable,
   { onlyOpen, after, count }: { readonly onlyOpen: boolean; readonly after: ReportId | null; readonly count: number },
 ): Promise<{ readonly reports: readonly ReportRow[]; readonly open: number; readonly closed: number }> {
-  const reports = await session.query<ReportRow>({
+  const reports = await db.query<ReportRow>({
     text: `select ${reportColumns} where (closed_at is null or not $1)
       and ($2::uuid is null or (closed_at is not null, -reports.place) > (select closed_at is not null, -place from ${live}.reports where id = $2))
       order by closed_at is not null, reports.place desc limit $3`,
     values: [onlyOpen, after, count],
   });
-  const [counts] = await session.query<{ open: string; closed: string }>({
+  const [counts] = await db.query<{ open: string; closed: string }>({
     text: `select count(*) filter (where closed_at is null) as open, count(closed_at) as closed from ${live}.reports`,
   });
   return { reports, open: Number(counts!.open), closed: Number(counts!.closed) };
 }
 
-export async function findReport(session: Session, id: ReportId): Promise<ReportRow | undefined> {
-  const [found] = await session.query<ReportRow>({ text: `select ${reportColumns} where reports.id = $1`, values: [id] });
+export async function findReport(db: Queryable, id: ReportId): Promise<ReportRow | undefined> {
+  const [found] = await db.query<ReportRow>({ text: `select ${reportColumns} where reports.id = $1`, values: [id] });
   return found;
 }

@@ -1,4 +1,4 @@
-import type { Database, Session } from '../../../projections/postgres/database.ts';
+import type { Database, Queryable } from '../../../projections/postgres/database.ts';
 import { isDataError } from '../../../projections/postgres/failures.ts';
 import { Matcher } from './matcher.ts';
 import type { Batch, SourceName } from './message.ts';
@@ -70,17 +70,17 @@ export class BatchWriter {
   private async storeAtomically(batch: Batch): Promise<boolean> {
     // Our own log can be reread, so it is safe for a crash to roll back rows and cursor together. External servers may not resend.
     const synchronousCommit = this.source[0] !== 'STARLING';
-    const isStored = await this.database.transaction({ synchronousCommit }, async (session) => {
-      const [state] = await session.query<SourceState & { isOurs: boolean }>({
+    const isStored = await this.database.transaction({ synchronousCommit }, async (db) => {
+      const [state] = await db.query<SourceState & { isOurs: boolean }>({
         text: 'select cursor, version::text, reader = $3 as "isOurs" from trackers.sources where type = $1 and name = $2 for update',
         values: [...this.source, this.node],
       });
       if (!state?.isOurs) return false;
       // The previous attempt may have committed even though its response was lost.
       if (state.cursor !== this.cursor) return state.cursor === batch.cursor;
-      if (state.version !== this.version && !(await this.loadTrackers(session, state.version))) return false;
-      await this.write(session, batch);
-      await session.query({
+      if (state.version !== this.version && !(await this.loadTrackers(db, state.version))) return false;
+      await this.write(db, batch);
+      await db.query({
         text: `update trackers.sources set cursor = $3, seen = seen + $4, dropped = dropped + $5, reader_until = now() + interval '${leaseSeconds} s'
           where type = $1 and name = $2`,
         values: [...this.source, batch.cursor, batch.seen, batch.dropped],
@@ -91,8 +91,8 @@ export class BatchWriter {
     return isStored;
   }
 
-  private async loadTrackers(session: Session, version: string): Promise<boolean> {
-    const trackers = await session.query<{ id: string; track: string[] }>({
+  private async loadTrackers(db: Queryable, version: string): Promise<boolean> {
+    const trackers = await db.query<{ id: string; track: string[] }>({
       text: 'select id, track from trackers.trackers where type = $1 and name = $2 and stopped_at is null',
       values: this.source,
     });
@@ -101,15 +101,15 @@ export class BatchWriter {
     return trackers.length > 0;
   }
 
-  private async write(session: Session, { messages, deleted, deletedAuthors }: Batch): Promise<void> {
-    const changed = deleted.length === 0 ? [] : await deleteMessages(session, deleted);
+  private async write(db: Queryable, { messages, deleted, deletedAuthors }: Batch): Promise<void> {
+    const changed = deleted.length === 0 ? [] : await deleteMessages(db, deleted);
     if (deletedAuthors.length > 0)
-      await session.query({ text: 'delete from trackers.messages where author_id = any($1)', values: [deletedAuthors] });
+      await db.query({ text: 'delete from trackers.messages where author_id = any($1)', values: [deletedAuthors] });
     const matches = messages.flatMap((message) =>
       [...this.matcher.match(message)].map((tracker) => ({ tracker, ...message, text: message.postId === undefined ? message.text : '' })),
     );
     if (matches.length > 0) {
-      await session.query({
+      await db.query({
         text: `with added as (
             insert into trackers.messages (tracker, message_id, author_id, author_name, text, post_id, created_at)
             select tracker, "id", "authorId", "authorName", text, "postId", to_timestamp("createdAt" / 1000.0)
@@ -125,8 +125,8 @@ export class BatchWriter {
 }
 
 /** Returns the deleted tracker and message pairs, so that an edited message is not counted twice. */
-async function deleteMessages(session: Session, ids: readonly string[]): Promise<string[]> {
-  const rows = await session.query<{ key: string }>({
+async function deleteMessages(db: Queryable, ids: readonly string[]): Promise<string[]> {
+  const rows = await db.query<{ key: string }>({
     text: `delete from trackers.messages where message_id = any($1) returning tracker || ' ' || message_id as key`,
     values: [ids],
   });

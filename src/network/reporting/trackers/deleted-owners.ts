@@ -18,14 +18,14 @@ export async function deleteOrphanedTrackers(database: Database): Promise<void> 
   });
   if (trackers.length === 0) return;
   const ids = [trackers.map(({ id }) => id)];
-  await database.transaction({}, async (session) => {
+  await database.transaction({}, async (db) => {
     // Bumping the version makes each source's reader reload its trackers.
-    await session.query({
+    await db.query({
       text: `update trackers.sources set version = version + 1
         where (type, name) in (select type, name from trackers.trackers where id = any($1) and stopped_at is null)`,
       values: ids,
     });
-    await session.query({ text: 'update trackers.trackers set stopped_at = now() where id = any($1) and stopped_at is null', values: ids });
+    await db.query({ text: 'update trackers.trackers set stopped_at = now() where id = any($1) and stopped_at is null', values: ids });
   });
   const step = `delete from trackers.messages where number in (
     select number from trackers.messages where tracker = any($1) limit ${messagesPerStep}) returning 1`;

@@ -1,7 +1,7 @@
 import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
-import type { Database, Session } from '../../../projections/postgres/database.ts';
+import type { Database, Queryable } from '../../../projections/postgres/database.ts';
 import type { SourceName, SourceType } from './message.ts';
 
 export interface TrackerRow {
@@ -80,26 +80,26 @@ export function createTrackerStore(database: Database): TrackerStore {
     async launch(owner, { commandId, track, source: { type, name }, now }) {
       const sourceKey = [type, name ?? ''];
       const cursor = await now();
-      const launched = await database.transaction({}, async (session) => {
-        await session.query({
+      const launched = await database.transaction({}, async (db) => {
+        await db.query({
           text: 'insert into trackers.sources (type, name) values ($1, $2) on conflict do nothing',
           values: sourceKey,
         });
         // The source's reader waits for this row lock and then reloads its trackers, so the new tracker misses nothing.
-        await session.query({
+        await db.query({
           text: `update trackers.sources source set version = version + 1, cursor = case when exists (
               select from trackers.trackers other where (other.type, other.name) = (source.type, source.name) and stopped_at is null) then cursor else $3 end
             where type = $1 and name = $2`,
           values: [...sourceKey, cursor],
         });
-        await session.query({
+        await db.query({
           text: `insert into trackers.trackers (id, owner, command_id, track, type, name, seen_from, dropped_from)
             select gen_random_uuid(), $1, $2, $3, type, name, seen, dropped from trackers.sources where type = $4 and name = $5
               and (select count(*) from trackers.trackers where owner = $1 and stopped_at is null) < ${limits.trackersPerUserMax}
             on conflict (owner, command_id) do nothing`,
           values: [owner, commandId, track, ...sourceKey],
         });
-        const [found] = await session.query<{ id: string }>({
+        const [found] = await db.query<{ id: string }>({
           text: 'select id from trackers.trackers where owner = $1 and command_id = $2',
           values: [owner, commandId],
         });
@@ -108,7 +108,7 @@ export function createTrackerStore(database: Database): TrackerStore {
       return launched === undefined ? null : find(owner, launched);
     },
     async stop(owner, id) {
-      await database.transaction({}, (session) => stopTracker(session, owner, id));
+      await database.transaction({}, (db) => stopTracker(db, owner, id));
       return find(owner, id);
     },
     list: (owner, range) =>
@@ -133,8 +133,8 @@ export function createTrackerStore(database: Database): TrackerStore {
   };
 }
 
-async function stopTracker(session: Session, owner: UserId, id: string): Promise<void> {
-  await session.query({
+async function stopTracker(db: Queryable, owner: UserId, id: string): Promise<void> {
+  await db.query({
     text: `with ended as (
         update trackers.trackers tracker set stopped_at = now(), seen_to = source.seen, dropped_to = source.dropped
         from trackers.sources source

@@ -10,8 +10,8 @@ import type { Batch, Source, SourceName } from './message.ts';
 const pollMs = 1_000;
 /** The exponential backoff for reconnecting to a source. */
 const [retryMs, retryMsMax] = [1_000, 60_000];
-const deleteExpiredEveryMs = 3_600_000;
-const deleteOrphansEveryMs = 5_000;
+const deleteExpiredIntervalMs = 3_600_000;
+const deleteOrphansIntervalMs = 5_000;
 
 export interface TrackerWorker {
   stop(): Promise<void>;
@@ -81,8 +81,8 @@ export function startTrackerWorker(ports: {
 
   async function work(): Promise<void> {
     const tasks = [
-      { everyMs: deleteExpiredEveryMs, at: 0, work: () => deleteExpiredMessages(database, ports.keepDays) },
-      { everyMs: deleteOrphansEveryMs, at: 0, work: () => deleteOrphanedTrackers(database) },
+      { everyMs: deleteExpiredIntervalMs, at: 0, work: () => deleteExpiredMessages(database, ports.keepDays) },
+      { everyMs: deleteOrphansIntervalMs, at: 0, work: () => deleteOrphanedTrackers(database) },
     ];
     while (!stopping.signal.aborted) {
       try {

@@ -6,7 +6,7 @@ import type { Image } from '../../../network/model/image.ts';
 import { conversationWith } from '../../../network/messaging/direct-messages/queries/conversations.ts';
 import { canWrite } from '../../../network/messaging/direct-messages/policy.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { ImportContext } from '../context.ts';
 import type { Intake } from '../images/intake.ts';
 import type { ArchivedMessage } from './messages-file.ts';
@@ -41,7 +41,7 @@ export async function importMessages(messages: readonly ArchivedMessage[], tally
 }
 
 /** All participants must be active, because the message would otherwise end up in a different conversation. */
-async function findSkipReason(database: Session, from: UserId, to: readonly UserId[]): Promise<string | undefined> {
+async function findSkipReason(database: Queryable, from: UserId, to: readonly UserId[]): Promise<string | undefined> {
   const present = await database.query({
     text: `select from ${live}.users where id = any($1::uuid[]) and not ${isInactive('users.id')}`,
     values: [plainArray([from, ...to])],

@@ -3,7 +3,7 @@ import { userIdOf } from '../../../events/ids.ts';
 import { isInactive } from '../../../network/visibility/accounts-sql.ts';
 import type { MuteTiming } from '../../../network/graph/relationships/mute-term.ts';
 import { live } from '../../../network/model/live-schema.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { ImportContext } from '../context.ts';
 import { handleOf } from '../users.ts';
 import type { ArchivedAccount } from './archived-account.ts';
@@ -88,7 +88,7 @@ export function remainingTerm(until: number | undefined, { clock }: ImportContex
   return until > clock.now() ? { term: { until, seconds: Math.ceil((until - clock.now()) / 1000) } } : undefined;
 }
 
-async function findUsers(database: Session | undefined, handles: readonly Handle[], condition = 'true'): Promise<Set<Handle>> {
+async function findUsers(database: Queryable | undefined, handles: readonly Handle[], condition = 'true'): Promise<Set<Handle>> {
   const rows = await database?.query<{ handle: Handle }>({
     text: `select handle from ${live}.users where handle = any(string_to_array($1, ',')) and ${condition}`,
     values: [handles.join(',')],

@@ -26,9 +26,9 @@ async function query(user: UserClient, field: string) {
 /** Runs `action` while the cluster membership is mocked to include a node of the previous release. */
 async function duringUpgrade<Result>(action: () => Promise<Result>): Promise<Result> {
   const { membership } = system.node;
-  const older = { ...membership.understood(), events: 4, messages: 6 };
-  const understood = vi.spyOn(membership, 'understood').mockReturnValue(older);
-  return action().finally(() => understood.mockRestore());
+  const older = { ...membership.supportedVersions(), events: 4, messages: 6 };
+  const supportedVersions = vi.spyOn(membership, 'supportedVersions').mockReturnValue(older);
+  return action().finally(() => supportedVersions.mockRestore());
 }
 
 type Post = { readonly id: string };

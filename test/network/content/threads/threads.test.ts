@@ -122,7 +122,7 @@ test('replies work during a rolling upgrade, and a retry after it is still recog
   const members = membership.members().map((member) => ({ ...member, understands }));
   onTestFinished(() => void vi.restoreAllMocks());
   vi.spyOn(membership, 'members').mockReturnValue(members);
-  vi.spyOn(membership, 'understood').mockReturnValue(understands);
+  vi.spyOn(membership, 'supportedVersions').mockReturnValue(understands);
   const c = await hiro.post('c', b, 'commandId: "once"');
   vi.restoreAllMocks();
   expect(await hiro.post('c', b, 'commandId: "once"')).toBe(c);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { systemClock } from '../../../../src/platform/clock.ts';
 import type { UserId } from '../../../../src/events/ids.ts';
-import { placeOf } from '../../../../src/events/position.ts';
+import { packPosition } from '../../../../src/events/position.ts';
 import type { Position } from '../../../../src/events/position.ts';
 import { Entry } from '../../../../src/network/feeds/timelines/entry.ts';
 import { showsInHome } from '../../../../src/network/feeds/timelines/rules.ts';
@@ -37,7 +37,7 @@ it.each(sized([1], { soak: [1, 2, 3] }))(
         return { post: new Entry(row, { by: owner, at }, mentionedIds), owner, position };
       }),
     ];
-    entries.sort((a, b) => Number(placeOf(b.position) - placeOf(a.position)));
+    entries.sort((a, b) => Number(packPosition(b.position) - packPosition(a.position)));
     let shown = 0;
     for (let user = 0; user < users; user += 1) {
       const viewerId = writer.userId(user);
@@ -46,17 +46,17 @@ it.each(sized([1], { soak: [1, 2, 3] }))(
       const view = { viewerId, owners: new Set([viewerId, ...followees]), ...sets };
       const delivered = entries.filter(({ post, owner }) => view.owners.has(owner) && showsInHome(view, post, 'active'));
       const home = await readModel.homeTimeline(viewerId, { take: 'first', count: 1_000 });
-      expect(home.rows.map(({ position, entry }) => placeOf(entry?.position ?? position))).toEqual(
-        delivered.map(({ position }) => placeOf(position)),
+      expect(home.rows.map(({ position, entry }) => packPosition(entry?.position ?? position))).toEqual(
+        delivered.map(({ position }) => packPosition(position)),
       );
       shown += delivered.length;
 
       const publicEntries = entries.filter(({ post }) => post.repost === null && isListedFor(view, post, 'active'));
-      const places = publicEntries.map(({ position }) => placeOf(position));
+      const places = publicEntries.map(({ position }) => packPosition(position));
       const listed = await readModel.publicTimeline(viewerId, { take: 'first', count: 1_000 });
-      expect(listed.rows.map(({ position }) => placeOf(position))).toEqual(places);
+      expect(listed.rows.map(({ position }) => packPosition(position))).toEqual(places);
       const resumed = await readModel.publicCatchUp(viewerId, null, { ...last, commit: 0, index: 0 }, 1_000);
-      expect(resumed.entries.map(({ row }) => placeOf(row.position))).toEqual(places.toReversed());
+      expect(resumed.entries.map(({ row }) => packPosition(row.position))).toEqual(places.toReversed());
     }
     expect(shown).toBeGreaterThan(100);
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { systemClock } from '../../../../src/platform/clock.ts';
-import { placeText } from '../../../../src/events/position.ts';
+import { positionParameter } from '../../../../src/events/position.ts';
 import { createPushSender, generateKeys } from '../../../../src/network/feeds/web-push/send.ts';
 import { gql, gqlResponse, register } from '../../../support/graphql-client.ts';
 import { startPushService } from '../../../support/push-service.ts';
@@ -46,7 +46,7 @@ async function post(token: string, text: string, more: object = {}): Promise<{ i
 
 /** Waits until the device's queue is empty, and returns the texts that it received. */
 async function receivedBy(device: Device): Promise<string[]> {
-  const end = placeText((await system.node.log.tail())!.position);
+  const end = positionParameter((await system.node.log.tail())!.position);
   const waiting = `select from starling.push_subscriptions where subscription->>'auth' = $1
     and (token_hash in (select token_hash from starling.pushes) or (select place from starling.push_checkpoints) < $2)`;
   await eventually(async () => (await rows(waiting, device.subscription.auth, end)).length === 0, 'all notifications are sent', 30_000);

@@ -103,15 +103,15 @@ test('a suspended account is hidden everywhere, cannot log in, and is fully rest
 test('a session that an event has revoked is invalid even if its row still exists', async () => {
   await registerAll('eve');
   const { token: elsewhere } = await logIn('eve');
-  const isSignedIn = async (token: string) => (await system.request('{ viewer { id } }', {}, token)).errors.length === 0;
-  expect(await isSignedIn(elsewhere)).toBe(true);
+  const isLoggedIn = async (token: string) => (await system.request('{ viewer { id } }', {}, token)).errors.length === 0;
+  expect(await isLoggedIn(elsewhere)).toBe(true);
   // Simulate a gateway that crashes after appending the event, before it deletes the session rows.
   const position = await operate('eve', { type: 'EndSessions' });
   await system.gql('query ($atLeast: Position) { user(handle: "eve", atLeast: $atLeast) { id } }', { atLeast: position });
   system.services.sessions.revalidate(new Set([accounts.get('eve')!.id as UserId]));
-  expect([await isSignedIn(tokenOf('eve')), await isSignedIn(elsewhere)]).toEqual([false, false]);
+  expect([await isLoggedIn(tokenOf('eve')), await isLoggedIn(elsewhere)]).toEqual([false, false]);
   const { token } = await logIn('eve');
-  expect(await isSignedIn(token)).toBe(true);
+  expect(await isLoggedIn(token)).toBe(true);
 });
 
 test('a user can list their sessions and end one of them, but not another user’s', async () => {

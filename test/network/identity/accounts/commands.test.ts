@@ -1,7 +1,7 @@
 import { describe, test } from 'vitest';
 import { parseHandle } from '../../../../src/events/ids.ts';
 import { ann, annRegistered, bob, given, post1 } from '../../../support/given.ts';
-import { identityLinked, identityUnlinked, passkeyAdded, passkeyRemoved, passwordRemoved } from '../sign-in-events.ts';
+import { identityLinked, identityUnlinked, passkeyAdded, passkeyRemoved, passwordRemoved } from '../login-events.ts';
 
 const byOperator = true;
 const suspended = { type: 'AccountSuspended' } as const;

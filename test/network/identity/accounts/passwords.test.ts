@@ -31,12 +31,12 @@ async function startUser(handle: string) {
   return { token, logIn, change };
 }
 
-const isSignedIn = async (token: string) => (await system.request('{ viewer { id } }', {}, token)).errors.length === 0;
+const isLoggedIn = async (token: string) => (await system.request('{ viewer { id } }', {}, token)).errors.length === 0;
 
 test('changing the password invalidates the old one and ends all other sessions', async () => {
   const { token, logIn, change } = await startUser('ada');
   const { token: otherToken } = await logIn(old);
-  expect(await isSignedIn(otherToken)).toBe(true);
+  expect(await isLoggedIn(otherToken)).toBe(true);
   expect(await change({ oldPassword: old, newPassword: changed })).toEqual({
     token: null,
     expiresAt: expect.any(String),
@@ -44,10 +44,10 @@ test('changing the password invalidates the old one and ends all other sessions'
     position: expect.any(String),
     userErrors: [],
   });
-  expect(await isSignedIn(otherToken)).toBe(false);
-  expect(await isSignedIn(token)).toBe(true);
+  expect(await isLoggedIn(otherToken)).toBe(false);
+  expect(await isLoggedIn(token)).toBe(true);
   expect((await logIn(old)).userErrors).toEqual([{ code: 'wrong-credentials' }]);
-  expect(await isSignedIn((await logIn(changed)).token)).toBe(true);
+  expect(await isLoggedIn((await logIn(changed)).token)).toBe(true);
 });
 
 const deleteAccountDocument = 'mutation ($input: DeleteAccountInput!) { deleteAccount(input: $input) { userErrors { code } } }';
@@ -77,7 +77,7 @@ test('a password change requires the current password and a long enough new one'
   expect((await change({ oldPassword: old, newPassword: 'short' })).userErrors).toEqual([
     { code: 'password-too-short', field: ['input', 'newPassword'] },
   ]);
-  expect(await isSignedIn((await logIn(old)).token)).toBe(true);
+  expect(await isLoggedIn((await logIn(old)).token)).toBe(true);
 });
 
 test('a retried password change returns the original result, and reusing its command id is rejected', async () => {
@@ -99,7 +99,7 @@ test('a login with the old password that races with the change leaves no valid s
   await Promise.all([...logIns, change({ oldPassword: old, newPassword: changed })]);
   for (const { data } of await Promise.all(logIns)) {
     const token = data?.login?.token as string | undefined;
-    if (token) await eventually(async () => !(await isSignedIn(token)), 'the session has ended', 1_000);
+    if (token) await eventually(async () => !(await isLoggedIn(token)), 'the session has ended', 1_000);
   }
   expect((await logIn(changed)).userErrors).toEqual([]);
 });
@@ -110,5 +110,5 @@ test('logging out everywhere ends all sessions', async () => {
   expect((await system.gql('mutation { logoutEverywhere { userErrors { code } } }', {}, otherToken)).logoutEverywhere).toEqual({
     userErrors: [],
   });
-  expect([await isSignedIn(token), await isSignedIn(otherToken)]).toEqual([false, false]);
+  expect([await isLoggedIn(token), await isLoggedIn(otherToken)]).toEqual([false, false]);
 });

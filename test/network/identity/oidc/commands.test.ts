@@ -1,8 +1,8 @@
 import { describe, test } from 'vitest';
 import { parseHandle } from '../../../../src/events/ids.ts';
-import { noPassword } from '../../../../src/network/identity/accounts/sign-in-methods.ts';
+import { noPassword } from '../../../../src/network/identity/accounts/login-methods.ts';
 import { annRegistered, given } from '../../../support/given.ts';
-import { identityLinked, identityUnlinked, passkeyAdded, passwordRemoved } from '../sign-in-events.ts';
+import { identityLinked, identityUnlinked, passkeyAdded, passwordRemoved } from '../login-events.ts';
 
 describe('LinkIdentity', () => {
   const link = { ...identityLinked, type: 'LinkIdentity' } as const;

@@ -1,7 +1,7 @@
 import { describe, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { annRegistered, given } from '../../../support/given.ts';
-import { identityLinked, passkeyAdded, passkeyRemoved, passwordRemoved } from '../sign-in-events.ts';
+import { identityLinked, passkeyAdded, passkeyRemoved, passwordRemoved } from '../login-events.ts';
 
 describe('AddPasskey', () => {
   const add = { ...passkeyAdded, type: 'AddPasskey' } as const;

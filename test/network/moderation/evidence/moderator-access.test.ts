@@ -73,8 +73,8 @@ describe('text that nobody reported', () => {
     const { id } = await ada.post('hi @mod', followersOnly);
     await ada.act('editPost', `id: "${id}" text: "secret"`);
     const { membership } = system.node;
-    const older = { ...membership.understood(), events: 4 };
-    const spy = vi.spyOn(membership, 'understood').mockReturnValue(older);
+    const older = { ...membership.supportedVersions(), events: 4 };
+    const spy = vi.spyOn(membership, 'supportedVersions').mockReturnValue(older);
     onTestFinished(() => spy.mockRestore());
     expect(await report(mod, ada, id)).toBe('ok');
     expect(await caseOf(mod, ada, `${evidence} reports { by }`, id)).toEqual({ post: null, reports: [{ by: 'mod' }] });

@@ -7,7 +7,7 @@ import { showToast } from '../../../ui/toast.tsx';
 import { discardAllDrafts } from '../../model/outbox.ts';
 import { deleteAccount } from './session.ts';
 import { viewer } from '../../model/viewer.ts';
-import { signInMethods } from './sign-in-methods.ts';
+import { loginMethods } from './login-methods.ts';
 import { withReauthentication } from './reauthentication.tsx';
 import { go } from '../../navigation/router.ts';
 import type { FormValues } from '../../../ui/form.tsx';
@@ -32,7 +32,7 @@ export function DeleteAccount() {
         <Dialog title={t('deleteAccount.confirm', { handle: viewer.peek()?.handle ?? '' })} onClose={() => setConfirming(false)}>
           <Form submit={t('deleteAccount.submit')} kind="danger" onSubmit={leave}>
             <p>{t('deleteAccount.warning')}</p>
-            {signInMethods.value?.password !== false && <PasswordField />}
+            {loginMethods.value?.password !== false && <PasswordField />}
           </Form>
         </Dialog>
       )}

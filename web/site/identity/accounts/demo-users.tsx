@@ -7,7 +7,7 @@ import { showToast } from '../../../ui/toast.tsx';
 import { storeUser } from '../../model/users.ts';
 import { logIn } from './session.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
-import { returnAfterSignIn } from '../../navigation/router.ts';
+import { returnAfterLogin } from '../../navigation/router.ts';
 import type { User } from '../../model/fragments.generated.ts';
 import { demoUsersQuery } from './demo-users.generated.ts';
 import './login.css';
@@ -33,7 +33,7 @@ export function DemoUsers() {
   if (!demoUsers.value?.length) return null;
   const logInAs = (handle: string) => () =>
     void logIn(handle, password)
-      .then(returnAfterSignIn)
+      .then(returnAfterLogin)
       .catch((error: unknown) => showToast((error as ApiError).message));
   return (
     <section class="demo-people" aria-label={t('welcome.demoLabel')}>

@@ -2,7 +2,7 @@ import { token } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { go } from '../../navigation/router.ts';
-import { SignInPage } from './sign-in-controls.tsx';
+import { LoginPage } from './login-controls.tsx';
 import { loginByLinkMutation } from './operations.generated.ts';
 import { send } from '../../model/mutate.ts';
 
@@ -15,7 +15,7 @@ export function LoginLink() {
     token.value = session.token;
   };
   return (
-    <SignInPage title={t('login.title')}>
+    <LoginPage title={t('login.title')}>
       {handle === '' ? (
         <p>{t('login.expired')}</p>
       ) : (
@@ -23,6 +23,6 @@ export function LoginLink() {
           <p>{rich('login.linkWarning', { handle: <bdi>@{handle}</bdi> })}</p>
         </Form>
       )}
-    </SignInPage>
+    </LoginPage>
   );
 }

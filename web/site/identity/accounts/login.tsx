@@ -9,7 +9,7 @@ import { logIn } from './session.ts';
 import { useTitle } from '../../components/head.tsx';
 import { offerMissingRecoveryCode } from './recovery-code.tsx';
 import { PasswordlessLogin } from './passwordless-login.tsx';
-import { returnAfterSignIn } from '../../navigation/router.ts';
+import { returnAfterLogin } from '../../navigation/router.ts';
 import { DemoUsers } from './demo-users.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import './login.css';
@@ -20,7 +20,7 @@ export function Login() {
 
   const submit = async ({ password = '' }: FormValues) => {
     await logIn(handle, password);
-    returnAfterSignIn();
+    returnAfterLogin();
     await offerMissingRecoveryCode();
   };
   return (

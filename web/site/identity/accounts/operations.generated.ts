@@ -37,7 +37,7 @@ export const sessionsQuery = (
   "{sessions{id device app{name scopes}createdAt lastUsedAt current}}"
 ) as Operation<SessionsQuery, Record<string, never>>;
 
-export type SignInMethodsQuery = {
+export type LoginMethodsQuery = {
   readonly identityProvider: string | null;
   readonly waysIn: {
     readonly password: boolean;
@@ -51,9 +51,9 @@ export type SignInMethodsQuery = {
     }>;
   };
 };
-export const signInMethodsQuery = (
+export const loginMethodsQuery = (
   "{identityProvider waysIn{password provider recoveryCodeMadeAt passkeys{id name domain createdAt}}}"
-) as Operation<SignInMethodsQuery, Record<string, never>>;
+) as Operation<LoginMethodsQuery, Record<string, never>>;
 
 export type IdentityProviderQuery = { readonly identityProvider: string | null };
 export const identityProviderQuery = (

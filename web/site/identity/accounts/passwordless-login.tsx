@@ -2,8 +2,8 @@ import { useEffect } from 'preact/hooks';
 import { token } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { showToast } from '../../../ui/toast.tsx';
-import { returnAfterSignIn } from '../../navigation/router.ts';
-import { Action } from './sign-in-controls.tsx';
+import { returnAfterLogin } from '../../navigation/router.ts';
+import { Action } from './login-controls.tsx';
 import { canUsePasskeys, sign } from '../passkeys/webauthn.ts';
 import { ProviderButton } from '../oidc/provider-button.tsx';
 import { loginByPasskeyMutation, beginPasskeyLoginMutation } from '../passkeys/operations.generated.ts';
@@ -50,6 +50,6 @@ async function startAutofill(): Promise<void> {
 
 async function logIn(credential: string): Promise<void> {
   const session = await send(loginByPasskeyMutation, { input: { credential } });
-  returnAfterSignIn();
+  returnAfterLogin();
   token.value = session.token;
 }

@@ -2,8 +2,8 @@ import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
-import { loadSignInMethods, provider } from './sign-in-methods.ts';
-import { Action, showDialog } from './sign-in-controls.tsx';
+import { loadLoginMethods, provider } from './login-methods.ts';
+import { Action, showDialog } from './login-controls.tsx';
 import { canUsePasskeys, sign } from '../passkeys/webauthn.ts';
 import { goToProvider } from '../oidc/redirect.tsx';
 import { proveByPasskeyMutation, beginPasskeyProofMutation } from '../passkeys/operations.generated.ts';
@@ -21,12 +21,12 @@ export async function withReauthentication<T>(change: () => Promise<T>): Promise
 }
 
 async function reauthenticate(): Promise<boolean> {
-  const signInMethods = await loadSignInMethods();
-  const byPasskey = canUsePasskeys && signInMethods.passkeys.length > 0;
-  const linked = signInMethods.provider && provider.peek();
+  const loginMethods = await loadLoginMethods();
+  const byPasskey = canUsePasskeys && loginMethods.passkeys.length > 0;
+  const linked = loginMethods.provider && provider.peek();
   return showDialog(t('login.reauthenticate'), (done) => (
     <>
-      {signInMethods.password && (
+      {loginMethods.password && (
         <Form
           submit={t('common.confirm')}
           onSubmit={({ password = '' }) => send(proveByPasswordMutation, { input: { password } }).then(done)}
@@ -41,7 +41,7 @@ async function reauthenticate(): Promise<boolean> {
         />
       )}
       {linked && <Action text={t('oidc.continue', { provider: linked })} run={() => goToProvider('Proof')} />}
-      {!signInMethods.password && !byPasskey && !linked && <p>{t('login.noMethod')}</p>}
+      {!loginMethods.password && !byPasskey && !linked && <p>{t('login.noMethod')}</p>}
     </>
   ));
 }

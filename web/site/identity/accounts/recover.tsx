@@ -4,8 +4,8 @@ import { Form } from '../../../ui/form.tsx';
 import { HandleField } from '../../../ui/handle-field.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { returnAfterSignIn } from '../../navigation/router.ts';
-import { SignInPage } from './sign-in-controls.tsx';
+import { returnAfterLogin } from '../../navigation/router.ts';
+import { LoginPage } from './login-controls.tsx';
 import { offerRecoveryCode } from './recovery-code.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import { recoverAccountMutation } from './operations.generated.ts';
@@ -13,7 +13,7 @@ import { send } from '../../model/mutate.ts';
 
 export function Recover() {
   return (
-    <SignInPage title={t('recoveryCode.recover')}>
+    <LoginPage title={t('recoveryCode.recover')}>
       <Form submit={t('login.logIn')} onSubmit={recover}>
         <HandleField autofocus autocomplete="username" />
         <label class="field">
@@ -22,13 +22,13 @@ export function Recover() {
         </label>
         <PasswordField name="newPassword" label={t('password.new')} isNew hint={t('password.changeHint')} />
       </Form>
-    </SignInPage>
+    </LoginPage>
   );
 }
 
 async function recover({ handle = '', code = '', newPassword = '' }: FormValues): Promise<void> {
   const session = await send(recoverAccountMutation, { input: { handle, code, newPassword } });
-  returnAfterSignIn();
+  returnAfterLogin();
   token.value = session.token;
   showToast(t('password.changed'));
   await offerRecoveryCode();

@@ -1,7 +1,7 @@
 import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { newCode } from './new-recovery-code.ts';
-import { Secret } from './sign-in-controls.tsx';
+import { Secret } from './login-controls.tsx';
 import { needsRecoveryCodeQuery, makeRecoveryCodeMutation } from './operations.generated.ts';
 import { send } from '../../model/mutate.ts';
 

@@ -6,7 +6,7 @@ import { Spinner } from '../../../ui/spinner.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { send } from '../../model/mutate.ts';
 import { viewer } from '../../model/viewer.ts';
-import { SignInPage, Secret } from '../accounts/sign-in-controls.tsx';
+import { LoginPage, Secret } from '../accounts/login-controls.tsx';
 import { withReauthentication } from '../accounts/reauthentication.tsx';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 import { go, route } from '../../navigation/router.ts';
@@ -35,11 +35,11 @@ export function Authorize() {
   if (request === undefined) return <Spinner />;
   if (request instanceof Error)
     return (
-      <SignInPage title={t('common.failed')}>
+      <LoginPage title={t('common.failed')}>
         <p role="alert" dir="auto">
           {request.message}
         </p>
-      </SignInPage>
+      </LoginPage>
     );
   if (viewer.value && token.value !== excludedToken.value) return <Consent {...request} handle={viewer.value.handle} />;
   return (
@@ -69,7 +69,7 @@ function Consent({ app, refusalUrl, handle }: Request & { readonly handle: strin
   if (decision) return <Decided {...decision} app={app} />;
   return (
     <div class="permission">
-      <SignInPage title={t('oauth.title', { app: app.name })}>
+      <LoginPage title={t('oauth.title', { app: app.name })}>
         <div class="whose">
           <UserAvatar handle={handle} />
           <bdi>@{handle}</bdi>
@@ -92,7 +92,7 @@ function Consent({ app, refusalUrl, handle }: Request & { readonly handle: strin
           </button>
         </div>
         <p>{t('oauth.warning')}</p>
-      </SignInPage>
+      </LoginPage>
     </div>
   );
 }
@@ -101,7 +101,7 @@ function Consent({ app, refusalUrl, handle }: Request & { readonly handle: strin
 function Decided({ app, code, url }: Decision & { readonly app: App }) {
   useEffect(() => document.getElementById('main')?.focus(), []);
   return (
-    <SignInPage title={code ? t('oauth.granted') : t('oauth.denied')}>
+    <LoginPage title={code ? t('oauth.granted') : t('oauth.denied')}>
       {url && (
         <p>
           <a href={url}>{t('oauth.back', { app: app.name })}</a>
@@ -113,7 +113,7 @@ function Decided({ app, code, url }: Decision & { readonly app: App }) {
           <Secret text={code} />
         </>
       )}
-    </SignInPage>
+    </LoginPage>
   );
 }
 

@@ -11,8 +11,8 @@ import { Rules } from '../../instance/about/about.tsx';
 import { site } from '../../../base/site.ts';
 import { savedInvitation } from '../registration/invitation.ts';
 import { go } from '../../navigation/router.ts';
-import { loadProvider, provider } from '../accounts/sign-in-methods.ts';
-import { SignInPage } from '../accounts/sign-in-controls.tsx';
+import { loadProvider, provider } from '../accounts/login-methods.ts';
+import { LoginPage } from '../accounts/login-controls.tsx';
 import { providerLogout, takePendingRedirect } from './redirect.tsx';
 import type { PendingRedirect } from './redirect.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
@@ -39,12 +39,12 @@ export function ProviderCallback() {
   if (outcome === undefined) return <Spinner />;
   if (!(outcome instanceof Error)) return <Join {...outcome} />;
   return (
-    <SignInPage title={t('common.failed')}>
+    <LoginPage title={t('common.failed')}>
       <p role="alert">{outcome.message}</p>
       <p>
         <a href={to(token.value === null ? '/login' : (redirect?.from ?? '/'))}>{t('common.back')}</a>
       </p>
-    </SignInPage>
+    </LoginPage>
   );
 }
 
@@ -63,11 +63,11 @@ async function finish(redirect: PendingRedirect | null): Promise<SignUpData | un
   const { newcomer, logoutUrl, ...session } = await send(loginByProviderMutation, { input });
   providerLogout.value = logoutUrl === null ? null : { name, url: logoutUrl };
   if (newcomer) return { redirect, newcomer, ...(await execute(registrationRulesQuery)) };
-  completeSignIn(redirect, session);
+  completeLogin(redirect, session);
   return undefined;
 }
 
-function completeSignIn({ from }: PendingRedirect, session: { readonly token: string | null }): void {
+function completeLogin({ from }: PendingRedirect, session: { readonly token: string | null }): void {
   go(from, { replace: true });
   token.value = session.token;
 }
@@ -78,7 +78,7 @@ function Join({ redirect, newcomer, about }: SignUpData) {
   const blocker = signUpBlockerOf(mode, application);
   const join = async ({ handle = '', name, reason }: FormValues) => {
     try {
-      completeSignIn(
+      completeLogin(
         redirect,
         await send(joinByProviderMutation, { input: { handle, name, reason, ticket: newcomer.ticket, invitation: redirect.invitation } }),
       );
@@ -89,7 +89,7 @@ function Join({ redirect, newcomer, about }: SignUpData) {
     }
   };
   return (
-    <SignInPage title={t('signUp.title', { site: site.name })}>
+    <LoginPage title={t('signUp.title', { site: site.name })}>
       {blocker ? (
         <p role="alert">{blocker}</p>
       ) : (
@@ -111,7 +111,7 @@ function Join({ redirect, newcomer, about }: SignUpData) {
       <p>
         <a href={to('/settings')}>{t('oidc.haveAccount')}</a>
       </p>
-    </SignInPage>
+    </LoginPage>
   );
 }
 

@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
-import { loadProvider, provider } from '../accounts/sign-in-methods.ts';
-import { Action } from '../accounts/sign-in-controls.tsx';
+import { loadProvider, provider } from '../accounts/login-methods.ts';
+import { Action } from '../accounts/login-controls.tsx';
 import { goToProvider } from './redirect.tsx';
 
 export function ProviderButton({ invitation }: { readonly invitation?: string | undefined }) {

@@ -2,8 +2,8 @@ import { token } from '../../../base/api.ts';
 import { stored } from '../../../base/storage.ts';
 import { t } from '../../../base/texts.ts';
 import { forgetViewer } from '../../model/viewer.ts';
-import { pathAfterSignIn } from '../../navigation/router.ts';
-import { showDialog } from '../accounts/sign-in-controls.tsx';
+import { pathAfterLogin } from '../../navigation/router.ts';
+import { showDialog } from '../accounts/login-controls.tsx';
 import { beginProviderProofMutation, beginProviderLoginMutation, beginProviderLinkMutation } from './operations.generated.ts';
 import { send } from '../../model/mutate.ts';
 
@@ -25,7 +25,7 @@ export async function goToProvider(purpose: PendingRedirect['purpose'], invitati
   const { url, ticket } = await send(beginMutations[purpose]);
   sessionStorage.setItem(
     redirectKey,
-    JSON.stringify({ purpose, ticket: ticket!, from: pathAfterSignIn(), invitation } satisfies PendingRedirect),
+    JSON.stringify({ purpose, ticket: ticket!, from: pathAfterLogin(), invitation } satisfies PendingRedirect),
   );
   // Prevents the "session ended" dialog from reappearing on return. Drafts are kept.
   if (token.peek() === null) forgetViewer();

@@ -1,8 +1,8 @@
 import { t } from '../../../base/texts.ts';
-import { Action } from '../accounts/sign-in-controls.tsx';
+import { Action } from '../accounts/login-controls.tsx';
 import { withReauthentication } from '../accounts/reauthentication.tsx';
 import { goToProvider } from './redirect.tsx';
-import { changeSignIn } from '../accounts/change-sign-in.ts';
+import { changeLoginMethod } from '../accounts/change-login-method.ts';
 import { send } from '../../model/mutate.ts';
 import { unlinkProviderMutation } from './operations.generated.ts';
 
@@ -14,7 +14,7 @@ export function ProviderSettings({ name, isLinked }: { readonly name: string; re
       <h2>{name}</h2>
       <p>{isLinked ? t('oidc.linked', named) : unlinked}</p>
       {isLinked ? (
-        <Action text={t('oidc.unlink')} run={() => changeSignIn(() => send(unlinkProviderMutation), unlinked)} />
+        <Action text={t('oidc.unlink')} run={() => changeLoginMethod(() => send(unlinkProviderMutation), unlinked)} />
       ) : (
         <Action text={t('oidc.link', named)} run={() => withReauthentication(() => goToProvider('Link'))} />
       )}

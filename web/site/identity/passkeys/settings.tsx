@@ -2,16 +2,16 @@ import { t } from '../../../base/texts.ts';
 import { fullTime } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { deviceName } from '../accounts/device-name.ts';
-import type { SignInMethods } from '../accounts/sign-in-methods.ts';
-import { Action } from '../accounts/sign-in-controls.tsx';
+import type { LoginMethods } from '../accounts/login-methods.ts';
+import { Action } from '../accounts/login-controls.tsx';
 import { canUsePasskeys, createPasskey } from './webauthn.ts';
-import { changeSignIn } from '../accounts/change-sign-in.ts';
+import { changeLoginMethod } from '../accounts/change-login-method.ts';
 import { removePasskeyMutation } from './operations.generated.ts';
 import { send } from '../../model/mutate.ts';
 
-export function PasskeySettings({ passkeys }: SignInMethods) {
+export function PasskeySettings({ passkeys }: LoginMethods) {
   const remove = (id: string) =>
-    changeSignIn(() => send(removePasskeyMutation, { input: { id } }), t('passkeys.removed')).catch((error: Error) =>
+    changeLoginMethod(() => send(removePasskeyMutation, { input: { id } }), t('passkeys.removed')).catch((error: Error) =>
       showToast(error.message),
     );
   return (
@@ -34,7 +34,7 @@ export function PasskeySettings({ passkeys }: SignInMethods) {
         ))}
       </ul>
       {canUsePasskeys ? (
-        <Action text={t('passkeys.add')} run={() => changeSignIn(createPasskey, t('passkeys.added'))} />
+        <Action text={t('passkeys.add')} run={() => changeLoginMethod(createPasskey, t('passkeys.added'))} />
       ) : (
         <p>{t('passkeys.unsupported')}</p>
       )}

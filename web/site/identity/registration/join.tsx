@@ -14,7 +14,7 @@ import { mutate } from '../../model/mutate.ts';
 import { useTitle } from '../../components/head.tsx';
 import { offerRecoveryCode } from '../accounts/recovery-code.tsx';
 import { ProviderButton } from '../oidc/provider-button.tsx';
-import { returnAfterSignIn, route } from '../../navigation/router.ts';
+import { returnAfterLogin, route } from '../../navigation/router.ts';
 import { DemoUsers } from '../accounts/demo-users.tsx';
 import { savedInvitation } from './invitation.ts';
 import { registrationModeTexts } from '../../instance/about/registration-modes.ts';
@@ -109,7 +109,7 @@ function SignUp({
       throw error;
     }
     savedInvitation.value = '';
-    returnAfterSignIn();
+    returnAfterLogin();
     // An address cannot recover the account until it is confirmed, and it may be mistyped.
     await offerRecoveryCode();
   };

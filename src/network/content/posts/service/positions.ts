@@ -1,4 +1,4 @@
-import { positionOf } from '../../../../events/position.ts';
+import { unpackPosition } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
 import type { PostId } from '../../../model/post-id.ts';
@@ -37,7 +37,7 @@ export async function getPostPositions(
 ): Promise<{ readonly post: Position; readonly author: Position } | null> {
   const { place, author_place } = await loadPlaces(id, context);
   const { logId } = context.services;
-  return place === null ? null : { post: positionOf(logId, place), author: positionOf(logId, author_place) };
+  return place === null ? null : { post: unpackPosition(logId, place), author: unpackPosition(logId, author_place) };
 }
 
 /** Reads a post that the viewer has just created from the log, for when the read model is behind. */

@@ -1,6 +1,6 @@
 import DataLoader from 'dataloader';
 import { parseHandle } from '../../../../events/ids.ts';
-import { positionOfNumber } from '../../../../events/position.ts';
+import { parseNumericId } from '../../../../events/position.ts';
 import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';
 import type { PostId } from '../../../model/post-id.ts';
@@ -29,7 +29,7 @@ export async function getPostByUrl(context: Context, { url, atLeast }: { readonl
   const { publicUrl } = context.clientInfo;
   const path = url.startsWith(`${publicUrl}/`) ? url.slice(publicUrl.length) : url;
   const [, handle = '', number = ''] = /^\/@(\w+)\/(\d+)$/.exec(path) ?? [];
-  const position = positionOfNumber(services.logId, number);
+  const position = parseNumericId(services.logId, number);
   const postId = position && (await findPostIdAt(services.database, position));
   const post = postId ? await loaders.posts.load(postId) : null;
   return post?.author.handle === parseHandle(handle) ? post : null;

@@ -2,7 +2,7 @@ import type { Clock } from '../../../../platform/clock.ts';
 import type { DomainEvent, EventType } from '../../../../events/event-types.ts';
 import type { LogId, UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
-import type { Session } from '../../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { entitiesOf } from '../../../../text/entities.ts';
 import type { Relation, ViewerReactions } from '../../../model/viewer-state.ts';
 import { isJustWritten } from '../../../model/post-id.ts';
@@ -40,7 +40,7 @@ export class IndexedHydrationCache implements HydrationCache {
   readonly #users: RowCache<UserId, CachedUser>;
   readonly #reactions: RowCache<UserId, RecentReactions>;
 
-  constructor(database: Session, logId: LogId, index: TimelineIndex, clock: Clock) {
+  constructor(database: Queryable, logId: LogId, index: TimelineIndex, clock: Clock) {
     this.deletions = new AccountDeletions(() => isDeletionInProgress(database), clock);
     this.#index = index;
     this.#counts = new RowCache((ids) => readCounts(database, ids), this.deletions);

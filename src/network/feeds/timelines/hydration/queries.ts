@@ -1,6 +1,6 @@
 import type { LogId, UserId } from '../../../../events/ids.ts';
 import { plainArray } from '../../../../projections/postgres/database.ts';
-import type { Session } from '../../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { live } from '../../../model/live-schema.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import type { ViewerReactions } from '../../../model/viewer-state.ts';
@@ -14,8 +14,8 @@ import type { MentionsColumn, ResolvedPost } from '../../../model/resolved-post.
 
 // For each column that is read here, `IndexedHydrationCache.apply` must handle the events that change it.
 
-export async function readCounts(session: Session, ids: readonly PostId[]): Promise<Map<PostId, PostCounts>> {
-  const found = await session.query<PostCountColumns & { id: PostId }>({
+export async function readCounts(db: Queryable, ids: readonly PostId[]): Promise<Map<PostId, PostCounts>> {
+  const found = await db.query<PostCountColumns & { id: PostId }>({
     name: 'known-counts',
     text: `select id, ${postCountColumns} from ${live}.posts post where id = any($1::uuid[])`,
     values: [plainArray(ids)],
@@ -23,8 +23,8 @@ export async function readCounts(session: Session, ids: readonly PostId[]): Prom
   return new Map(found.map((columns) => [columns.id, postCounts(columns)]));
 }
 
-export async function readPosts(session: Session, logId: LogId, ids: readonly PostId[]): Promise<Map<PostId, CachedPost>> {
-  const found = await session.query<PostColumns & MentionsColumn & Omit<CachedPost, keyof ResolvedPost>>({
+export async function readPosts(db: Queryable, logId: LogId, ids: readonly PostId[]): Promise<Map<PostId, CachedPost>> {
+  const found = await db.query<PostColumns & MentionsColumn & Omit<CachedPost, keyof ResolvedPost>>({
     name: 'known-posts',
     text: `select ${postColumns}, ${mentionsColumn},
         exists (select from ${live}.hidden_answers where post_id = post.id and hides offset 0) as "isHiddenReply",
@@ -48,8 +48,8 @@ export interface CachedUser {
   readonly upTo: number;
 }
 
-export async function readUsers(session: Session, ids: readonly UserId[]): Promise<Map<UserId, CachedUser>> {
-  const found = await session.query<UserColumns & { locked: boolean; asked: boolean; read_at: string }>({
+export async function readUsers(db: Queryable, ids: readonly UserId[]): Promise<Map<UserId, CachedUser>> {
+  const found = await db.query<UserColumns & { locked: boolean; asked: boolean; read_at: string }>({
     name: 'known-people',
     text: `select ${userColumns}, exists (select from ${live}.locks where user_id = users.id and ended is null offset 0) as locked,
         exists (select from ${live}.follow_requests where followee = users.id offset 0) as asked,
@@ -79,8 +79,8 @@ const newest = (table: string) => `(
     'since', case when count(*) = ${recentReactionsMax} then min(place) else 0 end)
   from (select post_id, place from ${live}.${table} where user_id = viewer.id order by place desc limit ${recentReactionsMax}) newest)`;
 
-export async function readRecentReactions(session: Session, ids: readonly UserId[]): Promise<Map<UserId, RecentReactions>> {
-  const found = await session.query<RecentReactions & { id: UserId }>({
+export async function readRecentReactions(db: Queryable, ids: readonly UserId[]): Promise<Map<UserId, RecentReactions>> {
+  const found = await db.query<RecentReactions & { id: UserId }>({
     name: 'known-marks',
     text: `select id, ${newest('likes')} as liked, ${newest('reposts')} as reposted, ${newest('bookmarks')} as bookmarked
       from unnest($1::uuid[]) as viewer (id)`,
@@ -90,8 +90,6 @@ export async function readRecentReactions(session: Session, ids: readonly UserId
 }
 
 /** A deleted account's rows are removed in batches, without events. */
-export async function isDeletionInProgress(session: Session): Promise<boolean> {
-  return (
-    (await session.query({ name: 'anybody-leaving', text: `select from ${live}.absences where state = 'leaving' limit 1` })).length > 0
-  );
+export async function isDeletionInProgress(db: Queryable): Promise<boolean> {
+  return (await db.query({ name: 'anybody-leaving', text: `select from ${live}.absences where state = 'leaving' limit 1` })).length > 0;
 }

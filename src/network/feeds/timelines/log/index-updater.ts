@@ -121,9 +121,7 @@ export class IndexUpdater {
     await reader.waitForReadModel(from);
     if (reader.isClosed) return;
     const snapshot = { isolation: 'repeatable read', readOnly: true, unlimited: true } as const;
-    const index = await database.transaction(snapshot, (session) =>
-      loadTimelineIndex(reader.whileOpen(session), log, bytesMax, { postsBytesMax }),
-    );
+    const index = await database.transaction(snapshot, (db) => loadTimelineIndex(reader.whileOpen(db), log, bytesMax, { postsBytesMax }));
     if (from.commit > 0) checkNotBehind(index.position, [{ position: from }]);
     while (buffered.length > 0 && !reader.isClosed) {
       await nextTurn();

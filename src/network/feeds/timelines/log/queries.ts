@@ -2,7 +2,7 @@ import type { LogId } from '../../../../events/ids.ts';
 import { positionOrNull } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { plainArray } from '../../../../projections/postgres/database.ts';
-import type { Session } from '../../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { live } from '../../../model/live-schema.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import { postColumns, postRow } from '../../../model/post-row.ts';
@@ -21,25 +21,25 @@ export interface ResolvedPosts {
 }
 
 /** Omits the posts of inactive authors, and marks those of limited authors. */
-export function findPostsToDeliver(session: Session, logId: LogId, ids: readonly PostId[]): Promise<ResolvedPosts> {
+export function findPostsToDeliver(db: Queryable, logId: LogId, ids: readonly PostId[]): Promise<ResolvedPosts> {
   const [condition, limited] = [`not ${isInactive('post.author_id')}`, isLimited('post.author_id')];
-  return readPosts(session, logId, ids, { name: 'posts-to-push', condition, limited });
+  return readPosts(db, logId, ids, { name: 'posts-to-push', condition, limited });
 }
 
 /** Ignores the status of authors, which the index tracks itself. */
-export function findPostsToIndex(session: Session, logId: LogId, ids: readonly PostId[]): Promise<ResolvedPosts> {
-  return readPosts(session, logId, ids, { name: 'posts-of-all', condition: 'true', limited: 'false' });
+export function findPostsToIndex(db: Queryable, logId: LogId, ids: readonly PostId[]): Promise<ResolvedPosts> {
+  return readPosts(db, logId, ids, { name: 'posts-of-all', condition: 'true', limited: 'false' });
 }
 
 type Columns = PostColumns & MentionsColumn & { readonly limited: boolean };
 
 async function readPosts(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   ids: readonly PostId[],
   { name, condition, limited }: Record<'name' | 'condition' | 'limited', string>,
 ): Promise<ResolvedPosts> {
-  const found = await session.query<{ read_at: string | null } & (Columns | { post_id: null })>({
+  const found = await db.query<{ read_at: string | null } & (Columns | { post_id: null })>({
     name,
     text: `
       select always.read_at, rows.*

@@ -2,7 +2,7 @@ import type { Position } from '../../../../events/position.ts';
 import { limits } from '../../../../config/limits.ts';
 import { asEntry } from '../../../model/entry-row.ts';
 import type { EntryRef } from '../entry.ts';
-import type { Session } from '../../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
 import type { ResolvedPost } from '../../../model/resolved-post.ts';
@@ -31,8 +31,8 @@ export class RetryingReader {
   }
 
   /** A session that fails once the gateway closes, so that shutdown does not wait for a long load. */
-  whileOpen(session: Session): Session {
-    return { query: (statement) => (this.isClosed ? Promise.reject(new Error('the log subscriber is closed')) : session.query(statement)) };
+  whileOpen(db: Queryable): Queryable {
+    return { query: (statement) => (this.isClosed ? Promise.reject(new Error('the log subscriber is closed')) : db.query(statement)) };
   }
 
   /** Reads the posts of entries. Deleted posts and undone reposts are omitted. */

@@ -1,5 +1,5 @@
 import type { Position } from '../../../../events/position.ts';
-import { placeOfEvent } from '../../../../events/position.ts';
+import { packEventPosition } from '../../../../events/position.ts';
 import type { Entry } from '../entry.ts';
 import { LinkedLists } from '../../../../platform/collections/linked-lists.ts';
 import { NumberArray, none } from '../../../../platform/collections/number-array.ts';
@@ -20,7 +20,7 @@ export const entriesPerOwnerMax = 1_000;
 export const skippedMax = 20_000;
 
 export function placeOf({ commit, index }: Position): number {
-  return placeOfEvent(commit, index);
+  return packEventPosition(commit, index);
 }
 
 export function placeOfEntry({ position }: Entry): number {

@@ -1,5 +1,5 @@
 import { positionOrNull } from '../../../../events/position.ts';
-import type { Session } from '../../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../../projections/postgres/database.ts';
 import type { LogId, UserId } from '../../../../events/ids.ts';
 import { entryRows } from '../../../model/entry-row.ts';
 import type { EntryColumns } from '../../../model/entry-row.ts';
@@ -18,51 +18,51 @@ const rowsPerFetch = 250;
 export type RowsOf = (table: 'absences' | 'blocks' | 'mutes' | 'limitations' | 'followed_tags' | 'follows' | 'posts' | 'reposts') => string;
 const allRows: RowsOf = (table) => `${live}.${table}`;
 
-/** Builds an index from the read model. `session` must be a transaction with a consistent snapshot. */
+/** Builds an index from the read model. `db` must be a transaction with a consistent snapshot. */
 export async function loadTimelineIndex(
-  session: Session,
+  db: Queryable,
   log: { id: LogId },
   bytesMax: number,
   { rowsOf = allRows, postsBytesMax }: { rowsOf?: RowsOf; postsBytesMax?: number | undefined } = {},
 ): Promise<TimelineIndex> {
-  const checkpoint = await findCheckpoint(session, live);
+  const checkpoint = await findCheckpoint(db, live);
   const index = new TimelineIndex(positionOrNull(log.id, checkpoint?.place ?? null), checkpoint?.generation);
-  await loadRelations(session, index, rowsOf);
-  for await (const rows of batches<{ author_id: UserId }>(session, `select distinct author_id from ${rowsOf('posts')} where history`))
+  await loadRelations(db, index, rowsOf);
+  for await (const rows of batches<{ author_id: UserId }>(db, `select distinct author_id from ${rowsOf('posts')} where history`))
     for (const row of rows) index.authorsWithHistory.add(row.author_id);
-  await loadEntries(session, log.id, index, index.memoryLimit(bytesMax, postsBytesMax), rowsOf);
+  await loadEntries(db, log.id, index, index.memoryLimit(bytesMax, postsBytesMax), rowsOf);
   return index;
 }
 
-async function loadRelations(session: Session, { relations }: TimelineIndex, rowsOf: RowsOf): Promise<void> {
+async function loadRelations(db: Queryable, { relations }: TimelineIndex, rowsOf: RowsOf): Promise<void> {
   type Absence = { user_id: UserId; state: 'suspended' | 'leaving' | 'gone' };
-  for await (const rows of batches<Absence>(session, `select user_id, state from ${rowsOf('absences')}`))
+  for await (const rows of batches<Absence>(db, `select user_id, state from ${rowsOf('absences')}`))
     for (const row of rows) relations.addInactive(row.user_id, row.state);
-  for await (const rows of batches<{ blocker: UserId; blocked: UserId }>(session, `select blocker, blocked from ${rowsOf('blocks')}`))
+  for await (const rows of batches<{ blocker: UserId; blocked: UserId }>(db, `select blocker, blocked from ${rowsOf('blocks')}`))
     for (const row of rows) relations.addBlock(row.blocker, row.blocked);
-  for await (const rows of batches<{ muter: UserId; muted: UserId }>(session, `select muter, muted from ${rowsOf('mutes')}`))
+  for await (const rows of batches<{ muter: UserId; muted: UserId }>(db, `select muter, muted from ${rowsOf('mutes')}`))
     for (const row of rows) relations.addMute(row.muter, row.muted);
-  for await (const rows of batches<{ user_id: UserId }>(session, `select user_id from ${rowsOf('limitations')}`))
+  for await (const rows of batches<{ user_id: UserId }>(db, `select user_id from ${rowsOf('limitations')}`))
     for (const row of rows) relations.limited.add(row.user_id);
-  for await (const rows of batches<{ user_id: UserId; tag: string }>(session, `select user_id, tag from ${rowsOf('followed_tags')}`))
+  for await (const rows of batches<{ user_id: UserId; tag: string }>(db, `select user_id, tag from ${rowsOf('followed_tags')}`))
     for (const row of rows) relations.tags.add(row.user_id, row.tag);
   const follows = `select follower, string_agg(uuid_send(followee), '') as followees from ${rowsOf('follows')} group by follower`;
-  for await (const rows of batches<{ follower: UserId; followees: Buffer }>(session, follows))
+  for await (const rows of batches<{ follower: UserId; followees: Buffer }>(db, follows))
     for (const row of rows) relations.addFollowees(row.follower, row.followees);
 }
 
 /** Loads the newest entries that fit in `bytesMax`. One extra public post is loaded, so that its eviction records that older ones exist. */
-async function loadEntries(session: Session, logId: LogId, index: TimelineIndex, bytesMax: number, rowsOf: RowsOf): Promise<void> {
+async function loadEntries(db: Queryable, logId: LogId, index: TimelineIndex, bytesMax: number, rowsOf: RowsOf): Promise<void> {
   type Columns = EntryColumns & MentionsColumn & { readonly reacted_at: string | null };
   const entryOf = (found: Columns) => {
     const repost = found.reposted_by === null ? null : { by: found.reposted_by, at: Number(found.reacted_at) };
     return new Entry(entryRows.toRow(logId, found), repost, found.mentioned_ids ?? noMentions);
   };
-  for await (const rows of batches<Columns>(session, newestPublic(entriesPerOwnerMax + 1)))
+  for await (const rows of batches<Columns>(db, newestPublic(entriesPerOwnerMax + 1)))
     for (const row of rows) index.addPublic(entryOf(row));
   // Entries over the per-owner limit use no memory, so without a row limit a few very active users could cause a full table scan.
   let rowsLeft = bytesMax / bytesPerEntryMin;
-  for await (const rows of batches<Columns>(session, newestOfAll(rowsOf))) {
+  for await (const rows of batches<Columns>(db, newestOfAll(rowsOf))) {
     if (index.bytes >= bytesMax || rowsLeft <= 0) {
       index.entries.markNotLoadedUpTo(Number(rows[0]!.place));
       break;
@@ -86,9 +86,9 @@ const newestPublic = (count: number) => `
       select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and not history order by place desc limit ${count}
     ) ${entryRows.from} order by entry.place`;
 
-async function* batches<Row extends object>(session: Session, query: string): AsyncGenerator<readonly Row[]> {
-  await session.query({ text: `declare timeline_state no scroll cursor for ${query}` });
-  const fetch = () => Promise.allSettled([session.query<Row>({ text: `fetch ${rowsPerFetch} from timeline_state` })]);
+async function* batches<Row extends object>(db: Queryable, query: string): AsyncGenerator<readonly Row[]> {
+  await db.query({ text: `declare timeline_state no scroll cursor for ${query}` });
+  const fetch = () => Promise.allSettled([db.query<Row>({ text: `fetch ${rowsPerFetch} from timeline_state` })]);
   let next = fetch();
   try {
     for (;;) {
@@ -101,6 +101,6 @@ async function* batches<Row extends object>(session: Session, query: string): As
     }
   } finally {
     const [last] = await next;
-    if (last.status === 'fulfilled') await session.query({ text: 'close timeline_state' });
+    if (last.status === 'fulfilled') await db.query({ text: 'close timeline_state' });
   }
 }

@@ -6,7 +6,7 @@ import { Semaphore } from '../../../../platform/semaphore.ts';
 import { startOfLog } from '../../../../gateway/connections.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
-import { comparePositions, placeOf } from '../../../../events/position.ts';
+import { comparePositions, packPosition } from '../../../../events/position.ts';
 import { Entry } from '../entry.ts';
 import { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
@@ -127,7 +127,7 @@ export class CatchUps {
     if (this.#newest === undefined || comparePositions(readAt, this.#newest.readAt) > 0) this.#newest = { readAt, byPlace: new Map() };
     const shared = comparePositions(readAt, this.#newest.readAt) === 0 ? this.#newest.byPlace : undefined;
     const position = row.entry?.position ?? row.position;
-    const place = placeOf(position);
+    const place = packPosition(position);
     const cached = shared?.get(place);
     if (cached !== undefined) return cached;
     const by = row.entry?.repostedBy;

@@ -1,5 +1,5 @@
 import type { Position } from '../../../../events/position.ts';
-import { placeOf } from '../../../../events/position.ts';
+import { packPosition } from '../../../../events/position.ts';
 import { Entry, withCounts } from '../entry.ts';
 import { PostItem } from './post-item.ts';
 import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
@@ -96,8 +96,8 @@ export class ItemLoader {
     await this.#reader.retry('read the deletions of a batch', async () => {
       const { position, entries } = await this.#ports.readModel.removedEntries([...new Set(deletions.map(({ postId }) => postId))]);
       checkNotBehind(position, deletions);
-      const itemsAt = new Map(deletions.map((each) => [placeOf(each.position), each.items]));
-      for (const removal of removalsOf(entries)) itemsAt.get(placeOf(removal.position))?.push(removal);
+      const itemsAt = new Map(deletions.map((each) => [packPosition(each.position), each.items]));
+      for (const removal of removalsOf(entries)) itemsAt.get(packPosition(removal.position))?.push(removal);
     });
   }
 }

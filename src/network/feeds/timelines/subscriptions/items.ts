@@ -1,6 +1,6 @@
 import type { PostId } from '../../../model/post-id.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { placeOf, positionOf } from '../../../../events/position.ts';
+import { packPosition, unpackPosition } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { formatCursor } from '../../../../gateway/cursors.ts';
 import { notificationEdge } from '../../notifications/notification.ts';
@@ -100,12 +100,14 @@ export class Removal implements FeedItem {
  * so a client that disconnects in between receives all of them again.
  */
 export function removalsOf(entries: readonly RemovedEntry[]): Removal[] {
-  const sorted = entries.toSorted((a, b) => Number(placeOf(a.endedAt) - placeOf(b.endedAt) || placeOf(a.position) - placeOf(b.position)));
+  const sorted = entries.toSorted((a, b) =>
+    Number(packPosition(a.endedAt) - packPosition(b.endedAt) || packPosition(a.position) - packPosition(b.position)),
+  );
   return sorted.map((entry, index) => {
     const next = sorted[index + 1];
-    const place = placeOf(entry.endedAt);
-    const isLast = next === undefined || placeOf(next.endedAt) !== place;
-    return new Removal(entry, isLast ? entry.endedAt : positionOf(entry.endedAt.logId, place - 1n));
+    const place = packPosition(entry.endedAt);
+    const isLast = next === undefined || packPosition(next.endedAt) !== place;
+    return new Removal(entry, isLast ? entry.endedAt : unpackPosition(entry.endedAt.logId, place - 1n));
   });
 }
 

@@ -1,9 +1,9 @@
 import type { LogId, UserId } from '../../../../events/ids.ts';
 import type { PostId } from '../../../model/post-id.ts';
-import { placeText, positionOf, positionOrNull } from '../../../../events/position.ts';
+import { positionParameter, unpackPosition, positionOrNull } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { plainArray } from '../../../../projections/postgres/database.ts';
-import type { Session } from '../../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { hiddenFrom, isMutedOrBlocked, isBlocked } from '../../../visibility/accounts-sql.ts';
 import { homeEntries, homeCtes } from '../home.ts';
 import { entryRows } from '../../../model/entry-row.ts';
@@ -114,37 +114,37 @@ const hashtagTimeline: Timeline = {
 };
 
 export async function readHomeCatchUp(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   viewer: UserId,
   after: Position | undefined,
   limit: number,
 ): Promise<CatchUp> {
-  return (await readCatchUp(session, logId, home, [viewer, placeOrNull(after), limit + 1])).catchUp;
+  return (await readCatchUp(db, logId, home, [viewer, placeOrNull(after), limit + 1])).catchUp;
 }
 
 export async function readHomeChangesCatchUp(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   viewer: UserId,
   after: Position,
   limit: number,
 ): Promise<ChangesCatchUp> {
-  const { catchUp, more } = await readCatchUp<ChangesColumns>(session, logId, homeChanges, [viewer, placeText(after), limit + 1]);
+  const { catchUp, more } = await readCatchUp<ChangesColumns>(db, logId, homeChanges, [viewer, positionParameter(after), limit + 1]);
   const gone = (more?.gone?.split(',') ?? []).map((text): RemovedEntry => {
     const [postId, ownerId, place, ended] = text.split(' ') as [PostId, UserId, string, string];
-    return { postId, ownerId, position: positionOf(logId, place), endedAt: positionOf(logId, ended) };
+    return { postId, ownerId, position: unpackPosition(logId, place), endedAt: unpackPosition(logId, ended) };
   });
   return { ...catchUp, gone, reset: more?.reset ?? false };
 }
 
 /** The removed entries of these posts, with the read model's position. */
 export async function findRemovedEntries(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   posts: readonly PostId[],
 ): Promise<{ position: Position | null; entries: RemovedEntry[] }> {
-  const found = await session.query<{ read_at: string | null } & (RemovedColumns | { post_id: null })>({
+  const found = await db.query<{ read_at: string | null } & (RemovedColumns | { post_id: null })>({
     name: 'gone-entries',
     text: `
       select always.read_at, entries.*
@@ -155,7 +155,7 @@ export async function findRemovedEntries(
   const entries = found.flatMap((columns): RemovedEntry[] => {
     if (columns.post_id === null) return [];
     const { post_id: postId, owner_id: ownerId, place, ended } = columns;
-    return [{ postId, ownerId, position: positionOf(logId, place), endedAt: positionOf(logId, ended) }];
+    return [{ postId, ownerId, position: unpackPosition(logId, place), endedAt: unpackPosition(logId, ended) }];
   });
   return { position: positionOrNull(logId, found[0]?.read_at ?? null), entries };
 }
@@ -173,18 +173,18 @@ interface ChangesColumns {
 }
 
 export async function readUserCatchUp(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   viewer: UserId | null,
   owner: UserId,
   after: Position | undefined,
   limit: number,
 ): Promise<CatchUp> {
-  return (await readCatchUp(session, logId, userTimeline, [viewer, placeOrNull(after), limit + 1, owner])).catchUp;
+  return (await readCatchUp(db, logId, userTimeline, [viewer, placeOrNull(after), limit + 1, owner])).catchUp;
 }
 
 export async function readPublicCatchUp(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   viewer: UserId | null,
   tag: string | null,
@@ -193,11 +193,11 @@ export async function readPublicCatchUp(
 ): Promise<CatchUp> {
   const values = [viewer, placeOrNull(after), limit + 1];
   const [timeline, more] = tag === null ? [publicTimeline, []] : [hashtagTimeline, [tag]];
-  return (await readCatchUp(session, logId, timeline, [...values, ...more])).catchUp;
+  return (await readCatchUp(db, logId, timeline, [...values, ...more])).catchUp;
 }
 
 function placeOrNull(position: Position | undefined): string | null {
-  return position === undefined ? null : placeText(position);
+  return position === undefined ? null : positionParameter(position);
 }
 
 interface ViewerRelations {
@@ -214,13 +214,13 @@ interface ViewerRelations {
  * relationships, because there may be thousands.
  */
 export async function readCatchUp<More extends object>(
-  session: Session,
+  db: Queryable,
   logId: LogId,
   { name, with: ctes, entries, more = '' }: Timeline,
   values: readonly unknown[],
 ): Promise<{ readonly catchUp: CatchUp; readonly more: Partial<More> | undefined }> {
   const ids = (column: string, from: string) => `(select string_agg(${column}::text, ',') from ${live}.${from} = $1)`;
-  const found = await session.query<EntryColumns & MentionsColumn & ViewerRelations & More>({
+  const found = await db.query<EntryColumns & MentionsColumn & ViewerRelations & More>({
     name,
     text: `
       ${ctes === undefined ? '' : `with ${ctes}`}

@@ -1,8 +1,8 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { numberOf } from '../../../../events/position.ts';
+import { toNumericId } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { Translate } from '../../../../i18n/catalogue.ts';
-import type { Session } from '../../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { findPosts } from '../../../content/posts/queries.ts';
 import { findNotificationWarning } from '../../../graph/filters/queries.ts';
 import { findRelations } from '../../../graph/relationships/queries.ts';
@@ -14,7 +14,7 @@ import type { AppAlerts, Subscription } from '../subscriptions.ts';
 import { typeOfKind } from './notification-types.ts';
 
 interface Ports {
-  readonly database: Session;
+  readonly database: Queryable;
 }
 
 interface NotificationKey {
@@ -57,7 +57,7 @@ export async function payloadForApp(
     ...truncateMessage(alert),
   };
   // iOS apps require a JSON number, and the id has too many digits for a JavaScript number.
-  return `{"notification_id":${numberOf(key.position)},${JSON.stringify(rest).slice(1)}`;
+  return `{"notification_id":${toNumericId(key.position)},${JSON.stringify(rest).slice(1)}`;
 }
 
 async function notificationAlert({ database }: Ports, key: NotificationKey, t: Translate) {

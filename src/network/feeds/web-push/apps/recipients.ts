@@ -2,14 +2,14 @@ import { limits } from '../../../../config/limits.ts';
 import type { RecordedCommit } from '../../../../events/event-log.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import type { LogId, UserId } from '../../../../events/ids.ts';
-import { placeText } from '../../../../events/position.ts';
+import { positionParameter } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
-import type { Session } from '../../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../../../projections/runner/caught-up.ts';
 import { findPostUpdateRecipients } from '../../notifications/post-updates.ts';
 
 export interface AppPushPorts {
-  readonly database: Session;
+  readonly database: Queryable;
   readonly caughtUp: CaughtUp;
 }
 
@@ -19,7 +19,7 @@ export async function appRecipients(ports: AppPushPorts, logId: LogId, commits: 
   for (const { commit, events } of commits) {
     for (const [index, event] of events.entries()) {
       const position = { logId, commit, index };
-      for (const user of await recipientsOf(ports, event, position)) recipients.push({ user, place: placeText(position) });
+      for (const user of await recipientsOf(ports, event, position)) recipients.push({ user, place: positionParameter(position) });
     }
   }
   return recipients;

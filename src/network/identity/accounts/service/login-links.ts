@@ -6,7 +6,7 @@ import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { createChallengeStore } from '../challenges.ts';
-import { completeSignIn } from '../open-session.ts';
+import { completeLogin } from '../open-session.ts';
 import type { SessionResult } from '../open-session.ts';
 import { requireReauthentication } from '../reauthentication.ts';
 import { findCredentials } from '../queries.ts';
@@ -33,5 +33,5 @@ export async function loginByLink(context: Context, input: { readonly handle: st
   if (!credentials) return fail('login-expired');
   // The session that created the link must still be active, and must belong to the account that the page displayed.
   const sessions = await services.sessions.list(credentials.userId);
-  return sessions.some(({ sessionId }) => sessionId === link.sessionId) ? completeSignIn(context, credentials) : fail('login-expired');
+  return sessions.some(({ sessionId }) => sessionId === link.sessionId) ? completeLogin(context, credentials) : fail('login-expired');
 }

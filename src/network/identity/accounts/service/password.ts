@@ -12,7 +12,7 @@ import type { SessionResult } from '../open-session.ts';
 import { requireReauthentication, recordReauthentication } from '../reauthentication.ts';
 import { findCredentials } from '../queries.ts';
 import { sendSecurityNotice } from '../security-notices.ts';
-import { noPassword } from '../sign-in-methods.ts';
+import { noPassword } from '../login-methods.ts';
 
 interface ChangePasswordInput {
   readonly oldPassword?: string | null;

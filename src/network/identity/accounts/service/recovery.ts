@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import { userIdOf } from '../../../../events/ids.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { placeText } from '../../../../events/position.ts';
+import { positionParameter } from '../../../../events/position.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { isLongEnough } from '../../../../gateway/sessions/passwords.ts';
@@ -12,7 +12,7 @@ import { fail, resultOf } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { withLoginLimit } from '../check-password.ts';
-import { completeSignIn, signIn } from '../open-session.ts';
+import { completeLogin, openSession } from '../open-session.ts';
 import type { SessionResult } from '../open-session.ts';
 import { requireReauthentication } from '../reauthentication.ts';
 import { findCredentials, findRecoveryCode } from '../queries.ts';
@@ -53,14 +53,14 @@ export async function recoverAccount(context: Context, input: RecoverInput): Pro
     return matches ? findCredentials(services.database, handle) : null;
   });
   if (credentials === null) return fail('wrong-recovery-code');
-  if (credentials.suspended) return completeSignIn(context, credentials);
+  if (credentials.suspended) return completeLogin(context, credentials);
 
   const passwordHash = await services.passwords.hash(input.newPassword);
   const result = await sendCommand(context, { type: 'RecoverAccount', codeHash, passwordHash }, null, userId);
   if (!result.accepted) return fail(result.rejection);
   await services.sessions.endAll(userId, result.position);
   await sendSecurityNotice(services, userId, { kind: 'account-recovered' });
-  return { ...resultOf(result, 'code'), ...signIn(context, userId, placeText(result.position)) };
+  return { ...resultOf(result, 'code'), ...openSession(context, userId, positionParameter(result.position)) };
 }
 
 /** Without I and O, which look like digits. */

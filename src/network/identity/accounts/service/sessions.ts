@@ -9,7 +9,7 @@ import { fail, resultOf } from '../../../model/result.ts';
 import type { Failure, Result } from '../../../model/result.ts';
 import { loginFailureCode } from '../../registration/applicants.ts';
 import { checkPassword, checkPasswordByEmail } from '../check-password.ts';
-import { completeSignIn } from '../open-session.ts';
+import { completeLogin } from '../open-session.ts';
 import type { SessionResult } from '../open-session.ts';
 
 interface LoginInput {
@@ -35,11 +35,11 @@ export async function login(context: Context, input: LoginInput): Promise<Sessio
   const email = parseEmailAddress(input.handle);
   if (email !== undefined) {
     const owner = await checkPasswordByEmail(context, email, input.password, ready);
-    return owner === null ? wrongEmailOrPassword : completeSignIn(context, owner);
+    return owner === null ? wrongEmailOrPassword : completeLogin(context, owner);
   }
   const credentials = await checkPassword(context, input.handle, input.password, ready);
   if (credentials === null) return fail(await loginFailureCode(context, input.handle, input.password));
-  return completeSignIn(context, credentials);
+  return completeLogin(context, credentials);
 }
 
 export async function logout({ session, services }: Context): Promise<Result> {

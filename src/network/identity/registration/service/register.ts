@@ -1,4 +1,4 @@
-import { placeText } from '../../../../events/position.ts';
+import { positionParameter } from '../../../../events/position.ts';
 import { isLongEnough } from '../../../../gateway/sessions/passwords.ts';
 import type { AppGrant } from '../../../../gateway/sessions/sessions.ts';
 import { parseRecipient } from '../../../instance/mail/recipient.ts';
@@ -9,7 +9,7 @@ import { fail } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { enforceAttemptLimit, checkPassword } from '../../accounts/check-password.ts';
 import { parseName } from '../../accounts/names.ts';
-import { signIn } from '../../accounts/open-session.ts';
+import { openSession } from '../../accounts/open-session.ts';
 import type { SessionResult } from '../../accounts/open-session.ts';
 import { isPasswordOf } from '../applicants.ts';
 import { isInvited } from '../invitations.ts';
@@ -58,7 +58,7 @@ export async function register(context: Context, input: RegisterInput, app?: App
   const { userId, position, repeated } = result;
   // A retry gets a new session only with the correct password, because others may know the command id. If the client sent no id, `repeated`
   // only means that the gateway resent the command.
-  let place = placeText(position);
+  let place = positionParameter(position);
   if (repeated && typeof commandId === 'string') {
     const credentials = await checkPassword(context, handle, password, () => waitForPosition(services, ['network'], position));
     if (credentials === null) return fail('handle-taken', 'handle');
@@ -66,7 +66,7 @@ export async function register(context: Context, input: RegisterInput, app?: App
     place = credentials.sessionsFrom;
   }
   await requestEmailConfirmation(services, userId, { handle, mailbox }, context.clientInfo.address);
-  return { ...result, ...signIn(context, userId, place, app) };
+  return { ...result, ...openSession(context, userId, place, app) };
 }
 
 export async function isInvitationValid(context: Context, code: string): Promise<boolean> {

@@ -2,7 +2,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { readPage } from '../../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../../projections/pages.ts';
 import { plainArray } from '../../../../projections/postgres/database.ts';
-import type { Session } from '../../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { doesFollow, isBlocked } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/live-schema.ts';
 import { hasChosen } from '../../../identity/privacy/table.ts';
@@ -84,7 +84,7 @@ export function readConversations(
   ]);
 }
 
-export async function countUnread(database: Session, viewer: UserId, requests: boolean): Promise<number> {
+export async function countUnread(database: Queryable, viewer: UserId, requests: boolean): Promise<number> {
   const [found] = await database.query<{ count: number }>({
     name: `unread conversations ${requests}`,
     text: `select least(count(*), ${unreadMax})::int as count from (${listed('$1', requests)}) listed where place > read and not muted`,
@@ -94,7 +94,7 @@ export async function countUnread(database: Session, viewer: UserId, requests: b
 }
 
 /** Returns undefined unless the viewer is a member. */
-export async function findConversation(database: Session, viewer: UserId, id: ConversationId): Promise<ConversationRow | undefined> {
+export async function findConversation(database: Queryable, viewer: UserId, id: ConversationId): Promise<ConversationRow | undefined> {
   const [found] = await database.query<ConversationRow>({
     name: 'conversation',
     text: `select ${columns} from (${conversationStates} where mine.user_id = $1 and mine.id = $2) mine`,
@@ -104,7 +104,7 @@ export async function findConversation(database: Session, viewer: UserId, id: Co
 }
 
 /** Also works before the first message has been sent. */
-export async function conversationWith(database: Session, viewer: UserId, others: readonly UserId[]): Promise<ConversationRow> {
+export async function conversationWith(database: Queryable, viewer: UserId, others: readonly UserId[]): Promise<ConversationRow> {
   const members = [viewer, ...others];
   const [found] = await database.query<ConversationRow>({
     name: 'conversation with',
@@ -114,7 +114,7 @@ export async function conversationWith(database: Session, viewer: UserId, others
   return found!;
 }
 
-export async function findConversationId(database: Session, viewer: UserId, hexPrefix: string): Promise<ConversationId | undefined> {
+export async function findConversationId(database: Queryable, viewer: UserId, hexPrefix: string): Promise<ConversationId | undefined> {
   const [found] = await database.query<{ id: ConversationId }>({
     name: 'conversation-at',
     text: `select id from ${live}.conversations where user_id = $1 and starts_with(replace(id::text, '-', ''), $2)`,

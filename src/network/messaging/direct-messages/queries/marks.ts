@@ -1,5 +1,5 @@
 import type { UserId } from '../../../../events/ids.ts';
-import type { Session } from '../../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { live } from '../../../model/live-schema.ts';
 import { hasChosen } from '../../../identity/privacy/table.ts';
 import type { ConversationRow } from './conversations.ts';
@@ -9,7 +9,7 @@ import type { ConversationId } from '../events.ts';
 const last = `(select max(place) as place from ${live}.deliveries where user_id = $1 and conversation = $2 and ($3::bigint is null or place <= $3)) last`;
 
 /** The marker never moves back. Returns the users who may learn of the change, or none if nothing changed. */
-export async function markRead(database: Session, user: UserId, conversation: ConversationRow, upTo: string | null): Promise<UserId[]> {
+export async function markRead(database: Queryable, user: UserId, conversation: ConversationRow, upTo: string | null): Promise<UserId[]> {
   const [moved] = await database.query<{ shown: boolean | null }>({
     name: 'mark-conversation-read',
     text: `insert into starling.conversation_marks as marks (user_id, conversation, read, shown)
@@ -22,7 +22,7 @@ export async function markRead(database: Session, user: UserId, conversation: Co
   return moved ? [user, ...(moved.shown ? conversation.reachable : [])] : [];
 }
 
-export async function archive(database: Session, user: UserId, id: ConversationId, upTo: string | null): Promise<void> {
+export async function archive(database: Queryable, user: UserId, id: ConversationId, upTo: string | null): Promise<void> {
   await database.query({
     text: `insert into starling.conversation_marks as marks (user_id, conversation, archived) select $1::uuid, $2::uuid, place from ${last}
       on conflict (user_id, conversation) do update set archived = greatest(marks.archived, excluded.archived)`,
@@ -31,7 +31,7 @@ export async function archive(database: Session, user: UserId, id: ConversationI
 }
 
 /** Also clears an outdated archive marker, so that muting does not hide a conversation that has had new messages since it was archived. */
-export async function setMuted(database: Session, user: UserId, { id, place }: ConversationRow, muted: boolean): Promise<void> {
+export async function setMuted(database: Queryable, user: UserId, { id, place }: ConversationRow, muted: boolean): Promise<void> {
   await database.query({
     text: `insert into starling.conversation_marks as marks (user_id, conversation, muted) values ($1, $2, $3)
       on conflict (user_id, conversation) do update set muted = $3, archived = case when marks.archived >= $4 then marks.archived end

@@ -1,9 +1,9 @@
 import type { LogId, UserId } from '../../../../events/ids.ts';
-import { placeText, positionOf } from '../../../../events/position.ts';
+import { positionParameter, unpackPosition } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { readPages } from '../../../../projections/pages.ts';
 import type { List, Page, PageRange, Rows } from '../../../../projections/pages.ts';
-import type { Session } from '../../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { isBlocked } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/live-schema.ts';
 import type { Image } from '../../../model/image.ts';
@@ -15,7 +15,7 @@ import type { ConversationId, MessageId } from '../events.ts';
 import { isReadable } from './rules.ts';
 
 export interface Reads {
-  readonly database: Session;
+  readonly database: Queryable;
   readonly logId: LogId;
 }
 
@@ -46,7 +46,7 @@ export const rows: Rows<Columns, MessageRow> = {
   toRow: (logId, found) => ({
     ...found.message,
     createdAt: timeOfMessage(found.message.id, found.message.createdAt),
-    position: positionOf(logId, found.place),
+    position: unpackPosition(logId, found.place),
     sender: userRow(found),
   }),
 };
@@ -73,7 +73,7 @@ export async function findMessage(
   viewer: UserId,
   wanted: MessageId | Position,
 ): Promise<MessageRow | undefined> {
-  const [column, value] = typeof wanted === 'string' ? ['id', wanted] : ['place', placeText(wanted)];
+  const [column, value] = typeof wanted === 'string' ? ['id', wanted] : ['place', positionParameter(wanted)];
   const [found] = await database.query<Columns>({
     name: `message by ${column}`,
     text: `select ${rows.columns} from ${live}.deliveries ${rows.from} where delivery.user_id = $1 and messages.${column} = $2 and ${isReadable}`,
@@ -88,7 +88,7 @@ export interface SentMessage {
 }
 
 /** Finds a message in one of the viewer's conversations, even if it was deleted or is hidden by a block. */
-export async function findSentMessage(database: Session, viewer: UserId, id: MessageId): Promise<SentMessage | undefined> {
+export async function findSentMessage(database: Queryable, viewer: UserId, id: MessageId): Promise<SentMessage | undefined> {
   const [found] = await database.query<SentMessage>({
     text: `select sender, sent.place from ${live}.sent_messages sent join ${live}.conversations mine on mine.id = sent.conversation
       where mine.user_id = $1 and sent.id = $2`,

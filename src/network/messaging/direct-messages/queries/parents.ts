@@ -1,7 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { placeText } from '../../../../events/position.ts';
+import { positionParameter } from '../../../../events/position.ts';
 import { plainArray } from '../../../../projections/postgres/database.ts';
-import type { Session } from '../../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { live } from '../../../model/live-schema.ts';
 import { canViewPost } from '../../../visibility/sql.ts';
 import type { MessageRow } from './messages.ts';
@@ -24,7 +24,7 @@ const select = `
     limit 1) as parent
   from unnest($2::uuid[], $3::uuid[], $4::bigint[]) with ordinality as wanted (parent, conversation, place, number) order by number`;
 
-export async function findParents(database: Session, viewer: UserId, messages: readonly MessageRow[]): Promise<(MessageParent | null)[]> {
+export async function findParents(database: Queryable, viewer: UserId, messages: readonly MessageRow[]): Promise<(MessageParent | null)[]> {
   const found = await database.query<{ parent: MessageParent | null }>({
     name: 'parents of messages',
     text: select,
@@ -32,7 +32,7 @@ export async function findParents(database: Session, viewer: UserId, messages: r
       viewer,
       plainArray(messages.map(({ inReplyTo }) => inReplyTo)),
       plainArray(messages.map(({ conversationId }) => conversationId)),
-      plainArray(messages.map(({ position }) => placeText(position))),
+      plainArray(messages.map(({ position }) => positionParameter(position))),
     ],
   });
   return found.map(({ parent }) => parent);

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { plainArray } from '../../../../projections/postgres/database.ts';
-import type { Session } from '../../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { isBlocked } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/live-schema.ts';
 import type { ConversationId, MessageId } from '../events.ts';
@@ -13,7 +13,7 @@ interface Readers {
 }
 
 /** A message that a member does not accept reaches their subscription only if the conversation also has accepted messages. */
-export async function findReaders(database: Session, ids: readonly MessageId[]): Promise<Map<MessageId, Readers>> {
+export async function findReaders(database: Queryable, ids: readonly MessageId[]): Promise<Map<MessageId, Readers>> {
   if (ids.length === 0) return new Map();
   const found = await database.query<Readers>({
     name: 'readers of messages',
@@ -28,7 +28,7 @@ export async function findReaders(database: Session, ids: readonly MessageId[]):
 }
 
 /** Everyone who shares a conversation with these users, even if they never wrote in it. */
-export async function findPartners(database: Session, users: readonly UserId[]): Promise<UserId[]> {
+export async function findPartners(database: Queryable, users: readonly UserId[]): Promise<UserId[]> {
   if (users.length === 0) return [];
   const found = await database.query<{ user_id: UserId }>({
     // A deleted account has no rows in `conversations`.

@@ -1,6 +1,6 @@
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { numberOf, positionOf } from '../../../../events/position.ts';
+import { toNumericId, unpackPosition } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { Edge, connectionOf, pageRange } from '../../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
@@ -58,7 +58,7 @@ export async function listConversations(context: Context, input: InboxInput & Pa
 /** Like `listConversations`, for callers that paginate by position. */
 export async function pageConversations(context: Context, requests: boolean, range: PageRange): Promise<Page<ListedConversation>> {
   const page = await readConversations(context.services, viewerOf(context), requests, range);
-  return { ...page, rows: page.rows.map((row) => ({ ...row, position: positionOf(context.services.logId, row.place!) })) };
+  return { ...page, rows: page.rows.map((row) => ({ ...row, position: unpackPosition(context.services.logId, row.place!) })) };
 }
 
 export async function countUnreadConversations(context: Context, { requests, atLeast }: InboxInput): Promise<number> {
@@ -99,7 +99,9 @@ export async function loadMembers({ loaders }: Context, ids: readonly UserId[]):
 
 export async function listReadReceipts({ loaders, services }: Context, { readReceipts }: ConversationRow): Promise<ReadReceipt[]> {
   const users = await Promise.all(readReceipts.map(({ userId }) => loaders.users.load(userId)));
-  return readReceipts.flatMap(({ place }, at) => (users[at] ? { user: users[at], upTo: numberOf(positionOf(services.logId, place)) } : []));
+  return readReceipts.flatMap(({ place }, at) =>
+    users[at] ? { user: users[at], upTo: toNumericId(unpackPosition(services.logId, place)) } : [],
+  );
 }
 
 async function findById(context: Context, text: string): Promise<ConversationRow | undefined> {

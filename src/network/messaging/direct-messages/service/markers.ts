@@ -1,5 +1,5 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { placeText, positionOfNumber } from '../../../../events/position.ts';
+import { positionParameter, parseNumericId } from '../../../../events/position.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
@@ -53,7 +53,7 @@ async function updateMarkers(
 
 function parseUpTo({ services }: Context, upTo: MarkerInput['upTo']): string | null {
   if (upTo == null) return null;
-  const position = positionOfNumber(services.logId, upTo);
+  const position = parseNumericId(services.logId, upTo);
   if (position === undefined) throw badUserInput('"upTo" must be the number of a message.');
-  return placeText(position);
+  return positionParameter(position);
 }

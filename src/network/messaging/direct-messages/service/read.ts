@@ -1,6 +1,6 @@
 import DataLoader from 'dataloader';
 import { userOfStream } from '../../../../events/ids.ts';
-import { positionOf, positionOfNumber } from '../../../../events/position.ts';
+import { unpackPosition, parseNumericId } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { Edge, connectionOf, pageRange } from '../../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
@@ -34,7 +34,7 @@ export interface GetMessageInput extends AtLeast {
 export async function getMessage(context: Context, { id, atLeast }: GetMessageInput): Promise<MessageRow | undefined> {
   viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
-  const idOrPosition = parseMessageId(id) ?? positionOfNumber(context.services.logId, id);
+  const idOrPosition = parseMessageId(id) ?? parseNumericId(context.services.logId, id);
   return idOrPosition && loadMessage(context, idOrPosition);
 }
 
@@ -83,7 +83,7 @@ export function loadParent(context: Context, message: MessageRow): Promise<Messa
 /** The position of a message in one of the viewer's conversations, even if it was deleted. */
 export async function getMessagePosition(context: Context, id: MessageId): Promise<Position | undefined> {
   const sent = await findSentMessage(context.services.database, viewerOf(context), id);
-  return sent && positionOf(context.services.logId, sent.place);
+  return sent && unpackPosition(context.services.logId, sent.place);
 }
 
 /** Reads a message of the viewer from the log, for when the read model does not have it yet. */

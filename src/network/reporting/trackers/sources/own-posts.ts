@@ -1,6 +1,6 @@
 import type { EventLog, RecordedCommit } from '../../../../events/event-log.ts';
 import { userOfStream } from '../../../../events/ids.ts';
-import { lastPositionOf, placeOf, positionOf } from '../../../../events/position.ts';
+import { lastPositionOf, packPosition, unpackPosition } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { BatchBuilder } from '../message.ts';
 import type { Batch, Source } from '../message.ts';
@@ -14,16 +14,16 @@ export function ownPosts(log: EventLog, untilReadable: (position: Position, sign
   return {
     async *read(cursor, signal) {
       // An empty cursor means that the log was empty.
-      const after = cursor ? positionOf(log.id, cursor) : undefined;
+      const after = cursor ? unpackPosition(log.id, cursor) : undefined;
       for await (const commits of log.subscribe(after ?? 'start', signal)) {
         const last = lastPositionOf(log.id, commits.at(-1)!);
         await untilReadable(last, signal);
-        yield batchOf(commits, placeOf(last).toString());
+        yield batchOf(commits, packPosition(last).toString());
       }
     },
     now: async () => {
       const tail = await log.tail();
-      return tail === undefined ? '' : placeOf(tail.position).toString();
+      return tail === undefined ? '' : packPosition(tail.position).toString();
     },
   };
 }

@@ -1,6 +1,6 @@
 import type { Texts } from '../text.ts';
 
-export const commonTexts = {
+export const generalTexts = {
   'common.now': { en: 'now', de: 'jetzt', es: 'ahora', fr: 'à l’instant', ja: '今', ar: 'الآن' },
   'common.wait': { en: 'One moment…', de: 'Einen Moment …', es: 'Un momento…', fr: 'Un instant…', ja: 'お待ちください…', ar: 'لحظة…' },
   'common.copyManually': {

@@ -8,7 +8,7 @@ import { JobFailed } from '../operations/jobs/job-failed.ts';
 import { createProgressDisplay } from './terminal/progress.ts';
 
 /** Sends a job to the node that is running on the data directory. If there is none, starts a temporary node for the job. */
-export async function doJob(
+export async function runJob(
   request: ControlRequest,
   { config, roles = [], beforeTemporaryNode }: JobTarget,
   { terminal, clock, interrupts }: CommandContext,

@@ -6,7 +6,7 @@ import { Form } from '../../../ui/form.tsx';
 import { useTitle } from '../../components/head.tsx';
 import { copy } from '../../components/clipboard.ts';
 import './login.css';
-import './sign-in.css';
+import './login-methods.css';
 
 /** A button that displays the error if its action fails. */
 export function Action({ text, run }: { readonly text: string; readonly run: () => Promise<unknown> }) {
@@ -18,7 +18,7 @@ export function Action({ text, run }: { readonly text: string; readonly run: () 
 }
 
 /** A page with the layout of the login page. */
-export function SignInPage({ title, children }: { readonly title: string; readonly children: ComponentChildren }) {
+export function LoginPage({ title, children }: { readonly title: string; readonly children: ComponentChildren }) {
   useTitle(title);
   return (
     <div class="enter">

@@ -1,13 +1,13 @@
 import { showToast } from '../../../ui/toast.tsx';
-import { loadSignInMethods } from './sign-in-methods.ts';
+import { loadLoginMethods } from './login-methods.ts';
 import { withReauthentication } from './reauthentication.tsx';
 
-export const refreshSignInMethods = () => loadSignInMethods().catch(() => undefined);
+export const refreshLoginMethods = () => loadLoginMethods().catch(() => undefined);
 
 /** Changes a sign-in method, reauthenticating if necessary, and then shows `done` as a toast. */
-export const changeSignIn = (run: () => Promise<unknown>, done: string) =>
+export const changeLoginMethod = (run: () => Promise<unknown>, done: string) =>
   withReauthentication(async () => {
     await run();
-    await refreshSignInMethods();
+    await refreshLoginMethods();
     showToast(done);
   });

@@ -1,4 +1,4 @@
-import { noPassword } from '../../../src/network/identity/accounts/sign-in-methods.ts';
+import { noPassword } from '../../../src/network/identity/accounts/login-methods.ts';
 
 // The last login method cannot be removed, so the tests of each method need the events of the others.
 

@@ -22,7 +22,7 @@ export interface RememberedCommandsBounds {
  * An entry takes 16 bytes and contains only a hash of the command id, so a match must be verified against the commit in the log.
  * Eviction uses commit times rather than the clock, so a recovered actor has the same entries as one that kept running.
  */
-export class RememberedCommands {
+export class RecentCommands {
   #entries: Uint32Array;
   #first = 0;
   #end = 0;
@@ -154,7 +154,7 @@ class ChainIndex {
 }
 
 /** Salted with the log's random namespace, so that a client cannot choose colliding ids to force repeated log reads. */
-export function hashOfCommandId(commandId: CommandId, namespace: string): number {
+export function hashCommandId(commandId: CommandId, namespace: string): number {
   // Use a binary string, because allocating a buffer takes longer than hashing.
   const bytes = hash('sha256', namespace + commandId, 'binary');
   const lowBytes = (bytes.charCodeAt(1) << 16) | (bytes.charCodeAt(2) << 8) | bytes.charCodeAt(3);

@@ -4,13 +4,13 @@ import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { fullTime } from '../../../ui/time.tsx';
 import { send, mutate } from '../../model/mutate.ts';
-import { provider, signInMethods } from './sign-in-methods.ts';
-import type { SignInMethods } from './sign-in-methods.ts';
+import { provider, loginMethods } from './login-methods.ts';
+import type { LoginMethods } from './login-methods.ts';
 import { newCode } from './new-recovery-code.ts';
-import { Action, Secret, showDialog } from './sign-in-controls.tsx';
+import { Action, Secret, showDialog } from './login-controls.tsx';
 import { withReauthentication } from './reauthentication.tsx';
 import { CodeCard } from './recovery-code.tsx';
-import { refreshSignInMethods, changeSignIn } from './change-sign-in.ts';
+import { refreshLoginMethods, changeLoginMethod } from './change-login-method.ts';
 import { PasskeySettings } from '../passkeys/settings.tsx';
 import { ProviderSettings } from '../oidc/settings.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
@@ -22,9 +22,9 @@ interface Props {
 }
 
 /** The settings for login methods. */
-export function SignInSettings({ onChanged }: Props) {
-  useEffect(() => void refreshSignInMethods(), []);
-  const methods = signInMethods.value;
+export function LoginSettings({ onChanged }: Props) {
+  useEffect(() => void refreshLoginMethods(), []);
+  const methods = loginMethods.value;
   return (
     <>
       <Password onChanged={onChanged} />
@@ -44,11 +44,11 @@ export function SignInSettings({ onChanged }: Props) {
 }
 
 function Password({ onChanged }: Props) {
-  const { password = true, passkeys = [], provider: isLinked = false } = signInMethods.value ?? {};
+  const { password = true, passkeys = [], provider: isLinked = false } = loginMethods.value ?? {};
   const hasOther = passkeys.some(({ domain }) => domain === location.hostname) || (isLinked && provider.value !== null);
   const set = ({ oldPassword, newPassword = '' }: FormValues) =>
-    changeSignIn(() => mutate(changePasswordMutation, { oldPassword, newPassword }).then(onChanged), t('password.changed'));
-  const remove = () => changeSignIn(() => send(removePasswordMutation).then(onChanged), t('password.removed'));
+    changeLoginMethod(() => mutate(changePasswordMutation, { oldPassword, newPassword }).then(onChanged), t('password.changed'));
+  const remove = () => changeLoginMethod(() => send(removePasswordMutation).then(onChanged), t('password.removed'));
   return (
     <section class="way">
       <h2>{t('password.title')}</h2>
@@ -61,12 +61,12 @@ function Password({ onChanged }: Props) {
   );
 }
 
-function RecoveryCode({ recoveryCodeMadeAt: createdAt }: SignInMethods) {
+function RecoveryCode({ recoveryCodeMadeAt: createdAt }: LoginMethods) {
   const [code, setCode] = useState<string | null>(null);
   const create = async () => {
     setCode((await send(makeRecoveryCodeMutation)).code);
     newCode.value = null;
-    await refreshSignInMethods();
+    await refreshLoginMethods();
   };
   return (
     <section class="way">

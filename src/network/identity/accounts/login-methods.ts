@@ -1,5 +1,5 @@
 import { accept, parsed, reject } from '../../../actors/decider.ts';
-import type { Changes, CommandEntry, Decision } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition, Decision } from '../../../actors/decider.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
 import { parseOperatorFlag } from '../../model/operator-flag.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
@@ -9,7 +9,7 @@ import { parseDigest, parsePasswordHash } from './commands.ts';
 export const noPassword = '!';
 
 /** The actor tracks login methods, so that concurrent requests cannot remove the last two. */
-export interface SignInMethodsState {
+export interface LoginMethodsState {
   hasPassword: boolean;
   /** Passkey ids. Replace the array instead of mutating it: all users without passkeys share the initial one. */
   passkeys: readonly string[];
@@ -21,27 +21,27 @@ export interface SignInMethodsState {
 type RemovePassword = { readonly type: 'RemovePassword'; readonly keptSession: string };
 type MakeRecoveryCode = { readonly type: 'MakeRecoveryCode'; readonly codeHash: string };
 type RecoverAccount = { readonly type: 'RecoverAccount'; readonly codeHash: string; readonly passwordHash: string };
-type ResetWaysIn = { readonly type: 'ResetWaysIn'; readonly passwordHash: string } & KeptSignInMethods & OperatorFlag;
+type ResetWaysIn = { readonly type: 'ResetWaysIn'; readonly passwordHash: string } & KeptLoginMethods & OperatorFlag;
 
-export interface KeptSignInMethods {
+export interface KeptLoginMethods {
   /** Passkey ids and the recovery code's hash. */
   readonly kept: readonly string[];
   readonly keepsIdentity: boolean;
 }
 
 const rejections = ['last-way-in', 'wrong-recovery-code'] as const;
-export type SignInMethodEntry<Command extends { readonly type: string }, Rejection extends string = never> = CommandEntry<
+export type LoginMethodCommand<Command extends { readonly type: string }, Rejection extends string = never> = CommandDefinition<
   Command,
-  SignInMethodsState,
+  LoginMethodsState,
   Rejection | (typeof rejections)[number]
 >;
 
 /** Accepts `removal` unless it would remove the user's last login method. */
-export function removeUnlessLast({ hasPassword, passkeys, hasIdentity }: SignInMethodsState, removal: UserEvent): Decision<'last-way-in'> {
+export function removeUnlessLast({ hasPassword, passkeys, hasIdentity }: LoginMethodsState, removal: UserEvent): Decision<'last-way-in'> {
   return Number(hasPassword) + passkeys.length + Number(hasIdentity) > 1 ? accept(removal) : reject('last-way-in');
 }
 
-const removePassword: SignInMethodEntry<RemovePassword> = {
+const removePassword: LoginMethodCommand<RemovePassword> = {
   type: 'RemovePassword',
   format: 6,
   parse(body) {
@@ -54,7 +54,7 @@ const removePassword: SignInMethodEntry<RemovePassword> = {
     state.hasPassword ? removeUnlessLast(state, { type: 'PasswordChanged', passwordHash: noPassword, keptSession }) : accept(),
 };
 
-const makeRecoveryCode: SignInMethodEntry<MakeRecoveryCode> = {
+const makeRecoveryCode: LoginMethodCommand<MakeRecoveryCode> = {
   type: 'MakeRecoveryCode',
   format: 6,
   parse(body) {
@@ -66,7 +66,7 @@ const makeRecoveryCode: SignInMethodEntry<MakeRecoveryCode> = {
   decide: ({ codeHash }) => accept({ type: 'RecoveryCodeMade', codeHash }),
 };
 
-const recoverAccount: SignInMethodEntry<RecoverAccount> = {
+const recoverAccount: LoginMethodCommand<RecoverAccount> = {
   type: 'RecoverAccount',
   rateLimit: 'unlimited',
   format: 6,
@@ -87,7 +87,7 @@ const recoverAccount: SignInMethodEntry<RecoverAccount> = {
  * Recovers a compromised account. The command lists the methods to keep and removes the rest in one commit, so an attacker cannot use one
  * method to add another in the meantime.
  */
-const resetSignInMethods: SignInMethodEntry<ResetWaysIn> = {
+const resetLoginMethods: LoginMethodCommand<ResetWaysIn> = {
   type: 'ResetWaysIn',
   rateLimit: 'unlimited',
   format: 6,
@@ -108,16 +108,16 @@ const resetSignInMethods: SignInMethodEntry<ResetWaysIn> = {
   },
 };
 
-const changes: Changes<SignInMethodsState> = {
+const changes: EventHandlers<LoginMethodsState> = {
   UserRegistered: (state, { passwordHash }) => void (state.hasPassword = passwordHash !== noPassword),
   PasswordChanged: (state, { passwordHash }) => void (state.hasPassword = passwordHash !== noPassword),
   RecoveryCodeMade: (state, { codeHash }) => void (state.recoveryCode = codeHash),
   RecoveryCodeUsed: (state) => void (state.recoveryCode = null),
 };
 
-export const signInMethodCommands = {
-  initial: { hasPassword: false, passkeys: [], hasIdentity: false, recoveryCode: null } as SignInMethodsState,
+export const loginMethodCommands = {
+  initial: { hasPassword: false, passkeys: [], hasIdentity: false, recoveryCode: null } as LoginMethodsState,
   rejections,
-  commands: [removePassword, makeRecoveryCode, recoverAccount, resetSignInMethods],
+  commands: [removePassword, makeRecoveryCode, recoverAccount, resetLoginMethods],
   changes,
 } as const;
