@@ -5,16 +5,16 @@ import { textsByLanguage } from './texts-plugin.js';
 
 const gateway = process.env.STARLING_GATEWAY ?? 'http://localhost:8080';
 
-/** The gateway does the same for addresses with a slash in them: see README.md. */
-const baseOfDevelopment = {
-  name: 'base of development',
+/** In production, the gateway inserts `<base>`. See README.md. */
+const developmentBase = {
+  name: 'development base',
   apply: 'serve',
   transformIndexHtml: () => [{ tag: 'base', attrs: { href: '/' }, injectTo: 'head-prepend' }],
 };
 
-/** Vite copies `public` as it is, but every page waits for this one. */
-const smallLoadAgain = {
-  name: 'small load-again.js',
+/** Vite does not minify files in `public`, but this script blocks every page. */
+const minifyLoadAgain = {
+  name: 'minify load-again.js',
   writeBundle({ dir }) {
     const path = join(dir, 'load-again.js');
     writeFileSync(path, minifySync(path, readFileSync(path, 'utf8')).code);
@@ -23,7 +23,7 @@ const smallLoadAgain = {
 
 export default defineConfig({
   root: import.meta.dirname,
-  // Relative addresses: the gateway may stand below a path of a proxy.
+  // URLs are relative, because a proxy may serve the gateway under a path prefix.
   base: './',
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   build: {
@@ -39,7 +39,7 @@ export default defineConfig({
     rolldownOptions: {
       checks: { bundlerTimings: false },
       input: ['index.html', 'machine-room.html'].map((page) => join(import.meta.dirname, page)),
-      // What a page needs at once stays together. Each view that is loaded later would else cut a file out of it.
+      // Keep the first load together. Otherwise, each lazily loaded view would split off another shared chunk.
       output: {
         codeSplitting: {
           groups: [
@@ -58,14 +58,14 @@ export default defineConfig({
   server: {
     port: 5173,
     proxy: {
-      '/graphql': { target: gateway, ws: true, changeOrigin: true, rewriteWsOrigin: true, configure: asOwnOrigin },
-      '/media': { target: gateway, changeOrigin: true, configure: asOwnOrigin },
+      '/graphql': { target: gateway, ws: true, changeOrigin: true, rewriteWsOrigin: true, configure: removeOrigin },
+      '/media': { target: gateway, changeOrigin: true, configure: removeOrigin },
     },
   },
-  plugins: [baseOfDevelopment, textsByLanguage, smallLoadAgain],
+  plugins: [developmentBase, textsByLanguage, minifyLoadAgain],
 });
 
-/** The gateway answers pages of its own origin alone. */
-function asOwnOrigin(proxy) {
+/** The gateway rejects cross-origin requests. */
+function removeOrigin(proxy) {
   proxy.on('proxyReq', (request) => request.removeHeader('origin'));
 }

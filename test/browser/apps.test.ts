@@ -42,9 +42,9 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
   let pushes: Awaited<ReturnType<typeof startPushService>>;
   let starling: StarlingProcess;
   let windows: Windows;
-  let [url, elsewhere, script] = ['', '', ''];
-  const webApp = createServer((request, answer) =>
-    answer
+  let [url, appUrl, script] = ['', '', ''];
+  const webApp = createServer((request, response) =>
+    response
       .writeHead(200, { 'content-type': 'text/html' })
       .end(request.url!.startsWith('/?') ? `<body><script type="module">${script}</script>` : ''),
   );
@@ -54,13 +54,13 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     const dataDirectory = await createFreshData(join(directory.path, 'data'));
     const settings = { env: { STARLING_OIDC: provider.address }, args: ['--push-services', pushes.url] };
     [windows, starling] = await Promise.all([openWindows(), startStarling({ dataDirectory, ...settings })]);
-    // Passkeys need a name.
+    // Passkeys do not work on an IP address.
     url = starling.url.replace('127.0.0.1', 'localhost');
     provider.open(`${url}/provider`);
     script = (await build({ entryPoints: [fileAt('../support/masto-page.js')], bundle: true, format: 'esm', write: false })).outputFiles[0]!
       .text;
     await once(webApp.listen(0, '127.0.0.1'), 'listening');
-    elsewhere = `http://127.0.0.1:${(webApp.address() as AddressInfo).port}`;
+    appUrl = `http://127.0.0.1:${(webApp.address() as AddressInfo).port}`;
   });
   afterEach(() => windows.vacate());
   afterAll(async () => {
@@ -84,22 +84,22 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     return running;
   }
 
-  test('from an empty system: sign up, two clients, a picture from one to the other, and one is logged out', async ({ skip }) => {
+  test('authorizes two Mastodon clients, sends an image from one to the other, and revokes one', async ({ skip }) => {
     if (!existsSync(tootProgram)) skip('toot is not installed');
     const site = await open(`${url}/join`);
     await submit(site, { Handle: 'ada', Password: password });
     await press(site, 'I have saved my code');
 
-    const web = await open(`${elsewhere}/?server=${url}`);
+    const web = await open(`${appUrl}/?server=${url}`);
     await submit(web, { Handle: 'ada', Password: password });
     await web.getByText('Post, edit and delete on your behalf').waitFor();
     await press(web, 'Allow');
 
     const login = toot('login', '--instance', new URL(url).host, '--disable-https');
-    let said = '';
-    login.child.stdout!.on('data', (text: string) => (said += text));
-    await Promise.race([login, eventually(() => said.includes('[Y/n]'), 'toot shows its link')]);
-    await site.goto(/http\S+authorize\S+/.exec(said)![0]);
+    let output = '';
+    login.child.stdout!.on('data', (text: string) => (output += text));
+    await Promise.race([login, eventually(() => output.includes('[Y/n]'), 'toot shows its link')]);
+    await site.goto(/http\S+authorize\S+/.exec(output)![0]);
     await press(site, 'Allow');
     login.child.stdin!.end(`n\n${await site.locator('.secret code').innerText()}\n`);
     await login;
@@ -130,45 +130,45 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     expect(site.complaints).toEqual([]);
   });
 
-  test('provider, passkey and recovery code all lead to the question, and a no reaches the app', async () => {
-    const app = await newApp(url, 'read:lists write:media', `${elsewhere}/back`);
+  test('reaches the consent page by identity provider, passkey and recovery code, and reports a denial to the app', async () => {
+    const app = await newApp(url, 'read:lists write:media', `${appUrl}/back`);
     const page = `${url}/oauth/authorize?${app.query({ state: 's', force_login: 'true' })}`;
     const window = await open(page);
-    const isAsked = (handle: string) => window.locator('.permission').getByText(handle).waitFor();
+    const expectConsentFor = (handle: string) => window.locator('.permission').getByText(handle).waitFor();
     await window.getByRole('button', { name: 'Continue with' }).click();
     await submit(window, { 'Who at': 'kim' });
     await submit(window, { Handle: 'kim' });
-    await isAsked('@kim');
+    await expectConsentFor('@kim');
 
     const devTools = await window.context().newCDPSession(window);
     await devTools.send('WebAuthn.enable');
     const options = { protocol: 'ctap2', transport: 'usb', hasResidentKey: true, hasUserVerification: true, isUserVerified: true } as const;
     await devTools.send('WebAuthn.addVirtualAuthenticator', { options });
-    // A virtual authenticator would answer the offer in the name field by itself.
+    // A virtual authenticator would complete passkey autofill automatically.
     await window.addInitScript('PublicKeyCredential.isConditionalMediationAvailable = async () => false');
     await window.goto(`${url}/settings`);
     await press(window, 'Add a passkey');
     await window.locator('.passkeys li').waitFor();
     await window.goto(page);
     await press(window, 'Use a passkey');
-    await isAsked('@kim');
+    await expectConsentFor('@kim');
 
     const { makeRecoveryCode } = await gql(url, 'mutation { makeRecoveryCode { code } }', {}, (await register(url, 'lee')).token);
     await press(window, 'Use another account');
     await window.getByRole('link', { name: 'Forgot your password?' }).click();
     await window.locator('a[href$="/recover"]').click();
     await submit(window, { 'Recovery code': makeRecoveryCode.code, Handle: 'lee', 'New password': password });
-    await isAsked('@lee');
+    await expectConsentFor('@lee');
     await window.getByText('Read: Your lists').waitFor();
     await press(window, 'Deny');
-    await window.waitForURL(`${elsewhere}/back?error=access_denied&state=s`);
+    await window.waitForURL(`${appUrl}/back?error=access_denied&state=s`);
 
-    await window.goto(`${url}/oauth/authorize?${app.query({ redirect_uri: `${elsewhere}/other` })}`);
+    await window.goto(`${url}/oauth/authorize?${app.query({ redirect_uri: `${appUrl}/other` })}`);
     await window.getByRole('alert').getByText('redirect_uri').waitFor();
     expect(window.complaints).toEqual([]);
   });
 
-  test('masto in Node posts, pages and streams; its app, token and pushes survive a backup', async () => {
+  test('lets masto.js post, paginate and stream, and preserves its app, token and push subscription in a backup', async () => {
     const [app, { token }] = [await newApp(url), await register(url, 'max')];
     const accessToken = await app.logIn(token);
     const masto = createRestAPIClient({ url, accessToken });
@@ -176,8 +176,8 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     const streaming = createStreamingAPIClient({ streamingApiUrl: configuration.urls.streaming, accessToken });
     onTestFinished(() => streaming.close());
     const next = streaming.hashtag.subscribe({ tag: 'owls' }).values().next();
-    const picture = await masto.v2.media.create({ file: new Blob([new Uint8Array(sample('location.jpg'))]) });
-    const first = await masto.v1.statuses.create({ status: '', mediaIds: [picture.id] });
+    const image = await masto.v2.media.create({ file: new Blob([new Uint8Array(sample('location.jpg'))]) });
+    const first = await masto.v1.statuses.create({ status: '', mediaIds: [image.id] });
     const { endpoint, ...keys } = pushes.newDevice('').subscription;
     await masto.v1.push.subscription.create({ subscription: { endpoint, keys }, policy: 'all' });
     const [backup, restored] = [join(directory.path, 'backup'), join(directory.path, 'restored')];
@@ -191,7 +191,7 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     for await (const page of masto.v1.timelines.home.list({ limit: 1 })) home.push(...page.map(({ id }) => id));
     expect(home).toEqual([second.id, first.id]);
 
-    // A gateway that stops ends its streams, and does not cut them off after waiting for them.
+    // A stopping gateway must close its streams cleanly instead of waiting for them and then aborting them.
     const events = await fetch(`${url}/api/v1/streaming/user?access_token=${accessToken}`);
     await Promise.all([events.text(), starling.stop(), runStarling(['restore', backup, '--data', restored])]);
     starling = await startStarling({ dataDirectory: restored });

@@ -2,18 +2,17 @@ import { useId, useState } from 'preact/hooks';
 import { language, t } from '../base/texts.ts';
 
 interface PasswordFieldProps {
-  /** Of the form's field. */
   readonly name?: string;
   readonly label?: string;
-  /** It is being chosen, so it has to be long enough. */
+  /** Marks a new password, which must have the minimum length. */
   readonly isNew?: boolean;
   readonly hint?: string;
 }
 
-/** What is typed can be looked at. */
+/** A password input with a button that reveals it. */
 export function PasswordField({ name = 'password', label = t('password.title'), isNew = false, hint }: PasswordFieldProps) {
   const [isShown, setShown] = useState(false);
-  const does = isShown ? t('common.hide') : t('common.show');
+  const toggleLabel = isShown ? t('common.hide') : t('common.show');
   const field = language === 'en' ? label.toLowerCase() : label;
   const id = useId();
   return (
@@ -37,7 +36,7 @@ export function PasswordField({ name = 'password', label = t('password.title'), 
           aria-label={t(isShown ? 'common.hideField' : 'common.showField', { field })}
           onClick={() => setShown(!isShown)}
         >
-          {does}
+          {toggleLabel}
         </button>
       </span>
       {hint && <small id={`${id}-hint`}>{hint}</small>}

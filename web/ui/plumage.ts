@@ -1,4 +1,4 @@
-// Sky, body and wing: what shimmers on a starling, from petrol and bronze to violet.
+// Color palettes for generated avatars: background, body and wing.
 const plumages = [
   ['#cfe6e4', '#14545c', '#0c3238'],
   ['#f7dcc0', '#7a3b2e', '#4a1f1a'],
@@ -14,7 +14,7 @@ const plumages = [
   ['#d0eaf3', '#1c6f8f', '#0e4358'],
 ] as const;
 
-/** What stands behind the bird. */
+/** Background shapes. */
 const scenes = [
   '',
   'M9 4.5a5 5 0 1 0 0 10 5 5 0 0 0 0-10',
@@ -39,7 +39,7 @@ export interface Plumage {
   readonly wing: string;
   readonly beak: string;
   readonly speckles: string;
-  /** Shapes and a colour that not every bird has. */
+  /** `scene`, `breast` and `crest` may be empty. */
   readonly scene: string;
   readonly breast: string;
   readonly crest: string;
@@ -47,7 +47,7 @@ export interface Plumage {
 }
 
 export function plumageOf(handle: string): Plumage {
-  const next = numbersOf(handle);
+  const next = seededRandom(handle);
   const [, body, wing] = plumages[next(plumages.length)]!;
   const [sky] = plumages[next(plumages.length)]!;
   const speckles = Array.from({ length: 7 }, (_, index) => `M${9 + index * 1.7 + next(20) / 10} ${34 - index * 1.9 - next(45) / 10}h.01`);
@@ -57,8 +57,8 @@ export function plumageOf(handle: string): Plumage {
   return { sky, body, wing, speckles: speckles.join(''), looksLeft, beak, scene, breast, crest };
 }
 
-/** The same text always gives the same numbers (FNV-1a, then xorshift). */
-function numbersOf(text: string): (below: number) => number {
+/** A random number generator seeded by the text (FNV-1a, then xorshift). */
+function seededRandom(text: string): (below: number) => number {
   let state = 0x811c9dc5;
   for (const character of text) state = Math.imul(state ^ character.codePointAt(0)!, 0x01000193);
   return (below) => {

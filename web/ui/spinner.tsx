@@ -1,7 +1,7 @@
 import { t } from '../base/texts.ts';
 import './spinner.css';
 
-/** Three birds: something is on its way. */
+/** A loading indicator of three flying birds. */
 export function Spinner() {
   return (
     <svg class="flying" viewBox="0 0 64 24" role="img" aria-label={t('common.loading')}>

@@ -15,7 +15,7 @@ export function fullTime(time: string): string {
   return full.format(new Date(time));
 }
 
-/** "now", "4m", "3h", "12 Mar". It grows older by itself. */
+/** A relative timestamp that updates automatically, such as "now", "4m", "3h" or "12 Mar". */
 export function Time({ at }: { readonly at: string }) {
   const date = new Date(at);
   return (

@@ -8,13 +8,13 @@ interface Toast {
 
 const shownMs = 5_000;
 const toast = signal<Toast | null>(null);
-let hiding: ReturnType<typeof setTimeout> | undefined;
+let timer: ReturnType<typeof setTimeout> | undefined;
 
-/** Tells in a sentence how something went. It goes by itself. */
+/** Shows a short message that disappears after a few seconds. */
 export function showToast(text: string, link?: Toast['link']): void {
   toast.value = { text, ...(link && { link }) };
-  clearTimeout(hiding);
-  hiding = setTimeout(() => (toast.value = null), shownMs);
+  clearTimeout(timer);
+  timer = setTimeout(() => (toast.value = null), shownMs);
 }
 
 export function Toasts() {
