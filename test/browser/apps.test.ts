@@ -87,11 +87,11 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
   test('authorizes two Mastodon clients, sends an image from one to the other, and revokes one', async ({ skip }) => {
     if (!existsSync(tootProgram)) skip('toot is not installed');
     const site = await open(`${url}/join`);
-    await submit(site, { Handle: 'ada', Password: password });
+    await submit(site, { Username: 'ada', Password: password });
     await press(site, 'I have saved my code');
 
     const web = await open(`${appUrl}/?server=${url}`);
-    await submit(web, { Handle: 'ada', Password: password });
+    await submit(web, { Username: 'ada', Password: password });
     await web.getByText('Post, edit and delete on your behalf').waitFor();
     await press(web, 'Allow');
 
@@ -137,7 +137,7 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     const expectConsentFor = (handle: string) => window.locator('.permission').getByText(handle).waitFor();
     await window.getByRole('button', { name: 'Continue with' }).click();
     await submit(window, { 'Who at': 'kim' });
-    await submit(window, { Handle: 'kim' });
+    await submit(window, { Username: 'kim' });
     await expectConsentFor('@kim');
 
     const devTools = await window.context().newCDPSession(window);
@@ -157,7 +157,7 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     await press(window, 'Use another account');
     await window.getByRole('link', { name: 'Forgot your password?' }).click();
     await window.locator('a[href$="/recover"]').click();
-    await submit(window, { 'Recovery code': makeRecoveryCode.code, Handle: 'lee', 'New password': password });
+    await submit(window, { 'Recovery code': makeRecoveryCode.code, Username: 'lee', 'New password': password });
     await expectConsentFor('@lee');
     await window.getByText('Read: Your lists').waitFor();
     await press(window, 'Deny');

@@ -144,7 +144,7 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authent
     await press(window, 'Add a passkey');
     await sees(window, 'This device already has a passkey for your account.');
     await window.locator('.passkeys button').press('Enter');
-    await sees(window, 'This is your last way in.');
+    await sees(window, 'This is your only login method.');
     await isUsable(window, '.passkeys');
 
     // The virtual authenticator takes at once what the name field offers.

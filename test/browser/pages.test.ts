@@ -114,7 +114,7 @@ describe.skipIf((await findBrowser()) === undefined)('all pages (skipped without
 
     test.for(apart)('/%s', async (name) => {
       await window.goto(urlOf(`/${name}`));
-      const isAtWork = () => scene.write().then(() => window.locator('.room:has(.types li):has(.way)').isVisible());
+      const isAtWork = () => scene.write().then(() => window.locator('.dashboard:has(.types li):has(.login-method)').isVisible());
       if (name === 'machine-room') await expect.poll(isAtWork, { interval: 500, timeout: 30_000 }).toBe(true);
       expect(await faultsOf(window, `operator/${name}`)).toEqual([]);
     });

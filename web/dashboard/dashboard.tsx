@@ -6,7 +6,7 @@ import type { Rate } from './metrics.ts';
 import { NodeActivity, Headline, Runs } from './history.tsx';
 import { Nodes } from './nodes.tsx';
 import { PostTrace } from './post-trace.tsx';
-import { Pictures } from './pictures.tsx';
+import { MediaStatus } from './media-status.tsx';
 import { ReadModels } from './read-models.tsx';
 import { Stages } from './stages.tsx';
 
@@ -17,12 +17,12 @@ export function Dashboard() {
   if (accessError.value !== null) return <AccessDenied message={accessError.value} />;
   const current = state.value;
   if (current === null)
-    return <main class="refused">{isDisconnected.value ? <p role="status">{disconnectedText}</p> : <p>{t('dashboard.loading')}</p>}</main>;
+    return <main class="notice">{isDisconnected.value ? <p role="status">{disconnectedText}</p> : <p>{t('dashboard.loading')}</p>}</main>;
   const ofKind = (kind: string): readonly Rate[] => current.rates.filter((rate) => rate.kind === kind);
   const events = (samples.value.latest.at(-1)?.byType ?? []).toSorted((a, b) => b.perSecond - a.perSecond);
   const alarm = isDisconnected.value ? disconnectedText : pictures.value?.away && t('dashboard.media.alert');
   return (
-    <main class="room">
+    <main class="dashboard">
       <header class="top">
         <a href="./">
           <img src="./icon.svg" alt="" width="40" height="40" />
@@ -55,14 +55,14 @@ export function Dashboard() {
       <NodeActivity happenings={current.happenings} />
       <ReadModels projections={current.projections} replay={current.replay} />
       <Runs runs={runs.value} />
-      {pictures.value && <Pictures {...pictures.value} />}
+      {pictures.value && <MediaStatus {...pictures.value} />}
     </main>
   );
 }
 
 function AccessDenied({ message }: { readonly message: string }) {
   return (
-    <main class="refused">
+    <main class="notice">
       <h1>{t('dashboard.title')}</h1>
       <p>{message}</p>
       <a class="button main" href="./login">

@@ -16,7 +16,7 @@ export function Headline({ happenings: [last] }: Pick<State, 'happenings'>) {
 
 export function NodeActivity({ happenings }: Pick<State, 'happenings'>) {
   return (
-    <section class="card happenings">
+    <section class="card node-activity">
       <h2>{t('dashboard.history.title')}</h2>
       <ol aria-live="polite">
         {happenings.slice(0, 5).map(({ at, text, messageId, messageParameters }) => (

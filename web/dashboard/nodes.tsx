@@ -47,7 +47,7 @@ export function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
               {node.pid !== null && t('dashboard.nodes.pid', { id: String(node.pid) })}
               {node.phase !== 'serving' && ` · ${phaseLabels[node.phase] ?? node.phase}`}
             </span>
-            <span class="does">{statusOf(node)}</span>
+            <span class="status">{statusOf(node)}</span>
           </li>
         ))}
       </ul>

@@ -37,7 +37,7 @@ function Steps({ trace }: { readonly trace: Trace }) {
         {trace.post ? trace.post.text || t('dashboard.trace.imagesOnly') : t('dashboard.trace.unavailable')}
       </blockquote>
       <p class="soft">{trace.post?.author.name}</p>
-      <ol class="way">
+      <ol class="trace-steps">
         {steps.map(([name, ms], index) => (
           <li key={name}>
             <b>{index === 0 ? '0' : `+${formatDuration(ms)}`}</b>

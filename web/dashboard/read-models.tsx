@@ -17,11 +17,11 @@ export function ReadModels({ projections, replay }: Pick<State, 'projections' | 
         {projections?.map(({ name, lagEvents, rebuilding, stoppedBy }) => (
           <li key={name} class={stoppedBy === null ? '' : 'stopped'}>
             <b>{labels[name] ?? name}</b>
-            <span class="does">
+            <span class="status">
               {lagEvents === 0 ? t('dashboard.readModel.upToDate') : t('dashboard.readModel.lag', { number: formatNumber(lagEvents) })}
             </span>
             {rebuilding && <span class="soft">{t('dashboard.readModel.rebuilding')}</span>}
-            {stoppedBy !== null && <span class="why">{t('dashboard.readModel.stopped', { cause: stoppedBy })}</span>}
+            {stoppedBy !== null && <span class="reason">{t('dashboard.readModel.stopped', { cause: stoppedBy })}</span>}
           </li>
         ))}
       </ul>

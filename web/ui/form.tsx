@@ -38,7 +38,7 @@ export function Form({ submit, kind = 'main', onSubmit, children }: FormProps) {
   return (
     <form class="form" aria-busy={isBusy} onSubmit={(event) => void run(event)}>
       {children}
-      <p class="wrong" role="alert">
+      <p class="error" role="alert">
         {problem}
       </p>
       <button class={`button ${kind}`} type="submit" aria-disabled={isBusy}>

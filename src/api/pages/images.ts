@@ -15,7 +15,7 @@ export function image(context: Context, attachment: Attachment, variant: Variant
 }
 
 export function avatarOf(context: Context, { avatar }: UserRow): Html | null {
-  return avatar ? html`<img class="face" src="${imageUrl(context, avatar, 'small')}" width="32" height="32" alt="" />` : null;
+  return avatar ? html`<img class="author-avatar" src="${imageUrl(context, avatar, 'small')}" width="32" height="32" alt="" />` : null;
 }
 
 export function previewOf(context: Context, attachment: Attachment): PreviewImage {

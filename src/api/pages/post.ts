@@ -32,7 +32,7 @@ export async function postPage(context: Context, language: Language, url: string
     unlisted: visibilityOf(post) === 'UNLISTED',
     body: html`<h1>${isolatedName(post.author)}</h1>
       ${above}
-      <div class="chosen">${chosen}</div>
+      <div class="main-post">${chosen}</div>
       ${below}`,
   };
 }

@@ -18,7 +18,7 @@
   const kindOf = (element) => `${nameOf(element.parentElement)} > ${nameOf(element)}`;
   const controls = 'a[href], button, input, select, textarea, summary, [tabindex="0"]';
   const isBusy = () =>
-    asking > 0 || !document.querySelector('main') || all('.flying').some((birds) => birds.getBoundingClientRect().top < innerHeight);
+    asking > 0 || !document.querySelector('main') || all('.spinner').some((birds) => birds.getBoundingClientRect().top < innerHeight);
   /** A group of choices is one stop. */
   function isOtherChoice(control) {
     if (control.type !== 'radio') return false;

@@ -213,7 +213,7 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     await gus.getByRole('link', { name: 'felix followed you' }).click();
     await soon(() => loaded(gus.locator('.profile img'))).toHaveLength(2);
     // The sample is red at the top left, and blue below.
-    const header = await served(await gus.locator('.profile-sky img').getAttribute('src'));
+    const header = await served(await gus.locator('.profile-banner img').getAttribute('src'));
     const [red, , blue] = await header
       .extract({ left: 5, top: (await header.metadata()).height - 5, width: 1, height: 1 })
       .raw()

@@ -82,7 +82,7 @@ export function peace(stage: () => Stage): void {
       if (at === 15) await post(finch, '@lark good morning');
     }
     const window = await open(lark, 1280);
-    const [lines, marked] = [window.getByRole('feed').getByRole('article'), window.locator('.news-line.new')];
+    const [lines, marked] = [window.getByRole('feed').getByRole('article'), window.locator('.notification-row.new')];
     await window.getByRole('complementary').getByRole('article').filter({ hasText: '@swift' }).getByText('Followed by finch').waitFor();
     const markedRead = window.waitForResponse((response) => response.request().postData()?.includes('markNotificationsRead') === true);
     await window.getByRole('link', { name: 'Notifications 24 unread' }).click();

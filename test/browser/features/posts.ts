@@ -18,7 +18,7 @@ export function writing(stage: () => Stage): void {
     (await gql(system.urls[0], `mutation { ${field}(input: { ${input} }) { ${fields} } }`, {}, tokens[who]))[field];
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const offered = async (...texts: string[]) =>
-    await expect.poll(() => page.locator('.offers bdi:first-of-type').allTextContents(), patience).toEqual(texts);
+    await expect.poll(() => page.locator('.completions bdi:first-of-type').allTextContents(), patience).toEqual(texts);
   async function press(...keys: string[]) {
     for (const key of keys) await page.keyboard.press(key);
   }

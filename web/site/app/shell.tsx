@@ -126,7 +126,7 @@ function RailLink({ icon, text, path, count = 0, isMinor = false }: RailLinkProp
       {count > 0 && (
         <b class="badge">
           <bdi dir="ltr">{count > 99 ? '99+' : count}</bdi>
-          <span class="unseen"> {t('nav.unread')}</span>
+          <span class="visually-hidden"> {t('nav.unread')}</span>
         </b>
       )}
     </a>

@@ -17,8 +17,8 @@ export function Sidebar() {
       .catch(() => undefined);
   }, []);
   return (
-    <aside class="nearby" aria-label={t('nav.sidebar')}>
-      <div class="nearby-sky">
+    <aside class="sidebar" aria-label={t('nav.sidebar')}>
+      <div class="sidebar-banner">
         <Murmuration />
       </div>
       <SuggestedUsers />

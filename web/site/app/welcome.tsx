@@ -17,7 +17,7 @@ export function Welcome() {
   useTitle('');
   return (
     <>
-      <section class="sky">
+      <section class="hero">
         <Murmuration beat={timeline.waiting.value.length} />
         <div>
           <h1 dir="auto">{name === 'Starling' ? t('welcome.headline') : name}</h1>
@@ -31,7 +31,7 @@ export function Welcome() {
         </div>
       </section>
       <DemoUsers />
-      <h2 class="welcome-now">{t('welcome.latest')}</h2>
+      <h2 class="welcome-latest">{t('welcome.latest')}</h2>
       <TimelineView
         label={t('timelines.public')}
         timeline={timeline}

@@ -20,7 +20,7 @@ export function ProfileHeader({ handle, header }: Pick<Profile, 'handle' | 'head
   const { sky, body } = plumageOf(handle);
   const source = header?.url;
   return (
-    <div class={`profile-sky${header ? ' with-header' : ''}`} style={{ background: `linear-gradient(180deg, ${body}, ${sky})` }}>
+    <div class={`profile-banner${header ? ' with-header' : ''}`} style={{ background: `linear-gradient(180deg, ${body}, ${sky})` }}>
       {source && source !== broken && <img src={source} alt={header?.description ?? ''} onError={() => setBroken(source)} />}
     </div>
   );

@@ -11,7 +11,7 @@ import { viewerQuery } from './operations.generated.ts';
 /** The profile that belongs to a token. It is stored so that the site renders immediately after a reload, even without a connection. */
 const storedViewer = stored<{ readonly token: string; readonly profile: Profile } | null>('viewer', null);
 
-/** The signed-in user, or null. */
+/** The logged-in user, or null. */
 export const viewer = computed(() =>
   token.value !== null && storedViewer.value?.token === token.value ? storedViewer.value.profile : null,
 );

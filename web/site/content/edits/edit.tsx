@@ -7,7 +7,7 @@ import { Icon } from '../../../ui/icon.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { Counter } from '../posts/composer/counter.tsx';
 import { TextField } from '../posts/composer/text-field.tsx';
-import { attach } from '../../instance/media/draft-pictures.ts';
+import { attach } from '../../instance/media/draft-images.ts';
 import { draftOf, saveDraft } from '../../model/drafts.ts';
 import { discardDraft } from '../../model/outbox.ts';
 import type { Attachment } from '../../model/drafts.ts';
@@ -20,7 +20,7 @@ import type { PostDialogProps } from '../posts/open-dialog.ts';
 import { Quoted } from '../quotes/quote.tsx';
 import { changePost } from './changes.ts';
 import { changedFields, fieldsOf } from './fields.ts';
-import type { Editable, Picture } from './fields.ts';
+import type { Editable, PostImage } from './fields.ts';
 import { PollEditor } from './poll-editor.tsx';
 import { usePost } from './use-post.ts';
 import { postToEditQuery, editPostMutation } from './operations.generated.ts';
@@ -86,7 +86,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
         {media.length > 0 && <ExistingImages media={media} onChange={(remaining) => change({ media: remaining })} />}
         <Attachments pictures={pictures} onChange={(changed) => saveDraft(draftKey, { pictures: changed })} />
         {attachError && (
-          <p class="wrong" role="alert">
+          <p class="error" role="alert">
             {attachError}
           </p>
         )}
@@ -94,7 +94,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
         {quote && <div class="quote">{quote.post ? <Quoted post={quote.post} /> : t('quotes.unavailable')}</div>}
         <footer role="none">
           <FilePicker class="round-button" label={t('media.add')} from="many" onFiles={onFiles}>
-            <Icon name="picture" />
+            <Icon name="image" />
           </FilePicker>
           <Counter id={counter} text={text} />
         </footer>
@@ -128,8 +128,8 @@ function ExistingImages({
   media,
   onChange,
 }: {
-  readonly media: readonly Picture[];
-  readonly onChange: (media: readonly Picture[]) => void;
+  readonly media: readonly PostImage[];
+  readonly onChange: (media: readonly PostImage[]) => void;
 }) {
   const remove = (at: number, button: Element) => {
     button.closest('form')!.querySelector('textarea')!.focus();
@@ -137,18 +137,18 @@ function ExistingImages({
   };
   return (
     <ol class="attachments" aria-label={t('media.images')}>
-      {media.map((picture, at) => (
-        <li key={picture.id}>
+      {media.map((image, at) => (
+        <li key={image.id}>
           <div class="thumbnail" data-state="done">
-            <img src={picture.previewUrl} alt="" />
+            <img src={image.previewUrl} alt="" />
           </div>
           <textarea
             rows={2}
             dir="auto"
             aria-label={t('media.altText', { number: at + 1 })}
             placeholder={t('media.altTextHint')}
-            value={picture.description ?? ''}
-            onInput={(event) => onChange(media.with(at, { ...picture, description: event.currentTarget.value }))}
+            value={image.description ?? ''}
+            onInput={(event) => onChange(media.with(at, { ...image, description: event.currentTarget.value }))}
           />
           <div class="attachment-tools">
             <button

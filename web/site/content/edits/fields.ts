@@ -1,7 +1,7 @@
 import type { PostToEditQuery } from './operations.generated.ts';
 
 type SavedPost = NonNullable<PostToEditQuery['post']>;
-export type Picture = SavedPost['media'][number];
+export type PostImage = SavedPost['media'][number];
 
 export interface EditablePoll extends NonNullable<SavedPost['poll']> {
   /** A new duration, if the author chose one. */

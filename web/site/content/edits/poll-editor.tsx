@@ -20,7 +20,7 @@ export function PollEditor({ poll, onChange }: { readonly poll: EditablePoll; re
       ))}
       {!ended && (
         <select
-          class="answer-rule"
+          class="pill-select"
           aria-label={t('common.duration')}
           value={seconds ?? ''}
           onChange={(event) => onChange({ ...poll, seconds: Number(event.currentTarget.value) || undefined })}

@@ -50,7 +50,7 @@ function Content({ text, language, media, pollOptions, removedMediaCount }: Vers
       ))}
       {media.map(({ previewUrl, description }) => (
         <a key={previewUrl} href={previewUrl} target="_blank" rel="noreferrer">
-          <Icon name="picture" />
+          <Icon name="image" />
           <bdi>{description ?? t('media.undescribed')}</bdi>
         </a>
       ))}

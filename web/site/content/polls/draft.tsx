@@ -76,7 +76,7 @@ export function PollOfDraft({ draftKey: draftKey }: { readonly draftKey: string 
         );
       })}
       <select
-        class="answer-rule"
+        class="pill-select"
         aria-label={t('common.duration')}
         value={poll.seconds}
         onChange={(event) => change({ seconds: Number(event.currentTarget.value) })}
@@ -86,7 +86,7 @@ export function PollOfDraft({ draftKey: draftKey }: { readonly draftKey: string 
       {checkbox('multiple', t('polls.multiple'))}
       {checkbox('hidesTotals', t('polls.hideResults'))}
       {filledPoll(poll).options.length >= 2 && !isValidPoll(poll) && (
-        <p class="wrong" role="alert">
+        <p class="error" role="alert">
           {t('polls.invalid', { options: optionsMax, max: graphemesMax })}
         </p>
       )}

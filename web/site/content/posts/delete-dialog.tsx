@@ -18,7 +18,7 @@ export function DeleteDialog({ id, onClose }: PostDialogProps) {
   return (
     <Dialog title={t('posts.confirmDelete')} onClose={onClose}>
       <Form submit={t('common.delete')} kind="danger" onSubmit={remove}>
-        <blockquote class="answered" dir="auto">
+        <blockquote class="post-excerpt" dir="auto">
           {post && summaryOf(post)}
         </blockquote>
       </Form>

@@ -6,7 +6,7 @@ import type { Post } from '../../model/fragments.generated.ts';
 export function MissingParent({ post }: { readonly post: Post }) {
   if (!post.isReply || post.inReplyTo) return null;
   return (
-    <p class="post-answers">
+    <p class="post-context">
       <Icon name="reply" />
       <span>{t('posts.parentUnavailable')}</span>
     </p>

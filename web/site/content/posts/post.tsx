@@ -60,20 +60,20 @@ export function PostRow({
       {...cardLinkProps(path)}
     >
       {isPinned && (
-        <p class="post-why">
+        <p class="post-reason">
           <Icon name="pin" />
           <span>{t('posts.pinned')}</span>
         </p>
       )}
       {reposters.length > 0 && (
-        <p class="post-why">
+        <p class="post-reason">
           <Icon name="repost" />
           <a href={to(`/@${reposters[0]!.handle}`)}>
             {rich('posts.reposted', { names: <Names of={reposters} />, count: reposters.length })}
           </a>
         </p>
       )}
-      <a class="post-face" href={to(`/@${author.handle}`)} tabIndex={-1} aria-hidden="true">
+      <a class="post-avatar" href={to(`/@${author.handle}`)} tabIndex={-1} aria-hidden="true">
         <UserAvatar handle={author.handle} />
       </a>
       <div class="post-body">
@@ -90,13 +90,13 @@ export function PostRow({
         </header>
         {post.visibility === 'FOLLOWERS' && <FollowersOnlyLabel />}
         {folded > 0 && (
-          <p class="post-answers">
+          <p class="post-context">
             <Icon name="up" />
             <a href={to(path)}>{t('posts.earlier', { count: folded })}</a>
           </p>
         )}
         {inReplyTo && !isInThread && folded === 0 && (
-          <p class="post-answers">
+          <p class="post-context">
             <Icon name="reply" />
             <a href={to(pathOfPost(inReplyTo))}>
               {rich('posts.replyingTo', { name: <bdi>{inReplyTo.author.name}</bdi> })}
@@ -119,7 +119,7 @@ export function PostRow({
 
 function FollowersOnlyLabel() {
   return (
-    <p class="post-answers">
+    <p class="post-context">
       <Icon name="lock" />
       {t('posts.followersOnly')}
     </p>

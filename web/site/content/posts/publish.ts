@@ -10,7 +10,7 @@ import { upload, uploadAgain, uploadOf } from '../../instance/media/uploads.ts';
 import { viewer } from '../../model/viewer.ts';
 import { draftsOf, draftOf } from '../../model/drafts.ts';
 import { pendingPosts, outbox, discardDraft, drop, markFailed } from '../../model/outbox.ts';
-import { keysOf } from '../../instance/media/draft-pictures.ts';
+import { keysOf } from '../../instance/media/draft-images.ts';
 import type { PendingPost } from '../../model/outbox.ts';
 import { connection } from '../../../base/live.ts';
 import type { CreatePostInput } from '../../model/operations.generated.ts';
@@ -26,10 +26,10 @@ export function publishDraft(draftKey: string, input: PendingPost['input']): voi
   const pending = { commandId: newCommandId(), author: viewer.peek()!.handle, input, further, pictures: draftOf(draftKey).pictures ?? [] };
   pendingPosts.value = [...pendingPosts.peek(), pending];
   discardDraft(draftKey);
-  void deliverWithPictures(pending);
+  void deliverWithImages(pending);
 }
 
-/** Returns undefined until all pictures have been uploaded. */
+/** Returns undefined until all images have been uploaded. */
 export function inputOf({ input, commandId, pictures = [] }: PendingPost): CreatePostInput | undefined {
   const media = pictures.flatMap(({ key, description }) => {
     const sent = uploadOf(key);
@@ -45,7 +45,7 @@ function fail(pending: PendingPost, why: string): void {
 
 const unsent = () => outbox.peek().filter(({ refusal }) => refusal === undefined);
 
-async function deliverWithPictures(pending: PendingPost): Promise<void> {
+async function deliverWithImages(pending: PendingPost): Promise<void> {
   const keys = keysOf(pending);
   await Promise.all(keys.map(upload));
   const rejected = keys.map(uploadOf).find((sent) => sent.state === 'refused');
@@ -54,10 +54,10 @@ async function deliverWithPictures(pending: PendingPost): Promise<void> {
 }
 
 let isDelivering = false;
-/** The command ids of posts whose pictures were uploaded a second time. */
+/** The command ids of posts whose images were uploaded a second time. */
 const reuploaded = new Set<string>();
 
-/** Sends the pending posts in order. A post that is waiting for its pictures does not delay the others. */
+/** Sends the pending posts in order. A post that is waiting for its images does not delay the others. */
 async function deliver(): Promise<void> {
   if (isDelivering) return;
   isDelivering = true;
@@ -77,7 +77,7 @@ async function deliver(): Promise<void> {
         // The server keeps an upload for a day, and a draft may be older.
         reuploaded.add(pending.commandId);
         keysOf(pending).forEach(uploadAgain);
-        void deliverWithPictures(pending);
+        void deliverWithImages(pending);
       } else fail(pending, message);
     }
   }
@@ -104,7 +104,7 @@ effect(() => {
   const handle = viewer.value?.handle;
   if (handle === undefined || connection.value !== 'live') return;
   untracked(() => {
-    for (const pending of unsent()) void deliverWithPictures(pending);
+    for (const pending of unsent()) void deliverWithImages(pending);
     for (const key of draftsOf(handle).flatMap(keysOf)) void upload(key);
   });
 });

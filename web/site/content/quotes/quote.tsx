@@ -23,7 +23,7 @@ export function QuoteCard({ quote: { state, post } }: { readonly quote: Quote })
 /** A preview of a quoted post that respects content warnings and filters. */
 export function Quoted({ post }: { readonly post: QuotedPost }) {
   const { author, createdAt, editedAt, contentWarning, sensitive, viewerFilters } = post;
-  const [picture] = sensitive || contentWarning || filterWarningOf(viewerFilters) ? [] : post.media;
+  const [image] = sensitive || contentWarning || filterWarningOf(viewerFilters) ? [] : post.media;
   return (
     <>
       <div>
@@ -47,7 +47,7 @@ export function Quoted({ post }: { readonly post: QuotedPost }) {
           </small>
         )}
       </div>
-      {picture && <img src={picture.previewUrl} alt={picture.description ?? ''} loading="lazy" />}
+      {image && <img src={image.previewUrl} alt={image.description ?? ''} loading="lazy" />}
     </>
   );
 }

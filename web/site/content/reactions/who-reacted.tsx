@@ -19,7 +19,7 @@ export function ReactionLinks({ post }: { readonly post: Post }) {
   const [open, setOpen] = useState<Count>();
   const counts = (['repostCount', 'likeCount'] as const).filter((count) => post[count] > 0);
   return (
-    <div class="who-reacted">
+    <div class="reaction-links">
       {counts.map((count) => (
         <button key={count} type="button" aria-haspopup="dialog" onClick={() => setOpen(count)}>
           {titles[count]}

@@ -25,7 +25,7 @@ export const replyControlLabels: typeof choices = {
 export function ReplyControlPicker({ rule, onChange }: { readonly rule: WhoMayAnswer; readonly onChange: (rule: WhoMayAnswer) => void }) {
   return (
     <select
-      class="answer-rule"
+      class="pill-select"
       aria-label={t('threads.whoCanReply')}
       value={rule}
       onChange={(event) => onChange(event.currentTarget.value as WhoMayAnswer)}

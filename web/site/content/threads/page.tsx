@@ -62,7 +62,7 @@ export function Thread({ path }: { readonly path: string }) {
       {above.map((line) => (
         <LineRow key={line.id} line={line} joins isParentClear />
       ))}
-      <div ref={focal} class="focal-place">
+      <div ref={focal} class="focal-anchor">
         {lines && (!post || lines.focal.hidden) && <Placeholder line={lines.focal} />}
         {post && <FocalPost post={post} joins={above.length > 0} more={() => (lines ? menuOfLine(lines.focal) : [])} />}
       </div>
@@ -119,7 +119,7 @@ function Replies({ focal, below }: ThreadLines) {
   };
   const starts = below.flatMap((_, index) => (index % sectionLength === 0 ? index : []));
   return (
-    <section class="answers" aria-label={t('threads.replies')}>
+    <section class="replies" aria-label={t('threads.replies')}>
       {starts.map((start) => (
         <Windowed key={start} name={`below ${focal.id} ${start}`}>
           {() => below.slice(start, start + sectionLength).map((_, index) => show(start + index))}
@@ -136,7 +136,7 @@ function NewReplies({ thread: { waiting, lines } }: { readonly thread: OpenThrea
     const { below } = lines.peek()!;
     const at = below.findIndex(({ id }) => ids.includes(id));
     // The list is virtualized, so scroll to the section first and wait for it to render.
-    document.querySelector('.answers')!.children[Math.floor(at / sectionLength)]?.scrollIntoView();
+    document.querySelector('.replies')!.children[Math.floor(at / sectionLength)]?.scrollIntoView();
     const scrollToReply = (frames: number) => {
       const found = document.querySelector(`[data-line="${below[at]?.id}"]`);
       found?.scrollIntoView();
@@ -158,6 +158,6 @@ function NewReplies({ thread: { waiting, lines } }: { readonly thread: OpenThrea
 }
 
 function replyAtTop(): string | undefined {
-  return [...document.querySelectorAll<HTMLElement>('.answers [data-line]')].findLast((line) => line.getBoundingClientRect().top < 0)
+  return [...document.querySelectorAll<HTMLElement>('.replies [data-line]')].findLast((line) => line.getBoundingClientRect().top < 0)
     ?.dataset['line'];
 }

@@ -53,7 +53,7 @@ export function ListsDialog({ handle, onClose }: { readonly handle: string; read
       <Query query={listsWithUserQuery} variables={{ handle }}>
         {({ lists, having: memberships }, reload) => (
           <>
-            <ul class="chosen-rows">
+            <ul class="list-rows">
               {lists.map(({ id, title }) => (
                 <li key={id}>
                   <bdi>{title}</bdi>

@@ -16,9 +16,9 @@ export function Overview() {
       <Query query={listsAndTagsQuery}>
         {({ lists, followedTags }) => (
           <>
-            <section class="chosen">
+            <section class="list-section">
               <p>{t('lists.intro')}</p>
-              <ul class="chosen-rows">
+              <ul class="list-rows">
                 {lists.map(({ id, title, memberCount }) => (
                   <li key={id}>
                     <a href={to(`/lists/${id}`)}>
@@ -31,10 +31,10 @@ export function Overview() {
               </ul>
               <NewList onCreated={(id) => go(`/lists/${id}`)} />
             </section>
-            <section class="chosen">
+            <section class="list-section">
               <h2>{t('lists.hashtags')}</h2>
               <p>{t('lists.hashtagsHint')}</p>
-              <ul class="chosen-rows">
+              <ul class="list-rows">
                 {followedTags.map((tag) => (
                   <li key={tag}>
                     <a href={to(`/tags/${encodeURIComponent(tag)}`)}>

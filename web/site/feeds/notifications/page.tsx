@@ -57,7 +57,7 @@ export function Notifications() {
   return (
     <>
       <Head title={t('notifications.title')}>
-        <button class="button small news-peace" type="button" onClick={() => setFiltersOpen(true)}>
+        <button class="button small filters-button" type="button" onClick={() => setFiltersOpen(true)}>
           <Icon name="mute" />
           {t('filters.title')}
         </button>
@@ -93,8 +93,8 @@ function NotificationList({ tab, since }: { readonly tab: Tab; readonly since: s
   // All tabs share one read marker, so only the unfiltered tab advances it.
   useEffect(() => (tab === 'ALL' ? markRead(newest) : undefined), [newest]);
   const show = (group: NotificationGroup) => (
-    <div key={group.id} class={group.isNew && tab !== 'STRANGERS' ? 'news-line new' : 'news-line'}>
-      {group.isNew && tab !== 'STRANGERS' && <span class="unseen">{t('notifications.new')}</span>}
+    <div key={group.id} class={group.isNew && tab !== 'STRANGERS' ? 'notification-row new' : 'notification-row'}>
+      {group.isNew && tab !== 'STRANGERS' && <span class="visually-hidden">{t('notifications.new')}</span>}
       {isPostNotification(group) ? group.post && <PostRow id={group.post.id} /> : <NotificationRow group={group} />}
     </div>
   );
@@ -120,11 +120,11 @@ function FilterSuggestion({ lines }: { readonly lines: readonly NotificationGrou
   if (strangers.size < suggestionThreshold) return null;
   const enableFilter = async () => {
     await changePreferences(changePrivacyMutation, { strangersApart: true });
-    document.querySelector<HTMLElement>('.news-peace')?.focus();
+    document.querySelector<HTMLElement>('.filters-button')?.focus();
     showToast(hints.STRANGERS);
   };
   return (
-    <div class="news-offer">
+    <div class="filter-suggestion">
       <p>{t('notifications.filterOffer')}</p>
       <button class="button main" type="button" onClick={() => void enableFilter().catch(({ message }: ApiError) => showToast(message))}>
         {t('notifications.filter')}

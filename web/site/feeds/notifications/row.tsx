@@ -33,10 +33,10 @@ export function NotificationRow({ group }: { readonly group: NotificationGroup }
   const { icon, text } = kind === 'EDIT' && post?.poll?.viewerChoices.length ? editedPoll : displayByKind[kind];
   const path = post ? pathOfPost(post) : kind === 'FOLLOW_REQUEST' ? '/requests' : `/@${actors[0]!.handle}`;
   return (
-    <article class={`news news-${icon}`} {...cardLinkProps(path)}>
+    <article class={`notification notification-${icon}`} {...cardLinkProps(path)}>
       <Icon name={icon} filled={icon === 'heart'} />
       <div>
-        <p class="news-faces">
+        <p class="notification-avatars">
           {actors.slice(0, 8).map(({ handle, name }) => (
             <a key={handle} href={to(`/@${handle}`)} aria-label={name}>
               <UserAvatar handle={handle} size="s" />
@@ -57,7 +57,7 @@ export function NotificationRow({ group }: { readonly group: NotificationGroup }
           </a>
         </p>
         {post && (
-          <p class="news-post">
+          <p class="notification-post">
             <Excerpt text={summaryOf(post)} />
           </p>
         )}

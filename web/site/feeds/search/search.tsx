@@ -37,7 +37,7 @@ export function Search() {
   return (
     <>
       <header class="head">
-        <h1 class="unseen">{t('search.title')}</h1>
+        <h1 class="visually-hidden">{t('search.title')}</h1>
         <SearchField text={text} onSearch={(next) => search(next, kind)} />
       </header>
       {text === '' ? (

@@ -7,7 +7,7 @@ export function SuggestedUsers() {
   const people = useSuggestions();
   if (people.length === 0) return null;
   return (
-    <section class="people-nearby">
+    <section class="suggested-users">
       <h2>{t('follows.suggestions')}</h2>
       {people.map(({ user: { handle }, followedBy }) => (
         <UserRow

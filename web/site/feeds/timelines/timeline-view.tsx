@@ -64,7 +64,7 @@ function NewPosts({ timeline }: { readonly timeline: Timeline }) {
       {waiting.length > 0 && !isOwn && (
         <button type="button" onClick={show}>
           <Icon name="up" />
-          <span class="faces">
+          <span class="avatars">
             {authors.slice(0, 3).map((handle) => (
               <UserAvatar key={handle} handle={handle} size="s" />
             ))}

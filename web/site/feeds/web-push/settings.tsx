@@ -58,7 +58,7 @@ function Choices() {
           </label>
         ))}
       {problem && (
-        <p class="wrong" role="alert">
+        <p class="error" role="alert">
           {problem}
         </p>
       )}

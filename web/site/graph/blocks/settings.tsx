@@ -10,7 +10,7 @@ function HiddenUsers({ title, relation }: { readonly title: string; readonly rel
   const [isOpen, setOpen] = useState(false);
   const create = () => createPaged(relation === 'block' ? blockedUsersQuery : mutedUsersQuery, {}, ({ node }) => storeUser(node));
   return (
-    <details class="unfolding" onToggle={(event) => setOpen(event.currentTarget.open)}>
+    <details class="disclosure" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{title}</summary>
       {isOpen && <UserList name={relation} create={create} label={title} empty={t('blocks.empty')} relation={relation} />}
     </details>

@@ -29,7 +29,7 @@ export function FilterSettings() {
   useEffect(() => void loadPreferences().catch(({ message }: ApiError) => setProblem(message)), []);
   if (!preferences.value) return problem === '' ? <Spinner /> : <p role="alert">{problem}</p>;
   return (
-    <div class="peace">
+    <div class="filter-settings">
       <Choice name="strangersApart" label={t('notifications.filter')} hint={t('notifications.filterHint')} />
       <Choice name="notSuggested" label={t('settings.notSuggested')} />
       <Choice name="hidesReadMarks" label={t('settings.noReadReceipts')} hint={t('settings.noReadReceiptsHint')} />
@@ -78,7 +78,7 @@ function MutedWords({ words }: { readonly words: Preferences['filters'] }) {
         kind=""
         onSubmit={(entered) => changePreferences(muteWordMutation, { word: entered['word'] ?? '', seconds: secondsOf(entered) })}
       >
-        <div class="peace-word">
+        <div class="muted-word-fields">
           <label class="field">
             <span>{t('filters.wordOrPhrase')}</span>
             <input class="input" name="word" dir="auto" autocomplete="off" autocapitalize="none" required />

@@ -25,7 +25,7 @@ export function UserRow({ handle, bio = '', note, actions, relation }: UserRowPr
   const person = userOf(handle).value;
   if (!person) return null;
   return (
-    <article class="person">
+    <article class="user-row">
       <a href={to(`/@${handle}`)}>
         <UserAvatar handle={handle} />
         <span>
@@ -35,8 +35,8 @@ export function UserRow({ handle, bio = '', note, actions, relation }: UserRowPr
           <small translate={false}>
             <bdi>@{handle}</bdi>
           </small>
-          {note && <small class="person-note">{note}</small>}
-          {person.viewerMutesUntil && <small class="person-note">{mutedUntil(person.viewerMutesUntil)}</small>}
+          {note && <small class="user-note">{note}</small>}
+          {person.viewerMutesUntil && <small class="user-note">{mutedUntil(person.viewerMutesUntil)}</small>}
           {bio !== '' && <Excerpt text={bio} />}
         </span>
       </a>

@@ -36,7 +36,7 @@ export function DemoUsers() {
       .then(returnAfterLogin)
       .catch((error: unknown) => showToast((error as ApiError).message));
   return (
-    <section class="demo-people" aria-label={t('welcome.demoLabel')}>
+    <section class="demo-users" aria-label={t('welcome.demoLabel')}>
       <h2>{t('welcome.demoTitle')}</h2>
       <div>
         {demoUsers.value.map(({ handle, name }) => (

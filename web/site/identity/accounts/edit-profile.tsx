@@ -5,7 +5,7 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { sendPicture } from '../../instance/media/send-picture.ts';
+import { sendImage } from '../../instance/media/send-image.ts';
 import { changeViewer } from '../../model/viewer.ts';
 import { FilePicker, useObjectUrl } from '../../instance/media/file-picker.tsx';
 import { UserAvatar, ProfileHeader } from '../../components/user-avatar.tsx';
@@ -57,7 +57,7 @@ export function EditProfile({ profile, onClose }: { readonly profile: Profile; r
     if (!chosen) return chosen;
     try {
       const cropped = await crop(chosen, purpose);
-      return await sendPicture(cropped, { purpose, onProgress: setProgress, signal: closing.signal });
+      return await sendImage(cropped, { purpose, onProgress: setProgress, signal: closing.signal });
     } catch (cause) {
       throw new Error(`${labels[purpose].failed} ${(cause as Error).message}`, { cause });
     } finally {
@@ -75,7 +75,7 @@ export function EditProfile({ profile, onClose }: { readonly profile: Profile; r
       <Form submit={t('common.save')} onSubmit={save}>
         <div>
           {purposes.map((purpose) => (
-            <PictureField key={purpose} purpose={purpose} profile={profile} chosen={changes[purpose]} onChange={change(purpose)} />
+            <ImageField key={purpose} purpose={purpose} profile={profile} chosen={changes[purpose]} onChange={change(purpose)} />
           ))}
           {purposes.map((purpose) => (
             <Position key={purpose} purpose={purpose} chosen={changes[purpose]} onChange={change(purpose)} />
@@ -102,17 +102,17 @@ interface FieldProps {
 }
 
 /** Previews the image as it will be cropped. */
-function PictureField({ purpose, profile, chosen, onChange }: FieldProps & { readonly profile: Profile }) {
+function ImageField({ purpose, profile, chosen, onChange }: FieldProps & { readonly profile: Profile }) {
   const { handle, header } = profile;
   const url = useObjectUrl(chosen?.file);
   const isUnchanged = chosen === undefined;
   const Shown = isUnchanged ? UserAvatar : Avatar;
   return (
-    <div class={`picture-field for-${purpose}`}>
+    <div class={`image-field for-${purpose}`}>
       {purpose === 'header' ? <ProfileHeader handle={handle} header={isUnchanged ? header : null} /> : <Shown handle={handle} size="l" />}
       {chosen && url && (
         <img
-          class="chosen-picture"
+          class="image-preview"
           src={url}
           alt={labels[purpose].chosen}
           style={{ objectPosition: `${chosen.position * 100}% ${chosen.position * 100}%` }}
@@ -120,12 +120,12 @@ function PictureField({ purpose, profile, chosen, onChange }: FieldProps & { rea
         />
       )}
       <span>
-        <FilePicker class="on-picture" label={labels[purpose].choose} onFiles={([file]) => onChange({ file: file!, position: center })}>
+        <FilePicker class="image-overlay" label={labels[purpose].choose} onFiles={([file]) => onChange({ file: file!, position: center })}>
           <Icon name="camera" />
         </FilePicker>
         {(isUnchanged ? profile[purpose] : chosen) && (
           <button
-            class="on-picture"
+            class="image-overlay"
             type="button"
             aria-label={labels[purpose].remove}
             title={labels[purpose].remove}
@@ -143,7 +143,7 @@ function Position({ purpose, chosen, onChange }: FieldProps) {
   const { width, height } = sizes[purpose];
   if (!chosen?.image || chosen.image.naturalWidth * height === chosen.image.naturalHeight * width) return null;
   return (
-    <label class="picture-position">
+    <label class="image-position">
       {labels[purpose].move}
       <input
         type="range"

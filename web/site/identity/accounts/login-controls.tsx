@@ -21,7 +21,7 @@ export function Action({ text, run }: { readonly text: string; readonly run: () 
 export function LoginPage({ title, children }: { readonly title: string; readonly children: ComponentChildren }) {
   useTitle(title);
   return (
-    <div class="enter">
+    <div class="login-page">
       <div>
         <h1>{title}</h1>
         {children}
@@ -54,7 +54,7 @@ export function showDialog(title: string, contentOf: (done: () => void) => Compo
     };
     render(
       <Dialog title={title} onClose={end(false)}>
-        <div class="ways">{contentOf(end(true))}</div>
+        <div class="login-options">{contentOf(end(true))}</div>
       </Dialog>,
       holder,
     );

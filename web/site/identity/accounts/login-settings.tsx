@@ -50,7 +50,7 @@ function Password({ onChanged }: Props) {
     changeLoginMethod(() => mutate(changePasswordMutation, { oldPassword, newPassword }).then(onChanged), t('password.changed'));
   const remove = () => changeLoginMethod(() => send(removePasswordMutation).then(onChanged), t('password.removed'));
   return (
-    <section class="way">
+    <section class="login-method">
       <h2>{t('password.title')}</h2>
       <Form submit={password ? t('password.change') : t('password.set')} kind="" onSubmit={set}>
         {password && <PasswordField name="oldPassword" label={t('password.current')} />}
@@ -69,7 +69,7 @@ function RecoveryCode({ recoveryCodeMadeAt: createdAt }: LoginMethods) {
     await refreshLoginMethods();
   };
   return (
-    <section class="way">
+    <section class="login-method">
       <h2>{t('recoveryCode.title')}</h2>
       <p>{createdAt === null ? t('recoveryCode.none') : t('recoveryCode.created', { date: fullTime(createdAt) })}</p>
       <Action text={t('recoveryCode.create')} run={() => withReauthentication(create)} />

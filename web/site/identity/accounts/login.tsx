@@ -24,7 +24,7 @@ export function Login() {
     await offerMissingRecoveryCode();
   };
   return (
-    <div class="enter">
+    <div class="login-page">
       <div>
         <Avatar handle={normalizeHandle(handle) ?? ''} size="l" />
         <h1>{t('login.title')}</h1>

@@ -25,7 +25,7 @@ export function PasswordlessLogin({ hasNameField = false }: { readonly hasNameFi
   }, []);
   const byPasskey = async () => logIn(await sign(beginPasskeyLoginMutation, { signal: nextRequest() }));
   return (
-    <div class="ways">
+    <div class="login-options">
       <ProviderButton />
       {canUsePasskeys && <Action text={t('passkeys.use')} run={byPasskey} />}
     </div>

@@ -26,7 +26,7 @@ export function SessionEnded() {
         <p>{t('sessions.endedHint')}</p>
         <label class="field">
           <span>{t('login.username')}</span>
-          <span class="as-whom">
+          <span class="session-user">
             <UserAvatar handle={former.handle} />
             <input class="input" name="username" autocomplete="username" value={former.handle} readOnly />
           </span>
@@ -34,11 +34,11 @@ export function SessionEnded() {
         <PasswordField />
       </Form>
       <PasswordlessLogin />
-      <a class="button small stay-out" href={to('/forgot')}>
+      <a class="button small session-action" href={to('/forgot')}>
         {t('password.forgot')}
       </a>
       {hasUnsentDrafts(former.handle) && (
-        <button class="button small stay-out" type="button" onClick={leave}>
+        <button class="button small session-action" type="button" onClick={leave}>
           {t('sessions.stayLoggedOut')}
         </button>
       )}

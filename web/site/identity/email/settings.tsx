@@ -70,7 +70,7 @@ function Address({ address, refused, state, children }: Email & { readonly state
     <div class="address">
       <div>
         <bdi>{address}</bdi>
-        <small class={refused ? 'wrong' : undefined}>{refused ? t('email.bounced') : state}</small>
+        <small class={refused ? 'error' : undefined}>{refused ? t('email.bounced') : state}</small>
       </div>
       <div class="row">{children}</div>
     </div>

@@ -23,7 +23,7 @@ export function StepPage({
   }, [title]);
 
   return (
-    <div class="enter way-back" ref={page}>
+    <div class="login-page recovery-page" ref={page}>
       <div>
         <Avatar handle={handle} size="l" />
         <h1 tabIndex={-1}>{title}</h1>

@@ -44,7 +44,7 @@ export function Authorize() {
   if (viewer.value && token.value !== excludedToken.value) return <Consent {...request} handle={viewer.value.handle} />;
   return (
     <>
-      <p class="app-waits">{rich('oauth.logIn', { app: <bdi>{request.app.name}</bdi> })}</p>
+      <p class="oauth-login-prompt">{rich('oauth.logIn', { app: <bdi>{request.app.name}</bdi> })}</p>
       <Login />
     </>
   );
@@ -70,7 +70,7 @@ function Consent({ app, refusalUrl, handle }: Request & { readonly handle: strin
   return (
     <div class="permission">
       <LoginPage title={t('oauth.title', { app: app.name })}>
-        <div class="whose">
+        <div class="consent-user">
           <UserAvatar handle={handle} />
           <bdi>@{handle}</bdi>
           <button class="button small" type="button" onClick={() => (excludedToken.value = token.peek())}>
@@ -83,7 +83,7 @@ function Consent({ app, refusalUrl, handle }: Request & { readonly handle: strin
           ))}
         </ul>
         {refusalUrl && <p>{rich('oauth.redirect', { place: <bdi>{receiverOf(refusalUrl)}</bdi> })}</p>}
-        <div class="ways">
+        <div class="login-options">
           <Form submit={t('oauth.allow')} onSubmit={allow}>
             {null}
           </Form>

@@ -8,7 +8,7 @@ export function ProviderButton({ invitation }: { readonly invitation?: string | 
   useEffect(() => void loadProvider().catch(() => undefined), []);
   if (provider.value === null) return null;
   return (
-    <div class="ways">
+    <div class="login-options">
       <Action text={t('oidc.continue', { provider: provider.value })} run={() => goToProvider('Login', invitation)} />
     </div>
   );

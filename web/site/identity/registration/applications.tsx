@@ -67,8 +67,8 @@ function Page({ applications, applicationCount, onChange, onNext, onPrevious }: 
   return (
     <>
       {applicationCount > 1 && (
-        <div class="joining-toolbar">
-          <label class="joining-select">
+        <div class="registration-toolbar">
+          <label class="registration-select">
             <input type="checkbox" checked={areAllSelected} onChange={() => setChecked(areAllSelected ? [] : ids)} />
             {t('registration.selectAll')}
           </label>
@@ -113,8 +113,8 @@ function Page({ applications, applicationCount, onChange, onNext, onPrevious }: 
 
 function ApplicationCard({ id, handle, name, reason, createdAt, refusedAt, isSelected, onToggle, onChange }: CardProps) {
   return (
-    <article class="card joining-card" aria-label={`@${handle}`}>
-      <label class="joining-select">
+    <article class="card registration-card" aria-label={`@${handle}`}>
+      <label class="registration-select">
         {onToggle && <input type="checkbox" checked={isSelected} onChange={onToggle} />}
         <span>
           <b>

@@ -38,7 +38,7 @@ export function Join() {
   const code = useMemo(() => location.hash.slice(1) || savedInvitation.peek(), [key]);
   useLayoutEffect(() => void (savedInvitation.value = code), [code]);
   return (
-    <div class="enter joining">
+    <div class="login-page registration">
       <div>
         <Avatar handle={normalizeHandle(handle) ?? ''} size="l" />
         <h1>{rich('signUp.title', { site: <bdi>{site.name}</bdi> })}</h1>
@@ -69,9 +69,9 @@ function Registration(data: RegistrationProps) {
   if (hasApplied) return <Applied />;
   return (
     <>
-      {isInvited && <div class="joining-note">{t('signUp.invited')}</div>}
+      {isInvited && <div class="registration-note">{t('signUp.invited')}</div>}
       {mode !== 'OPEN' && (
-        <div class="joining-note">
+        <div class="registration-note">
           <p>{registrationModeTexts[mode]}</p>
           {code !== '' && mode !== 'CLOSED' && <p>{t('signUp.invalidInvitation')}</p>}
         </div>
@@ -156,7 +156,7 @@ function SignUp({
 
 function Applied() {
   return (
-    <div class="joining-note" role="status" tabIndex={-1} ref={useFocus<HTMLDivElement>()}>
+    <div class="registration-note" role="status" tabIndex={-1} ref={useFocus<HTMLDivElement>()}>
       <p>{t('signUp.pending')}</p>
       <p>{t('signUp.reserved')}</p>
     </div>

@@ -67,8 +67,8 @@ function Sections({ viewerRole, about: { joining }, invitations, applicationCoun
       </section>
       <section>
         <h2>{t('invitations.title')}</h2>
-        {joining === 'CLOSED' && <p class="joining-note">{t('invitations.whileClosed')}</p>}
-        {joining === 'OPEN' && <p class="joining-note">{t('invitations.whileOpen')}</p>}
+        {joining === 'CLOSED' && <p class="registration-note">{t('invitations.whileClosed')}</p>}
+        {joining === 'OPEN' && <p class="registration-note">{t('invitations.whileOpen')}</p>}
         <NewInvitation onSubmit={invite} />
         {invitations.map((each) => (
           <InvitationCard key={each.code} {...each} onChange={onChange} />
@@ -87,7 +87,7 @@ function ModePicker({
 }: Changing & { readonly mode: Joining; readonly chosen: Joining; readonly choose: (mode: Joining) => void }) {
   return (
     <>
-      <div class="joining-ways" role="radiogroup" aria-label={t('registration.mode')}>
+      <div class="registration-modes" role="radiogroup" aria-label={t('registration.mode')}>
         {(Object.keys(modeNames) as Joining[]).map((each) => (
           <label key={each}>
             <input type="radio" name="way" checked={each === chosen} onChange={() => choose(each)} />
@@ -96,7 +96,7 @@ function ModePicker({
           </label>
         ))}
       </div>
-      <div class="joining-save">
+      <div class="registration-save">
         <button
           class="button main"
           type="button"
@@ -120,7 +120,7 @@ function NewInvitation({ onSubmit }: { readonly onSubmit: (entered: FormValues) 
         <span>{t('invitations.note')}</span>
         <input class="input" name="note" dir="auto" autocomplete="off" />
       </label>
-      <div class="joining-numbers">
+      <div class="registration-numbers">
         <label class="field">
           <span>{t('invitations.uses')}</span>
           <input class="input" name="uses" type="number" required min={1} defaultValue="1" />
@@ -136,7 +136,7 @@ function NewInvitation({ onSubmit }: { readonly onSubmit: (entered: FormValues) 
 
 function InvitationCard({ code, url, note, uses, used, expiresAt, createdBy, onChange }: Invitation & Changing) {
   return (
-    <article class="card joining-card">
+    <article class="card registration-card">
       {note && (
         <h3>
           <bdi>{note}</bdi>

@@ -37,20 +37,20 @@ export function Attachments({ pictures, onChange }: AttachmentsProps) {
   if (pictures.length === 0) return null;
   return (
     <ol class="attachments" aria-label={t('media.images')}>
-      {pictures.map((picture, index) => (
-        <li key={picture.key}>
-          <Thumbnail picture={picture} number={index + 1} />
+      {pictures.map((image, index) => (
+        <li key={image.key}>
+          <Thumbnail image={image} number={index + 1} />
           <textarea
             rows={2}
             dir="auto"
             aria-label={t('media.altText', { number: index + 1 })}
             placeholder={t('media.altTextHint')}
-            hidden={uploadOf(picture.key).state === 'refused'}
-            value={picture.description}
-            onInput={(event) => onChange(pictures.with(index, { ...picture, description: event.currentTarget.value }))}
+            hidden={uploadOf(image.key).state === 'refused'}
+            value={image.description}
+            onInput={(event) => onChange(pictures.with(index, { ...image, description: event.currentTarget.value }))}
           />
           <div class="attachment-state" role="status">
-            <State picture={picture} />
+            <State image={image} />
           </div>
           <div class="attachment-tools">
             {pictures.length > 1 && (
@@ -78,7 +78,7 @@ export function Attachments({ pictures, onChange }: AttachmentsProps) {
 }
 
 /** Previews the local file, so that it appears immediately and works offline. */
-export function Thumbnail({ picture: { key }, number }: { readonly picture: Attachment; readonly number: number }) {
+export function Thumbnail({ image: { key }, number }: { readonly image: Attachment; readonly number: number }) {
   const upload = uploadOf(key);
   const [file, setFile] = useState<Blob>();
   const [isBroken, setBroken] = useState(false);
@@ -91,19 +91,19 @@ export function Thumbnail({ picture: { key }, number }: { readonly picture: Atta
       {isShown ? (
         <img src={url} alt="" decoding="async" draggable={false} onError={() => setBroken(true)} />
       ) : (
-        <Icon name={upload.state === 'refused' ? 'warning' : 'picture'} />
+        <Icon name={upload.state === 'refused' ? 'warning' : 'image'} />
       )}
       {upload.state === 'sending' && <progress class="progress" aria-label={t('media.uploading', { number })} value={upload.part} />}
     </div>
   );
 }
 
-function State({ picture: { key, description } }: { readonly picture: Attachment }) {
+function State({ image: { key, description } }: { readonly image: Attachment }) {
   const upload = uploadOf(key);
   const excess = excessOf(description);
   if (upload.state === 'refused') {
     return (
-      <p class="wrong">
+      <p class="error">
         {upload.why}{' '}
         <button type="button" onClick={() => uploadAgain(key)}>
           {t('common.retry')}
@@ -111,7 +111,7 @@ function State({ picture: { key, description } }: { readonly picture: Attachment
       </p>
     );
   }
-  if (excess > 0) return <p class="wrong">{t('media.altTextTooLong', { count: excess })}</p>;
+  if (excess > 0) return <p class="error">{t('media.altTextTooLong', { count: excess })}</p>;
   if (upload.state === 'waiting')
     return (
       <p>

@@ -1,6 +1,6 @@
 import type { ComponentChildren, RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { pictureTypes } from './send-picture.ts';
+import { imageTypes } from './send-image.ts';
 
 type OnFiles = (files: readonly File[]) => void;
 
@@ -30,7 +30,7 @@ export function FilePicker({ label, class: className, from = 'one', onFiles, chi
         ref={input}
         type="file"
         hidden
-        accept={from === 'camera' ? 'image/*' : pictureTypes.join()}
+        accept={from === 'camera' ? 'image/*' : imageTypes.join()}
         multiple={from === 'many'}
         capture={from === 'camera' ? 'environment' : undefined}
         onChange={onChange}

@@ -1,6 +1,6 @@
 import { createStore, del, get, keys, set } from 'idb-keyval';
 import { rootUrl } from '../../../base/urls.ts';
-import { pictureTypes } from './send-picture.ts';
+import { imageTypes } from './send-image.ts';
 
 // Stores the images of unsent drafts in IndexedDB, because they are too large for `localStorage`. If IndexedDB is unavailable, they last
 // until the page closes.
@@ -17,7 +17,7 @@ const files = new Map<string, Promise<Blob | undefined>>();
 export function saveFile(key: string, file: File): void {
   const copy = async () => {
     // Other types are replaced, so that a blob URL can never render SVG or HTML in the site's origin.
-    const storedFile = { bytes: await file.arrayBuffer(), type: pictureTypes.includes(file.type) ? file.type : 'application/octet-stream' };
+    const storedFile = { bytes: await file.arrayBuffer(), type: imageTypes.includes(file.type) ? file.type : 'application/octet-stream' };
     if (files.has(key)) await ignoringErrors(() => set(key, storedFile, store));
     return blobOf(storedFile);
   };

@@ -47,22 +47,24 @@ export function Gallery({ media, isHidden, onShow, isFullSize }: GalleryProps) {
       class={`gallery of-${media.length}`}
       tabIndex={-1}
       style={
-        isSingle ? { '--shape': String(Math.min(aspectRatioMax, Math.max(aspectRatioMin, width / height))), '--width': `${width}px` } : {}
+        isSingle
+          ? { '--aspect-ratio': String(Math.min(aspectRatioMax, Math.max(aspectRatioMin, width / height))), '--width': `${width}px` }
+          : {}
       }
     >
-      {media.map((picture, index) => (
+      {media.map((image, index) => (
         <div
           key={index}
-          class="picture"
-          style={picture.focus ? { '--focus': `${50 + 50 * picture.focus.x}% ${50 - 50 * picture.focus.y}%` } : {}}
+          class="gallery-tile"
+          style={image.focus ? { '--focus': `${50 + 50 * image.focus.x}% ${50 - 50 * image.focus.y}%` } : {}}
         >
-          <Blur hash={picture.blurhash} />
-          {!isHidden && <Tile picture={picture} isFullSize={isFullSize && isSingle} onOpen={open(index)} />}
+          <Blur hash={image.blurhash} />
+          {!isHidden && <Tile image={image} isFullSize={isFullSize && isSingle} onOpen={open(index)} />}
         </div>
       ))}
       {isHidden && (
         <button class="gallery-cover" type="button" onClick={show}>
-          <span class="on-picture">{t('media.show', { count: media.length })}</span>
+          <span class="image-overlay">{t('media.show', { count: media.length })}</span>
         </button>
       )}
     </div>
@@ -70,12 +72,12 @@ export function Gallery({ media, isHidden, onShow, isFullSize }: GalleryProps) {
 }
 
 interface TileProps {
-  readonly picture: Media;
+  readonly image: Media;
   readonly isFullSize: boolean;
   readonly onOpen: (event: MouseEvent) => void;
 }
 
-function Tile({ picture: { url, previewUrl, width, height, animated, description }, isFullSize, onOpen }: TileProps) {
+function Tile({ image: { url, previewUrl, width, height, animated, description }, isFullSize, onOpen }: TileProps) {
   const [isPlaying, setPlaying] = useState(() => !matchMedia('(prefers-reduced-motion: reduce)').matches);
   const [state, setState] = useState<'loading' | 'loaded' | 'failed'>('loading');
   // The preview of a long screenshot or a panorama is too thin to fill a tile.
@@ -102,7 +104,7 @@ function Tile({ picture: { url, previewUrl, width, height, animated, description
       </a>
       {animated && (
         <button
-          class="on-picture"
+          class="image-overlay"
           type="button"
           aria-label={isPlaying ? t('common.pause') : t('media.play')}
           onClick={() => setPlaying(!isPlaying)}

@@ -3,7 +3,7 @@ import { ApiError, token } from '../../../base/api.ts';
 import { stored } from '../../../base/storage.ts';
 import { t } from '../../../base/texts.ts';
 import { fileOf, keepOnlyFiles } from './files.ts';
-import { sendPicture } from './send-picture.ts';
+import { sendImage } from './send-image.ts';
 
 // An image is uploaded as soon as it is attached, and retried until the server accepts or rejects it. Uploads run one at a time, so that a
 // dropped connection loses the progress of only one image.
@@ -61,7 +61,7 @@ async function sendWithRetries(key: string, stopped: AbortSignal): Promise<void>
       if (!file) throw new ApiError(t('media.unreadable'), 'UNREADABLE');
       end({
         state: 'done',
-        id: await sendPicture(file, { signal: stopped, onProgress: (part) => setProgress({ state: 'sending', part }) }),
+        id: await sendImage(file, { signal: stopped, onProgress: (part) => setProgress({ state: 'sending', part }) }),
       });
     } catch (error) {
       if (stopped.aborted) return;

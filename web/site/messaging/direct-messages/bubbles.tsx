@@ -56,7 +56,7 @@ export function Bubbles({ chat, details }: { readonly chat: Chat; readonly detai
                   <bdi>{sender.name}</bdi>
                 </a>
               ) : (
-                <span class="unseen">{sender.name}</span>
+                <span class="visually-hidden">{sender.name}</span>
               )}
               <Bubble message={message} isRequest={details.isRequest} onChange={chat.replace} onDelete={() => setToDelete(message)} />
               {message === lastOwn && readers.length > 0 && (

@@ -152,7 +152,7 @@ function useSpaceAboveKeyboard(): Record<string, string> {
     const controller = new AbortController();
     const measure = () => {
       const { height, offsetTop, scale } = visualViewport!;
-      setSpace(scale === 1 ? { '--seen-height': `${height}px`, '--seen-top': `${offsetTop}px` } : {});
+      setSpace(scale === 1 ? { '--viewport-height': `${height}px`, '--viewport-top': `${offsetTop}px` } : {});
     };
     for (const type of ['resize', 'scroll']) visualViewport?.addEventListener(type, measure, { signal: controller.signal });
     return () => controller.abort();

@@ -66,7 +66,7 @@ function Row(conversation: ListedConversation) {
   return (
     <article>
       <a class={`inbox-row${unread > 0 && !muted ? ' is-unread' : ''}`} href={to(`/messages/${id}`)}>
-        <span class="inbox-faces">
+        <span class="inbox-avatars">
           {others.slice(0, 2).map(({ handle }) => (
             <UserAvatar key={handle} handle={handle} size={size} />
           ))}
@@ -79,7 +79,7 @@ function Row(conversation: ListedConversation) {
           {others[0] && !isGroup(conversation) && <bdi>@{others[0].handle}</bdi>}
         </span>
         {last && <Time at={last.createdAt} />}
-        <span class={`inbox-last${refusal ? ' is-refused' : ''}`}>
+        <span class={`inbox-last${refusal ? ' is-rejected' : ''}`}>
           {senderLabel && !refusal && (
             <span>
               <bdi>{senderLabel}</bdi>:
@@ -103,7 +103,7 @@ function Unread({ count }: { readonly count: number }) {
   return count === 0 ? null : (
     <b class="badge inbox-count">
       <bdi dir="ltr">{count > 99 ? '99+' : count}</bdi>
-      <span class="unseen"> {t('nav.unread')}</span>
+      <span class="visually-hidden"> {t('nav.unread')}</span>
     </b>
   );
 }

@@ -3,12 +3,12 @@ import { isLongerThan } from '../../../../src/text/text-length.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { attach } from '../../instance/media/draft-pictures.ts';
+import { attach } from '../../instance/media/draft-images.ts';
 import { draftOf, saveDraft } from '../../model/drafts.ts';
 import { Attachments, isPostable } from '../../instance/media/attachments.tsx';
 import { FilePicker, handlePastedFiles, useDrop } from '../../instance/media/file-picker.tsx';
 
-const [graphemesMax, bytesMax, picturesMax] = [2_000, 8_192, 4];
+const [graphemesMax, bytesMax, imagesMax] = [2_000, 8_192, 4];
 /** On touch devices, Enter inserts a line break and the field is not focused automatically. */
 const touch = matchMedia('(pointer: coarse)');
 
@@ -20,7 +20,7 @@ export function MessageComposer({ draftKey, onSend }: { readonly draftKey: strin
   const canSend = (text.trim() !== '' || pictures.length > 0) && !isTooLong && pictures.every(isPostable);
   const onFiles = (files: readonly File[]) => {
     const error = attach(draftKey, files);
-    if (error) showToast(pictures.length + files.length > picturesMax ? t('messages.tooManyImages', { max: picturesMax }) : error);
+    if (error) showToast(pictures.length + files.length > imagesMax ? t('messages.tooManyImages', { max: imagesMax }) : error);
   };
   const isDropping = useDrop(form, onFiles);
   useLayoutEffect(() => void (touch.matches || field.current!.focus()), []);
@@ -39,13 +39,13 @@ export function MessageComposer({ draftKey, onSend }: { readonly draftKey: strin
     if (event.key === 'Enter' && !event.shiftKey && !event.isComposing && event.keyCode !== 229 && !touch.matches) submit(event);
   };
   return (
-    <form class="writing-bar" ref={form} onSubmit={submit}>
+    <form class="message-composer" ref={form} onSubmit={submit}>
       <div>
         <Attachments pictures={pictures} onChange={(changed) => saveDraft(draftKey, { pictures: changed })} />
         {isTooLong && <p role="alert">{t('messages.tooLong', { max: graphemesMax, bytes: bytesMax })}</p>}
       </div>
       <FilePicker class="round-button" label={t('media.add')} from="many" onFiles={onFiles}>
-        <Icon name="picture" />
+        <Icon name="image" />
       </FilePicker>
       <textarea
         class="input"

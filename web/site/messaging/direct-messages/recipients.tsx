@@ -56,7 +56,7 @@ export function Recipients({ onClose }: { readonly onClose: () => void }) {
         <p>
           {chosen.map((handle) => (
             <button key={handle} class="button small" type="button" onClick={() => choose(chosen.filter((other) => other !== handle))}>
-              <span class="unseen">{t('common.remove')}</span> <bdi>@{handle}</bdi> <Icon name="close" />
+              <span class="visually-hidden">{t('common.remove')}</span> <bdi>@{handle}</bdi> <Icon name="close" />
             </button>
           ))}
           <button class="button small main" type="button" aria-disabled={chosen.length === 0} onClick={proceed}>

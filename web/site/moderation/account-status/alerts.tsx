@@ -9,7 +9,7 @@ import './alerts.css';
 export function ModerationAlerts() {
   if (!['/', '/notifications'].includes(route.value.path)) return null;
   return (
-    <div class="moderation-news">
+    <div class="moderation-alerts">
       {unreadNotices.value > 0 && (
         <a class="button" href={to('/standing')}>
           {t('accountStatus.alert')}

@@ -29,11 +29,11 @@ export function ModerationNotices() {
   return (
     <>
       {notices.map((notice) => (
-        <div key={notice.id} class="news-line new">
-          <article class="news" {...cardLinkProps('/standing')}>
+        <div key={notice.id} class="notification-row new">
+          <article class="notification" {...cardLinkProps('/standing')}>
             <Icon name="warning" />
             <div>
-              <p class="news-faces">
+              <p class="notification-avatars">
                 {t('moderation.title')} <Time at={notice.at} />
               </p>
               <p>
@@ -41,7 +41,7 @@ export function ModerationNotices() {
                   <b>{headlineOf(notice, t)}</b>
                 </a>
               </p>
-              <p class="news-post" dir="auto">
+              <p class="notification-post" dir="auto">
                 {notice.words || notice.rule}
               </p>
             </div>

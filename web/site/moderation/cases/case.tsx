@@ -62,7 +62,7 @@ function Reported({ person, post, above, quoted, profiles, reports }: Case) {
       </a>
       <p class="mod-meta">
         {t('moderation.accountCreated', { time: fullTime(person.createdAt) })}
-        {strikes.length > 0 && <span class="mod-tag grave">{t('moderation.previousActions', { count: strikes.length })}</span>}
+        {strikes.length > 0 && <span class="mod-tag severe">{t('moderation.previousActions', { count: strikes.length })}</span>}
       </p>
       {above.map((each) => (
         <PostEvidence key={each.postId} post={each} />
@@ -94,7 +94,7 @@ function Reported({ person, post, above, quoted, profiles, reports }: Case) {
 
 function ProfileImages({ avatar, header }: Pick<Case['person'], 'avatar' | 'header'>) {
   return (
-    <div class="mod-row mod-profile-pictures">
+    <div class="mod-row mod-profile-images">
       {avatar && <img src={avatar.url} alt={t('profile.avatar')} width={160} height={160} loading="lazy" />}
       {header && <img src={header.url} alt={t('profile.header')} width={480} height={160} loading="lazy" />}
     </div>

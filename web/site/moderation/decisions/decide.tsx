@@ -71,7 +71,7 @@ export function DecisionForm({
         <h2>{t('decisions.title')}</h2>
         <div class="mod-row" role="group" aria-label={t('decisions.title')}>
           {available.map((action) => (
-            <label key={action} class="button mod-measure">
+            <label key={action} class="button mod-action">
               <input type="checkbox" checked={measures.includes(action)} onChange={() => toggle(action)} />
               {verbOf(action)}
             </label>

@@ -8,20 +8,20 @@ import type { ModeratedUser, Evidence } from './fragments.generated.ts';
 export function UserSummary({ person }: { readonly person: ModeratedUser }) {
   const { handle, name, role, limited, suspended, deleted } = person;
   return (
-    <div class="mod-who">
+    <div class="mod-user">
       {person.avatar ? <img class="avatar m" src={person.avatar.url} alt="" loading="lazy" /> : <Avatar handle={handle} />}
       <p>
         {name && <b dir="auto">{name}</b>} <Handle of={handle} />
         {role && <span class="mod-tag">{role === 'OPERATOR' ? t('moderation.operator') : t('moderation.moderator')}</span>}
-        {limited && <span class="mod-tag grave">{t('moderationLog.limited')}</span>}
-        {suspended && <span class="mod-tag grave">{t('moderationLog.suspended')}</span>}
-        {deleted && <span class="mod-tag grave">{t('moderationLog.accountDeleted')}</span>}
+        {limited && <span class="mod-tag severe">{t('moderationLog.limited')}</span>}
+        {suspended && <span class="mod-tag severe">{t('moderationLog.suspended')}</span>}
+        {deleted && <span class="mod-tag severe">{t('moderationLog.accountDeleted')}</span>}
       </p>
     </div>
   );
 }
 
-/** The text is not linked and the pictures are collapsed, because either may be harmful. */
+/** The text is not linked and the images are collapsed, because either may be harmful. */
 export function PostEvidence({ post }: { readonly post: Evidence }) {
   return (
     <blockquote class="mod-quote">
@@ -29,7 +29,7 @@ export function PostEvidence({ post }: { readonly post: Evidence }) {
         <Handle of={post.handle} /> <Time at={post.createdAt} />
         {post.isMessage && <span class="mod-tag">{t('moderation.directMessage')}</span>}
         {post.deleted && (
-          <span class="mod-tag grave">{post.isMessage ? t('moderationLog.messageDeleted') : t('moderationLog.postDeleted')}</span>
+          <span class="mod-tag severe">{post.isMessage ? t('moderationLog.messageDeleted') : t('moderationLog.postDeleted')}</span>
         )}
         {post.url && <a href={to(post.url.slice(post.url.lastIndexOf('/@')))}>{t('moderation.viewPost')}</a>}
       </p>

@@ -10,7 +10,7 @@ export function Handle({ of }: { readonly of: string }) {
 
 export function PlainText({ text }: { readonly text: string }) {
   return text === '' ? null : (
-    <p class="mod-words" dir="auto">
+    <p class="mod-text" dir="auto">
       {text}
     </p>
   );

@@ -79,11 +79,17 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
     },
     list: (
       <>
-        <span class="unseen" aria-live="polite">
+        <span class="visually-hidden" aria-live="polite">
           {isOpen && t('composer.suggestionCount', { count: completions.length })}
         </span>
         {isOpen && (
-          <div id={id} class="offers" role="listbox" aria-label={t('composer.suggestions')} onMouseDown={(event) => event.preventDefault()}>
+          <div
+            id={id}
+            class="completions"
+            role="listbox"
+            aria-label={t('composer.suggestions')}
+            onMouseDown={(event) => event.preventDefault()}
+          >
             {completions.map((completion, index) => (
               <div
                 key={completion.text}

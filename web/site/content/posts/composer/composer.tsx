@@ -5,7 +5,7 @@ import { Counter } from './counter.tsx';
 import { FurtherPosts } from './further-posts.tsx';
 import { excessAt } from './post-length.ts';
 import { TextField } from './text-field.tsx';
-import { attach } from '../../../instance/media/draft-pictures.ts';
+import { attach } from '../../../instance/media/draft-images.ts';
 import { draftOf, saveDraft } from '../../../model/drafts.ts';
 import { publishDraft } from '../publish.ts';
 import type { Attachment } from '../../../model/drafts.ts';
@@ -50,7 +50,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
     setAttachError(attach(draftKey, files));
     if (!form.current!.contains(document.activeElement)) field.current?.focus();
   };
-  const onPictures = (changed: readonly Attachment[]) => {
+  const onImages = (changed: readonly Attachment[]) => {
     if (changed.length < pictures.length) field.current?.focus({ preventScroll: true });
     setAttachError(undefined);
     saveDraft(draftKey, { pictures: changed });
@@ -136,9 +136,9 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
           text={text}
           onText={(typed) => saveDraft(draftKey, { text: typed })}
         />
-        <Attachments pictures={pictures} onChange={onPictures} />
+        <Attachments pictures={pictures} onChange={onImages} />
         {attachError && (
-          <p class="wrong" role="alert">
+          <p class="error" role="alert">
             {attachError}
           </p>
         )}
@@ -147,8 +147,8 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
         <FurtherPosts draftKey={draftKey} inReplyTo={inReplyTo} />
         {inReplyTo !== undefined && <Addressees to={inReplyTo} draftKey={draftKey} />}
         {isReplyForbidden && (
-          <p class="answers-closed">
-            <span class="wrong" role="alert">
+          <p class="replies-closed">
+            <span class="error" role="alert">
               {replyControlLabels[participation.whoMayAnswer]}
             </span>
             {hasContent && (
@@ -160,7 +160,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
         )}
         <footer>
           <FilePicker class="round-button" label={t('media.add')} from="many" onFiles={onFiles}>
-            <Icon name="picture" />
+            <Icon name="image" />
           </FilePicker>
           <FilePicker class="round-button composer-camera" label={t('media.camera')} from="camera" onFiles={onFiles}>
             <Icon name="camera" />

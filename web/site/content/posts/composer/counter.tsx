@@ -8,9 +8,9 @@ export function Counter({ id, text }: { readonly id: string; readonly text: stri
   const state = left < 0 ? 'over' : left <= 50 ? 'near' : '';
   return (
     <span class={`counter ${state}`}>
-      <span id={id} class={left <= 50 ? '' : 'unseen'}>
+      <span id={id} class={left <= 50 ? '' : 'visually-hidden'}>
         <bdi dir="ltr">{left}</bdi>
-        <span class="unseen"> {t('composer.remaining')}</span>
+        <span class="visually-hidden"> {t('composer.remaining')}</span>
       </span>
       <svg viewBox="0 0 24 24" aria-hidden="true">
         <circle cx="12" cy="12" r="9" />

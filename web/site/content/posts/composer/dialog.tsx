@@ -34,7 +34,7 @@ function ReplyDialog({ to, draftKey, onClose }: ReplyDialogProps) {
   if (isGone) {
     return (
       <Dialog title={t('composer.title')} onClose={onClose}>
-        <p class="answered">{t('composer.parentDeleted')}</p>
+        <p class="post-excerpt">{t('composer.parentDeleted')}</p>
         <Composer draftKey={draftKey} isFocused onPosted={onClose} />
       </Dialog>
     );
@@ -42,7 +42,7 @@ function ReplyDialog({ to, draftKey, onClose }: ReplyDialogProps) {
   return (
     <Dialog title={post ? t('composer.replyTo', { name: post.author.name }) : t('posts.reply')} onClose={onClose}>
       {post && (
-        <blockquote class="answered">
+        <blockquote class="post-excerpt">
           <PostText post={post} />
         </blockquote>
       )}

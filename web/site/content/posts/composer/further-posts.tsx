@@ -65,7 +65,7 @@ export function FurtherPosts({ draftKey, inReplyTo }: { readonly draftKey: strin
         );
       })}
       {isTooLong && (
-        <p class="wrong" role="alert">
+        <p class="error" role="alert">
           {unsplittableText === texts.join() ? t('composer.linkTooLong') : t('composer.tooLong')}
         </p>
       )}

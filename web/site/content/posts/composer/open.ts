@@ -16,7 +16,7 @@ interface ComposerState {
 /** The state of the composer dialog, or null while it is closed. */
 export const composerState = signal<ComposerState | null>(null);
 
-/** Opens the composer dialog. Signed-out visitors are sent to the sign-up page. */
+/** Opens the composer dialog. Logged-out visitors are sent to the sign-up page. */
 export function openComposer(to?: string): void {
   if (viewer.peek()) composerState.value = { to };
   else go('/join');

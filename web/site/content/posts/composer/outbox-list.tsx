@@ -27,7 +27,7 @@ function PendingPostRow({ pending }: { readonly pending: PendingPost }) {
   const further = (isEmpty(draft) ? pending.further?.map((next) => next.text) : draft.further) ?? [];
   const delay = pictures.map(({ key }) => uploadOf(key)).find((upload) => upload.state === 'waiting');
   return (
-    <article class={`post waiting${refusal === undefined ? '' : ' refused'}`}>
+    <article class={`post waiting${refusal === undefined ? '' : ' rejected'}`}>
       <UserAvatar handle={author} />
       <div>
         <p class="post-text" dir="auto">
@@ -35,12 +35,12 @@ function PendingPostRow({ pending }: { readonly pending: PendingPost }) {
         </p>
         {pictures.length > 0 && (
           <div class="thumbnails">
-            {pictures.map((picture, index) => (
-              <Thumbnail key={picture.key} picture={picture} number={index + 1} />
+            {pictures.map((image, index) => (
+              <Thumbnail key={image.key} image={image} number={index + 1} />
             ))}
           </div>
         )}
-        <p class="waiting-why" role="status">
+        <p class="waiting-status" role="status">
           <span>{refusal ?? (delay ? `${delay.why} ${t('connection.retrying')}` : t('composer.sending'))}</span>
           {refusal === undefined && !inputOf(pending) && (
             <button class="button small" type="button" onClick={() => markFailed(pending, t('composer.notPosted'))}>

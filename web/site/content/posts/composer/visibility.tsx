@@ -21,7 +21,7 @@ export function VisibilityPicker({ draftKey }: { readonly draftKey: string }) {
   if (!hasContent && !isFollowersOnly && draftOf(draftKey).isForFollowers === undefined) return null;
   return (
     <select
-      class={isFollowersOnly ? 'answer-rule readers closed' : 'answer-rule readers'}
+      class={isFollowersOnly ? 'pill-select visibility followers-only' : 'pill-select visibility'}
       aria-label={t('composer.visibility')}
       value={isFollowersOnly ? 'FOLLOWERS' : 'PUBLIC'}
       onChange={(event) => saveDraft(draftKey, { isForFollowers: event.currentTarget.value === 'FOLLOWERS' })}
@@ -35,7 +35,7 @@ export function VisibilityPicker({ draftKey }: { readonly draftKey: string }) {
 export function VisibilityNote({ draftKey }: { readonly draftKey: string }) {
   if (!isForFollowers(draftKey) || isEmpty(draftOf(draftKey))) return null;
   return (
-    <p class="readers-note">
+    <p class="visibility-note">
       {t('composer.followersOnlyHint')} {!viewer.value?.locked && t('privateAccount.off')}
     </p>
   );

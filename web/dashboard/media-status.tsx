@@ -3,9 +3,9 @@ import type { PictureStatus } from './metrics.ts';
 import { formatNumber, formatBytes } from './format.ts';
 
 /** Shows the number of stored images, and whether the media store is available. */
-export function Pictures({ stored, store, away: storeError }: PictureStatus) {
+export function MediaStatus({ stored, store, away: storeError }: PictureStatus) {
   return (
-    <section class="card pictures">
+    <section class="card media-status">
       <h2>{t('media.images')}</h2>
       {stored && (
         <p>
@@ -17,7 +17,7 @@ export function Pictures({ stored, store, away: storeError }: PictureStatus) {
       )}
       <p class="soft">{store ? <bdi translate={false}>{store}</bdi> : t('dashboard.media.disabled')}</p>
       {storeError !== null && (
-        <p class="away">
+        <p class="store-error">
           <b>{t('dashboard.media.unavailable')}</b> {storeError}
         </p>
       )}

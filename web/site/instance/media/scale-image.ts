@@ -1,5 +1,5 @@
 /** The server's limit on the size of a file. */
-export const pictureBytesMax = 16 * 1024 * 1024;
+export const imageBytesMax = 16 * 1024 * 1024;
 /** The lowest of the server's limits on pixels, and the number of pixels that it keeps. */
 const pixelsMax = 25_000_000;
 const pixelsKept = 3_840 * 2_160;
@@ -9,15 +9,15 @@ const scalableBytesMax = 128 * 1024 * 1024;
 /** GIF and WebP are left alone, since a canvas would lose their animation. */
 export const isScalable = ({ type, size }: Blob): boolean => /^image\/(jpeg|png|avif)$/.test(type) && size <= scalableBytesMax;
 
-/** Scales down a picture that the server might refuse. Other pictures are returned unchanged, so that they are compressed only once. */
-export async function scalePicture(file: Blob): Promise<Blob> {
+/** Scales down an image that the server might reject. Other images are returned unchanged, so that they are compressed only once. */
+export async function scaleImage(file: Blob): Promise<Blob> {
   if (!isScalable(file) || (await isAnimatedPng(file))) return file;
   const image = new Image();
   image.src = URL.createObjectURL(file);
   try {
     await new Promise((resolve) => ['load', 'error'].forEach((type) => image.addEventListener(type, resolve)));
     const pixels = image.naturalWidth * image.naturalHeight;
-    if (pixels === 0 || (pixels <= pixelsMax && file.size <= pictureBytesMax)) return file;
+    if (pixels === 0 || (pixels <= pixelsMax && file.size <= imageBytesMax)) return file;
     const type = file.type === 'image/jpeg' ? file.type : 'image/webp';
     return (await redraw(image, Math.min(1, Math.sqrt(pixelsKept / pixels)), type)) ?? file;
   } finally {

@@ -1,11 +1,11 @@
 import { to } from '../../../base/urls.ts';
 import { ApiError, sessionEnded, token, unreachable } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { pictureBytesMax, scalePicture } from './scale-picture.ts';
+import { imageBytesMax, scaleImage } from './scale-image.ts';
 import type { ServerMessage } from '../../../../src/i18n/server-message.ts';
 
 /** When a file input accepts only these types, iOS converts HEIC photos to JPEG. */
-export const pictureTypes = ['image/jpeg', 'image/png', 'image/webp', 'image/gif', 'image/avif'];
+export const imageTypes = ['image/jpeg', 'image/png', 'image/webp', 'image/gif', 'image/avif'];
 
 export const tooLarge = t('media.tooLarge');
 
@@ -20,10 +20,10 @@ interface UploadOptions {
 }
 
 /** Uploads an image without retrying, and returns its id. @throws {ApiError} */
-export async function sendPicture(chosen: Blob, { purpose = 'post', onProgress, signal }: UploadOptions): Promise<string> {
-  const file = await scalePicture(chosen);
+export async function sendImage(chosen: Blob, { purpose = 'post', onProgress, signal }: UploadOptions): Promise<string> {
+  const file = await scaleImage(chosen);
   // Check the size first, so that a long upload does not end in a rejection.
-  if (file.size > pictureBytesMax) throw new ApiError(tooLarge, 'TOO_LARGE');
+  if (file.size > imageBytesMax) throw new ApiError(tooLarge, 'TOO_LARGE');
   if (signal.aborted) throw unreachable();
   const requestToken = token.peek();
   const form = new FormData();

@@ -2,28 +2,28 @@ import { computed } from '@preact/signals';
 import { t } from '../../../base/texts.ts';
 import { saveFile } from './files.ts';
 import { newCommandId } from '../../model/mutate.ts';
-import { isScalable, pictureBytesMax } from './scale-picture.ts';
-import { tooLarge } from './send-picture.ts';
+import { isScalable, imageBytesMax } from './scale-image.ts';
+import { tooLarge } from './send-image.ts';
 import { keepOnlyUploads, upload } from './uploads.ts';
 import { drafts, draftOf, saveDraft } from '../../model/drafts.ts';
 import type { Draft } from '../../model/drafts.ts';
 import type { PendingPost } from '../../model/outbox.ts';
 import { pendingPosts } from '../../model/outbox.ts';
 
-const picturesMax = 4;
+const imagesMax = 4;
 
-/** Adds pictures to a draft and starts uploading them. Returns a message if some were left out. */
+/** Adds images to a draft and starts uploading them. Returns a message if some were left out. */
 export function attach(draftKey: string, files: readonly File[], existingCount = 0): string | undefined {
   const { pictures = [] } = draftOf(draftKey);
-  const fitting = files.filter((file) => file.size <= pictureBytesMax || isScalable(file));
-  const added = fitting.slice(0, picturesMax - existingCount - pictures.length).map((file) => {
+  const fitting = files.filter((file) => file.size <= imageBytesMax || isScalable(file));
+  const added = fitting.slice(0, imagesMax - existingCount - pictures.length).map((file) => {
     const key = newCommandId();
     saveFile(key, file);
     void upload(key);
     return { key, description: '' };
   });
   saveDraft(draftKey, { pictures: [...pictures, ...added] });
-  if (added.length < fitting.length) return t('media.tooMany', { max: picturesMax });
+  if (added.length < fitting.length) return t('media.tooMany', { max: imagesMax });
   return fitting.length < files.length ? tooLarge : undefined;
 }
 
@@ -31,6 +31,6 @@ export function keysOf({ pictures = [] }: PendingPost | Draft): string[] {
   return pictures.map(({ key }) => key);
 }
 
-// A picture is stored while a draft or pending post uses it. The keys are joined so that the signal does not change on every keystroke.
+// An image is stored while a draft or pending post uses it. The keys are joined so that the signal does not change on every keystroke.
 const attached = computed(() => [...Object.values(drafts.value), ...pendingPosts.value].flatMap(keysOf).join());
 attached.subscribe(() => keepOnlyUploads((key) => attached.peek().includes(key)));
