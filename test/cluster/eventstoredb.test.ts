@@ -404,7 +404,7 @@ describe('a log in EventStoreDB', () => {
       () => ({ url: 'http://admin:secret@127.0.0.1' }),
       /the EventStoreDB URL is invalid: use esdb:\/\/user:password@host/,
     ],
-    ['a URL that suppresses append errors', () => ({ url: `${double.url}&throwOnAppendFailure=false` }), /leave it out/],
+    ['a URL that suppresses append errors', () => ({ url: `${double.url}&throwOnAppendFailure=false` }), /remove that parameter/],
     [
       'an unreachable server',
       () => ({ url: 'esdb://127.0.0.1:1?tls=false' }),

@@ -33,7 +33,7 @@ import type { PendingCommand } from './pending-command.ts';
 // original result. Otherwise the first append may still arrive late, but the command cannot be applied twice: once any other append
 // succeeds, the head that the late append expects is out of date.
 //
-// Queued commands share one append where possible (see `decide.ts`). If that fails, the actor executes them one at a time.
+// Queued commands share one append where possible (see `command-batch.ts`). If that fails, the actor executes them one at a time.
 
 export interface ActorPorts extends ActorStreamPorts {
   readonly clock: Clock;
