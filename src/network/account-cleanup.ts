@@ -23,14 +23,14 @@ interface UndoRow {
 }
 
 /** Selects the user's reactions, and other users' reactions to the user's oldest posts. */
-const reactions = (type: string, table: string) =>
+const selectReactions = (type: string, table: string) =>
   ['user_id = $1', 'post_id in (select id from oldest)']
     .map(
-      (which) => `(select '${type}', user_id, post_id, (select author_id from schema.posts where id = post_id)
-        from schema.${table} where ${which} limit ${rowsPerStep})`,
+      (condition) => `(select '${type}', user_id, post_id, (select author_id from schema.posts where id = post_id)
+        from schema.${table} where ${condition} limit ${rowsPerStep})`,
     )
     .join(' union ');
-const relations = (type: string, table: string, from: string, to: string) =>
+const selectRelations = (type: string, table: string, from: string, to: string) =>
   [from, to]
     .map((column) => `(select '${type}', ${from}, ${to}, null::uuid from schema.${table} where ${column} = $1 limit ${rowsPerStep})`)
     .join(' union ');
@@ -42,19 +42,19 @@ const selectRowsToUndo = `
     (select 'PostDeleted' as type, $1::uuid as user_id, id as about, null::uuid as author_id from oldest
       where ${['likes', 'reposts', 'bookmarks'].map((table) => `not exists (select from schema.${table} where post_id = id)`).join(' and ')}
       and not exists (select from schema.notifications where about = id and kind not in ('REPLY', 'CONVERSATION', 'QUOTE')))
-    union ${reactions('PostUnliked', 'likes')}
-    union ${reactions('RepostUndone', 'reposts')}
-    union ${reactions('BookmarkRemoved', 'bookmarks')}
-    union ${relations('UserUnfollowed', 'follows', 'follower', 'followee')}
-    union ${relations('UserUnfollowed', 'follow_requests', 'follower', 'followee')}
-    union ${relations('UserUnblocked', 'blocks', 'blocker', 'blocked')}
-    union ${relations('UserUnmuted', 'mutes', 'muter', 'muted')}
+    union ${selectReactions('PostUnliked', 'likes')}
+    union ${selectReactions('RepostUndone', 'reposts')}
+    union ${selectReactions('BookmarkRemoved', 'bookmarks')}
+    union ${selectRelations('UserUnfollowed', 'follows', 'follower', 'followee')}
+    union ${selectRelations('UserUnfollowed', 'follow_requests', 'follower', 'followee')}
+    union ${selectRelations('UserUnblocked', 'blocks', 'blocker', 'blocked')}
+    union ${selectRelations('UserUnmuted', 'mutes', 'muter', 'muted')}
   ) rows limit ${rowsPerStep}`;
 
 const deleteSomeNotifications = `delete from schema.notifications where ctid = any(array(
   select ctid from schema.notifications where recipient = $1 limit ${rowsPerStep})) returning 1`;
 
-function eventOf({ type, about, author_id: authorId }: UndoRow): UserEvent {
+function toUndoEvent({ type, about, author_id: authorId }: UndoRow): UserEvent {
   const post = { postId: about as PostId, authorId: authorId! };
   const other = about as UserId;
   if (type === 'UserUnfollowed') return { type, followeeId: other };
@@ -86,7 +86,7 @@ export function accountCleanup(tables: readonly Table[]): CleanUp {
       if (first === undefined) return false;
       const { user_id: user, place } = first;
       const rows = await query<UndoRow>('rows of leaving', selectRowsToUndo, user);
-      const events = rows.map((row) => ({ event: eventOf(row), about: { user: row.user_id, time: 0, place: Number(place) } }));
+      const events = rows.map((row) => ({ event: toUndoEvent(row), about: { user: row.user_id, time: 0, place: Number(place) } }));
       await applyRemovals(session, schema, tables, events);
       // Pipeline this statement instead of waiting for its result, to avoid delaying other users' events.
       if (rows.length > 0) await runAll(session, [statement('notifications of leaving', deleteSomeNotifications, user)]);

@@ -8,7 +8,7 @@ import type { DeclaredConcern } from './model/feature.ts';
 const concerns = features.flatMap(({ commands = [] }) => commands);
 
 /** Contains only what is needed to decide commands. It has no names, post text or password hashes. */
-export type UserState = ActorState & AllOf<DeclaredConcern['initial']>;
-type AllOf<Union> = (Union extends unknown ? (each: Union) => void : never) extends (all: infer All) => void ? All : never;
+export type UserState = ActorState & UnionToIntersection<DeclaredConcern['initial']>;
+type UnionToIntersection<Union> = (Union extends unknown ? (each: Union) => void : never) extends (all: infer All) => void ? All : never;
 
 export const decider = deciderOf<UserState>(concerns.map(enforceRateLimits), checkAccountStatus);

@@ -7,7 +7,7 @@ import type { GatewayServices } from '../gateway/context.ts';
 import { noSiblings } from '../gateway/siblings.ts';
 import { subscribeActivity } from '../meters/activity-reports.ts';
 import { decider } from '../network/commands.ts';
-import { startEndingPolls } from '../network/content/polls/expiry.ts';
+import { startPollExpiry } from '../network/content/polls/expiry.ts';
 import { ThreadWatchers } from '../network/content/threads/watchers.ts';
 import { createReadMarkers } from '../network/feeds/notifications/read-markers.ts';
 import { PopularityCache } from '../network/feeds/search/popular.ts';
@@ -125,7 +125,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
     stack.push('registration mode', await startRegistrationSync(services.registrationMode, ports));
     stack.push('default visibility migration', startVisibilityMigration(services));
     stack.push('mute expiry', startMuteExpiry(services));
-    stack.push('poll expiry', startEndingPolls(services));
+    stack.push('poll expiry', startPollExpiry(services));
     stack.push('moderation action expiry', startMeasureExpiry(services));
   }
   // Initialize the series to 0, because a Prometheus rate would otherwise miss the first increment.

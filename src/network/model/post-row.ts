@@ -45,7 +45,7 @@ export interface PostCounts {
   readonly likeCount: number;
 }
 
-export interface CountsOfPost {
+export interface PostAndAuthorCounts {
   readonly post: PostCounts;
   readonly author: UserCounts;
 }

@@ -1,6 +1,6 @@
 import { isStorable } from '../../actors/decider.ts';
 import { limits } from '../../config/limits.ts';
-import { rejectionOfPostText } from '../../network/content/posts/text-rules.ts';
+import { postTextRejection } from '../../network/content/posts/text-rules.ts';
 import type { PostDetails } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import type { LeftOut } from './left-out.ts';
@@ -188,7 +188,7 @@ function parseRow(row: Row, file: PostsTable): Post | string | undefined {
 /** Returns an error message if the text is not a valid post. */
 function validatePostText(text: string): string | undefined {
   if (!isStorable(text)) return 'the post contains a NUL character or an incomplete emoji (an unpaired surrogate)';
-  const rejection = rejectionOfPostText(text);
+  const rejection = postTextRejection(text);
   if (rejection === undefined) return undefined;
   return rejection === 'post-empty'
     ? 'the post has no visible characters'

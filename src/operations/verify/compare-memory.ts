@@ -2,7 +2,7 @@ import { getHeapStatistics } from 'node:v8';
 import { live as schema } from '../../network/model/live-schema.ts';
 import { entriesPerOwnerMax } from '../../network/feeds/timelines/memory/entry-lists.ts';
 import { loadTimelineIndex } from '../../network/feeds/timelines/memory/load.ts';
-import type { RowsOf } from '../../network/feeds/timelines/memory/load.ts';
+import type { TableSource } from '../../network/feeds/timelines/memory/load.ts';
 import type { IndexedPage } from '../../network/feeds/timelines/memory/pages.ts';
 import { limits } from '../../config/limits.ts';
 import { readHomeTimeline } from '../../network/feeds/timelines/home.ts';
@@ -50,7 +50,7 @@ export async function compareMemory(
 }
 
 /** Loads only the rows that these viewers' pages need, so that memory use does not grow with the site. */
-function rowsFor(viewers: readonly Viewer[]): RowsOf {
+function rowsFor(viewers: readonly Viewer[]): TableSource {
   const ids = `'{${viewers.map(({ id }) => id).join()}}'::uuid[]`;
   const owners = `select unnest(${ids}) union select followee from ${schema}.follows where follower = any(${ids})`;
   const shown = `${owners}

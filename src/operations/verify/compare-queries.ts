@@ -5,7 +5,7 @@ import type { Position } from '../../events/position.ts';
 import { limits } from '../../config/limits.ts';
 import { readUserLists } from '../../network/graph/relationships/user-lists.ts';
 import { readNotifications } from '../../network/feeds/notifications/queries.ts';
-import { termsOfPost, wordsOfUser } from '../../network/feeds/search/tables.ts';
+import { postTermsSql, userWordsSql } from '../../network/feeds/search/tables.ts';
 import { readHomeTimeline } from '../../network/feeds/timelines/home.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import { checkFollowersOnlyPosts } from './followers-only-check.ts';
@@ -121,13 +121,13 @@ async function compareLists({ live, rebuilt, log, findings }: Comparison, viewer
 
 async function compareSearch({ live, rebuilt, findings }: Comparison): Promise<void> {
   const indexes = [
-    ['posts', `${networkProjection.schema}.post_words`, 'words || poll_words', `${termsOfPost} @> $1::text[]`],
-    ['imported posts', `${networkProjection.schema}.history_words`, 'words || poll_words', `${termsOfPost} @> $1::text[]`],
+    ['posts', `${networkProjection.schema}.post_words`, 'words || poll_words', `${postTermsSql} @> $1::text[]`],
+    ['imported posts', `${networkProjection.schema}.history_words`, 'words || poll_words', `${postTermsSql} @> $1::text[]`],
     [
       'people',
       `${networkProjection.schema}.user_words`,
       'handle_words || name_words',
-      `${wordsOfUser} @@ array_to_tsvector($1::text[])::text::tsquery`,
+      `${userWordsSql} @@ array_to_tsvector($1::text[])::text::tsquery`,
     ],
   ] as const;
   let searched = 0;

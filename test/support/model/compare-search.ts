@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
-import { partsOfName, wordsOfUser } from '../../../src/network/feeds/search/tables.ts';
+import { splitName, userWordsSql } from '../../../src/network/feeds/search/tables.ts';
 import { authorWord } from '../../../src/network/feeds/search/terms.ts';
 import { textArray } from '../../../src/projections/postgres/database.ts';
 import { wordsOf } from '../../../src/text/search-words.ts';
@@ -20,7 +20,7 @@ export async function compareSearch({ session, findings, signal }: CompareContex
   const userWords = createWordSample();
   for await (const { handle, name } of rowsOf<UserTexts, 'id'>(session, 'users', 'id, handle, name', ['id'], signal))
     // A deleted account has no name any more.
-    if (name !== '') userWords.add(new Set([...partsOfName(handle), ...partsOfName(name)]));
+    if (name !== '') userWords.add(new Set([...splitName(handle), ...splitName(name)]));
 
   const compare = async (what: string, { counts }: WordSample, found: string) => {
     for (const [word, count] of counts) {
@@ -30,7 +30,7 @@ export async function compareSearch({ session, findings, signal }: CompareContex
     }
   };
   await compare('posts', postWords, 'network5.post_words where words @> $1::text[]');
-  await compare('people', userWords, `network5.user_words where ${wordsOfUser} @@ array_to_tsvector($1::text[])::text::tsquery`);
+  await compare('people', userWords, `network5.user_words where ${userWordsSql} @@ array_to_tsvector($1::text[])::text::tsquery`);
   findings.checked('read models', { 'words searched': postWords.counts.size + userWords.counts.size });
 }
 

@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import { comparePositions, toNumericId, parseNumericId } from '../../../events/position.ts';
 import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
 import { getNotification, getReadMarker, listNotifications, markNotificationsRead } from '../../../network/feeds/notifications/service.ts';
-import { typeOfKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
+import { mastodonTypeByKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import { appStateOf } from '../../../network/identity/oauth/app-state.ts';
 import { changePrivacySettings, getPrivacySettings } from '../../../network/identity/privacy/service.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
@@ -53,7 +53,7 @@ const serialize = (row: NotificationSource, context: Context) =>
 async function readerOf({ params, context }: Call): Promise<Reader<NotificationSource>> {
   const { logId } = context.services;
   const [only, except, from] = [params.list('types'), params.list('exclude_types'), params.text('account_id')];
-  const types = Object.values(typeOfKind).filter((type) => (only.length === 0 || only.includes(type)) && !except.includes(type));
+  const types = Object.values(mastodonTypeByKind).filter((type) => (only.length === 0 || only.includes(type)) && !except.includes(type));
   const [dismissed, actor] = await Promise.all([dismissals.read(context), from === undefined ? undefined : userAt(from, context)]);
   if (types.length === 0 || actor === null) return mergeReaders([]);
   const list = types.every((type) => type === 'mention') ? 'MENTIONS' : 'ALL';
@@ -62,7 +62,7 @@ async function readerOf({ params, context }: Call): Promise<Reader<NotificationS
   const read = filterReader(
     mergeReaders<NotificationSource>([...readers, ...(types.includes('mention') ? [notifyingMessages(context)] : [])]),
     (row) => {
-      const [matchesType, by] = 'sender' in row ? [true, row.sender] : [types.includes(typeOfKind[row.kind]), row.actor];
+      const [matchesType, by] = 'sender' in row ? [true, row.sender] : [types.includes(mastodonTypeByKind[row.kind]), row.actor];
       return matchesType && (!actor || actor.id === by.id) && !dismissed.has(toNumericId(row.position));
     },
   );

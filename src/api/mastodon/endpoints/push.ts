@@ -1,5 +1,5 @@
 import { sealAccessToken } from '../../../network/feeds/web-push/apps/access-token.ts';
-import { typeOfKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
+import { mastodonTypeByKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import { getAppSubscription, replaceSealedToken, subscribeToPush, unsubscribeFromPush } from '../../../network/feeds/web-push/service.ts';
 import type { AppAlerts } from '../../../network/feeds/web-push/subscriptions.ts';
 import type { Context } from '../../../network/model/context.ts';
@@ -9,7 +9,7 @@ import { bearerOf } from '../transport/bearer.ts';
 import type { Params } from '../transport/params.ts';
 import { orNotFound, invalid } from '../transport/errors.ts';
 
-const types = [...new Set(Object.values(typeOfKind))];
+const types = [...new Set(Object.values(mastodonTypeByKind))];
 /** Apps enable every Mastodon alert type. The response reports these as disabled. */
 const unsupportedTypes = ['status', 'admin.sign_up', 'admin.report'];
 const policies = ['all', 'followed', 'follower', 'none'] as const;

@@ -2,7 +2,7 @@ import { toNumericId } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
 import { accountOf } from './account.ts';
-import { typeOfKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
+import { mastodonTypeByKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import { originalOf } from './status.ts';
 import { timeOf } from './time.ts';
 
@@ -15,5 +15,5 @@ export async function notificationOf({ position, kind, createdAt, actor, postId 
   const id = toNumericId(position);
   return status === null
     ? null
-    : { id, type: typeOfKind[kind], created_at: timeOf(createdAt), group_key: `ungrouped-${id}`, account, status };
+    : { id, type: mastodonTypeByKind[kind], created_at: timeOf(createdAt), group_key: `ungrouped-${id}`, account, status };
 }

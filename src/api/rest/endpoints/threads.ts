@@ -3,7 +3,7 @@ import { parseReplyRule } from '../../../network/content/threads/events.ts';
 import type { ReplyRule } from '../../../network/content/threads/events.ts';
 import type { ThreadLine } from '../../../network/content/threads/lines.ts';
 import { hideReply, unhideReply } from '../../../network/content/threads/service/hide.ts';
-import { getPostOfLine, listDescendantLines } from '../../../network/content/threads/service/read.ts';
+import { getLinePost, listDescendantLines } from '../../../network/content/threads/service/read.ts';
 import { setReplyRule } from '../../../network/content/threads/service/settings.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { waitForAtLeast } from '../../../network/model/read-your-writes.ts';
@@ -75,6 +75,6 @@ function changeHidden(method: 'POST' | 'DELETE', change: typeof hideReply, descr
 
 async function formatLine(context: Context, line: ThreadLine): Promise<object> {
   const { id, parentId, deleted, hidden } = line;
-  const post = await getPostOfLine(context, line);
+  const post = await getLinePost(context, line);
   return { tweet_id: id, ...(post && { answer: formatTweet(context, post) }), in_reply_to: parentId, deleted, hidden };
 }

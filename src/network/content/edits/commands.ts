@@ -3,13 +3,13 @@ import type { EventHandlers, CommandDefinition } from '../../../actors/decider.t
 import { limits } from '../../../config/limits.ts';
 import type { PollsState } from '../polls/commands.ts';
 import { parseDetails } from '../posts/commands.ts';
-import { rejectionOfHistoryText, rejectionOfPostText } from '../posts/text-rules.ts';
+import { importedTextRejection, postTextRejection } from '../posts/text-rules.ts';
 import type { PostsState } from '../posts/commands.ts';
 import { isPostHistory } from '../posts/history.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostEdited } from './events.ts';
-import { chargesOfPost } from '../posts/charges.ts';
+import { postCharges } from '../posts/charges.ts';
 
 // Actors do not store the text of posts. The gateway builds the new version from the latest one, and the actor uses the edit number to
 // check that no other edit came in between.
@@ -37,7 +37,7 @@ const rejections = ['post-not-found', 'post-empty', 'post-too-long', 'too-many-e
 
 const editPost: CommandDefinition<EditPost, EditsState & PostsState & PollsState, (typeof rejections)[number]> = {
   type: 'EditPost',
-  rateLimit: { charges: ({ text, formerHandles }, author, namespace) => chargesOfPost({ text, formerHandles }, author, namespace) },
+  rateLimit: { charges: ({ text, formerHandles }, author, namespace) => postCharges({ text, formerHandles }, author, namespace) },
   format: 6,
   newerFormat: ({ details, history }) => (details.poll ?? history) && 7,
   parse(body) {
@@ -69,7 +69,7 @@ const editPost: CommandDefinition<EditPost, EditsState & PostsState & PollsState
     if (number !== (state.editCounts?.[postId] ?? 0) + 1) return reject('edited-meanwhile');
     if (changesNothing) return accept();
     if (details.poll && (isPollOver || !state.openPolls?.has(postId))) return reject('poll-ended');
-    const rejection = history || keepsText ? rejectionOfHistoryText(text) : rejectionOfPostText(text);
+    const rejection = history || keepsText ? importedTextRejection(text) : postTextRejection(text);
     if (rejection !== undefined && !(rejection === 'post-empty' && details.media)) return reject(rejection);
     return number > limits.editsMax
       ? reject('too-many-edits')

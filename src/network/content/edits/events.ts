@@ -85,4 +85,4 @@ export function rowAfterEdit(before: PostRow, { text, details, number, history }
 }
 
 /** The events after which clients need to reload a post. */
-export const changesPost: readonly EventType[] = ['PostEdited', 'QuoteRevoked', 'PollEnded'];
+export const postChangeEventTypes: readonly EventType[] = ['PostEdited', 'QuoteRevoked', 'PollEnded'];

@@ -15,7 +15,7 @@ export async function findLastEdited(db: Queryable, count: number): Promise<Post
 }
 
 /** Returns the `viewers` who have the post in their home timeline: they, or someone they follow, wrote or reposted it. */
-export async function findHomesWith(db: Queryable, post: PostId, viewers: readonly UserId[]): Promise<UserId[]> {
+export async function findViewersWithPostInHome(db: Queryable, post: PostId, viewers: readonly UserId[]): Promise<UserId[]> {
   const found = await db.query<{ id: UserId }>({
     name: 'homes-with',
     text: `select viewer.id from unnest($2::uuid[]) as viewer (id) join ${live}.posts on posts.id = $1

@@ -34,10 +34,10 @@ export async function readVersions(
       order by place desc limit $2`,
     values: [post, count, before],
   });
-  return (await Promise.all(found.map(({ place }) => versionAt(sources, place)))).filter((version) => version !== undefined);
+  return (await Promise.all(found.map(({ place }) => readVersionAt(sources, place)))).filter((version) => version !== undefined);
 }
 
-async function versionAt({ evidenceLog: log }: Sources, place: string): Promise<Version | undefined> {
+async function readVersionAt({ evidenceLog: log }: Sources, place: string): Promise<Version | undefined> {
   const position = unpackPosition(log.id, place);
   const commit = await log.commitAt(position);
   const event = commit?.events[position.index];
@@ -51,8 +51,8 @@ async function versionAt({ evidenceLog: log }: Sources, place: string): Promise<
 
 /** Fills in the poll of the edits that left it unchanged. `versions` are ordered newest first. */
 export function withPolls(versions: readonly Version[]): Version[] {
-  return versions.map((version, at) => {
-    const poll = versions.slice(at).find((each) => each.poll)?.poll;
+  return versions.map((version, index) => {
+    const poll = versions.slice(index).find((each) => each.poll)?.poll;
     return poll ? { ...version, poll } : version;
   });
 }

@@ -15,7 +15,7 @@ export interface PostChange {
   readonly postId: PostId;
   loaded: boolean;
   isRemoved: boolean;
-  /** The value of the Subscription field with this name. */
+  /** The loaded post. GraphQL resolves the `postChanges` subscription field from this property. */
   postChanges?: PostRow;
 }
 
@@ -69,7 +69,7 @@ export class PostWatchers {
     this.streams.add(stream);
     if (!ids && viewer) this.#homes.set(stream, viewer);
     for (const id of watched) this.#byPost.add(id, stream);
-    stream.begin(watched.filter((id) => this.#recent.has(id)).map(changeOf));
+    stream.begin(watched.filter((id) => this.#recent.has(id)).map(toPostChange));
     return stream;
   }
 
@@ -78,10 +78,10 @@ export class PostWatchers {
     for (const postId of new Set(changed)) {
       this.#recent.delete(postId);
       if (this.#recent.add(postId).size > recentMax) this.#recent.delete(this.#recent.values().next().value!);
-      for (const stream of this.#byPost.get(postId)) stream.push(changeOf(postId));
+      for (const stream of this.#byPost.get(postId)) stream.push(toPostChange(postId));
       if (this.#homes.size === 0) continue;
       const viewers = new Set(await this.#ports.readModel.homesWith(postId, [...this.#homes.values()]));
-      for (const [stream, viewer] of this.#homes) if (viewers.has(viewer)) stream.push(changeOf(postId));
+      for (const [stream, viewer] of this.#homes) if (viewers.has(viewer)) stream.push(toPostChange(postId));
     }
   }
 
@@ -97,4 +97,4 @@ export class PostWatchers {
   }
 }
 
-const changeOf = (postId: PostId): PostChange => ({ postId, loaded: false, isRemoved: false });
+const toPostChange = (postId: PostId): PostChange => ({ postId, loaded: false, isRemoved: false });

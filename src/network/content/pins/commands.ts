@@ -14,9 +14,9 @@ interface PinsState {
 type Pin<Type> = { readonly type: Type; readonly postId: PostId };
 
 const rejections = ['cannot-pin-others', 'too-many-pins', 'post-not-found'] as const;
-type Entry<Type extends string> = CommandDefinition<Pin<Type>, PinsState & PostsState, (typeof rejections)[number]>;
+type PinCommandDefinition<Type extends string> = CommandDefinition<Pin<Type>, PinsState & PostsState, (typeof rejections)[number]>;
 
-function entry<const Type extends string>(type: Type, decide: Entry<Type>['decide']): Entry<Type> {
+function definePinCommand<const Type extends string>(type: Type, decide: PinCommandDefinition<Type>['decide']): PinCommandDefinition<Type> {
   return {
     type,
     format: 6,
@@ -31,14 +31,14 @@ function entry<const Type extends string>(type: Type, decide: Entry<Type>['decid
   };
 }
 
-const pinPost = entry('PinPost', ({ postId }, state) => {
+const pinPost = definePinCommand('PinPost', ({ postId }, state) => {
   if (state.deletedPosts?.has(postId)) return reject('post-not-found');
   if (!state.posts?.has(postId)) return reject('cannot-pin-others');
   if (state.pins?.has(postId)) return accept();
   return (state.pins?.size ?? 0) < limits.pinsMax ? accept({ type: 'PostPinned', postId }) : reject('too-many-pins');
 });
 
-const unpinPost = entry('UnpinPost', ({ postId }, state) =>
+const unpinPost = definePinCommand('UnpinPost', ({ postId }, state) =>
   state.pins?.has(postId) ? accept({ type: 'PostUnpinned', postId }) : accept(),
 );
 

@@ -19,19 +19,19 @@ type Services = Pick<Context['services'], 'clock' | 'cluster'>;
 
 /** Returns the poll after an edit, or undefined if the edit leaves it as it is. @throws BAD_USER_INPUT */
 export function editPoll(poll: Poll, { options, seconds, repeatsDuration }: PollEditInput, services: Services): Poll | undefined {
-  const movesEnd = typeof seconds === 'number' && (!repeatsDuration || isNewDuration(seconds, poll, services));
+  const changesEndTime = typeof seconds === 'number' && (!repeatsDuration || isNewDuration(seconds, poll, services));
   const edited: Poll = {
     ...poll,
-    ...(options && !isDeepStrictEqual(options, poll.options) && { options: reword(poll.options, options) }),
-    ...(movesEnd && parseDuration(seconds, services.clock.now())),
+    ...(options && !isDeepStrictEqual(options, poll.options) && { options: rewordOptions(poll.options, options) }),
+    ...(changesEndTime && parseDuration(seconds, services.clock.now())),
   };
   return isDeepStrictEqual(edited, poll) ? undefined : edited;
 }
 
 /** Votes refer to options by position, so options cannot be added, removed or moved. */
-function reword(before: readonly string[], input: readonly string[]): string[] {
+function rewordOptions(before: readonly string[], input: readonly string[]): string[] {
   const options = parseOptions(input);
-  if (options.length === before.length && options.every((text, at) => text === before[at] || !before.includes(text))) return options;
+  if (options.length === before.length && options.every((text, index) => text === before[index] || !before.includes(text))) return options;
   throw badUserInput(serverMessage('error.pollOptionsFixed'));
 }
 

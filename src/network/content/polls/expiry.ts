@@ -7,7 +7,7 @@ import type { PostId } from '../../model/post-id.ts';
 import { pollSecondsMin } from '../../model/poll.ts';
 
 const firstCheckMs = 5_000;
-const pauseMs = 1_000;
+const delayMsMin = 1_000;
 
 type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'>;
 
@@ -15,7 +15,7 @@ type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'>
  * Starts the job that ends expired polls, and returns a function that stops it. Every gateway runs it; the author's actor ignores
  * duplicates.
  */
-export function startEndingPolls(ports: Ports): () => Promise<void> {
+export function startPollExpiry(ports: Ports): () => Promise<void> {
   const failure = 'could not end expired polls; retrying every minute';
   // The interval is the minimum poll duration, so a poll created between two checks cannot expire before the second.
   return repeat(ports, { firstMs: firstCheckMs, everyMs: pollSecondsMin * 1_000, failure }, (signal) => endDuePolls(ports, signal));
@@ -28,8 +28,8 @@ export async function endDuePolls({ database, commands, clock }: Omit<Ports, 'lo
       where ended is null and not ${isInactive('polls.author_id')} order by ends_at limit 100`,
   });
   for (const { author, postId, due } of open) {
-    if (due > clock.now() || signal.aborted) return Math.max(due - clock.now(), pauseMs);
+    if (due > clock.now() || signal.aborted) return Math.max(due - clock.now(), delayMsMin);
     await commands.send(author, { type: 'EndPoll', postId });
   }
-  return open.length > 0 ? pauseMs : Infinity;
+  return open.length > 0 ? delayMsMin : Infinity;
 }

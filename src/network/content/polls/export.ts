@@ -1,7 +1,7 @@
 import { batchesOf } from '../../model/export/batches.ts';
 import { collectionOf } from '../../model/export/activity-streams.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
-import { urlOf } from '../posts/export-links.ts';
+import { exportedPostUrl } from '../posts/export-links.ts';
 import { live } from '../../model/live-schema.ts';
 import { canViewPost } from '../../visibility/sql.ts';
 import type { Poll } from '../../model/poll.ts';
@@ -15,7 +15,7 @@ const ownVotes = `select votes.place, choices, posts.poll::json, author.handle, 
 
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   yield collectionOf('votes.json', batchesOf<Vote>(source, ownVotes), ({ choices, poll, handle, post_place }) => ({
-    inReplyTo: urlOf(source, handle, post_place),
-    choices: poll.options.filter((_, at) => isChosen(choices, at)),
+    inReplyTo: exportedPostUrl(source, handle, post_place),
+    choices: poll.options.filter((_, index) => isChosen(choices, index)),
   }));
 }

@@ -28,7 +28,7 @@ export interface PollInput {
 }
 
 export function parseChoices(input: readonly number[], { options, multiple }: Poll): number[] {
-  const choices = [...options.keys()].filter((at) => input.includes(at));
+  const choices = [...options.keys()].filter((index) => input.includes(index));
   if (choices.length === input.length && (multiple ? choices.length > 0 : choices.length === 1)) return choices;
   throw badUserInput(
     `"choices" must contain ${multiple ? 'one or more different numbers' : 'one number'} from 0 to ${options.length - 1}.`,

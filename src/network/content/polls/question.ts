@@ -5,7 +5,7 @@ import type { Tally } from './queries.ts';
 
 // Converts polls to and from the ActivityPub `Question` objects that archives contain.
 
-export function questionOf(poll: Poll, tally: Tally): object {
+export function toQuestion(poll: Poll, tally: Tally): object {
   const { options, multiple, endsAt, ended, voterCount } = toPollResults(poll, tally);
   const endTime = new Date(endsAt).toISOString();
   const notes = options.map(({ text, voteCount }) => ({
@@ -17,7 +17,7 @@ export function questionOf(poll: Poll, tally: Tally): object {
 }
 
 /** Returns undefined if there is no poll. The result may fail `isValidPoll`. A poll without an end time ends at `createdAt`. */
-export function pollOfQuestion(
+export function parseQuestion(
   { oneOf, anyOf, endTime, closed, votersCount }: Readonly<Record<string, unknown>>,
   createdAt: number,
 ): Poll | undefined {

@@ -21,9 +21,9 @@ export function toPollResults(
   const countVotes = (matches: (choices: number) => boolean, importedCount = 0) =>
     (ballots ?? []).reduce((sum, ballot) => sum + (matches(ballot.choices) ? ballot.count : 0), importedCount);
   return {
-    options: options.map((text, at) => ({
+    options: options.map((text, index) => ({
       text,
-      voteCount: hidesTotals && !ended ? null : countVotes((choices) => isChosen(choices, at), imported?.votes[at]),
+      voteCount: hidesTotals && !ended ? null : countVotes((choices) => isChosen(choices, index), imported?.votes[index]),
     })),
     multiple: multiple ?? false,
     endsAt,
@@ -31,6 +31,6 @@ export function toPollResults(
     voterCount: countVotes(() => true, imported?.voters),
     // Imported votes precede every edit.
     changedAfterVoting: hasEarlierVotes !== null && (hasEarlierVotes || Boolean(imported?.voters)),
-    viewerChoices: [...options.keys()].filter((at) => isChosen(own, at)),
+    viewerChoices: [...options.keys()].filter((index) => isChosen(own, index)),
   };
 }

@@ -3,7 +3,7 @@ import { readModelTable } from '../../model/table.ts';
 import { rowsIfPostHas } from '../posts/parts.ts';
 import type { PostContent } from '../posts/events.ts';
 
-const versionOf = ({ postId, text, details }: PostContent) => ({
+const toVersionRow = ({ postId, text, details }: PostContent) => ({
   post_id: postId,
   question: hash('sha256', JSON.stringify([text, details?.contentWarning, details?.media?.map(({ id }) => id)]), 'base64url'),
   poll: details?.poll ? JSON.stringify(details.poll) : null,
@@ -23,7 +23,7 @@ export const pollVersions = readModelTable({
     poll: 'text',
   },
   key: ['post_id', 'place'],
-  addedBy: { PostCreated: rowsIfPostHas(['poll'], versionOf), PostEdited: versionOf },
+  addedBy: { PostCreated: rowsIfPostHas(['poll'], toVersionRow), PostEdited: toVersionRow },
   unless: 'not exists (select from schema.polls where polls.post_id = new.post_id)',
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   onAccountDeletion: 'in-batches',
@@ -35,7 +35,7 @@ export const pollBefore = (schema: string, row: string): string => `(
   where earlier.post_id = ${row}.post_id and earlier.place < ${row}.place and earlier.poll is not null order by earlier.place desc limit 1)`;
 
 /** An SQL query for the positions of the edits that changed a poll's question or options. */
-export const rewordingsOf = (schema: string, post: string): string => `
+export const selectRewordings = (schema: string, post: string): string => `
   select place from (
     select *, lag(question) over (order by place) as former_question from ${schema}.poll_versions where post_id = ${post}) edit
   where question <> former_question or edit.poll::jsonb -> 'options' <> ${pollBefore(schema, 'edit')} -> 'options'`;

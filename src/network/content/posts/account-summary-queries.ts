@@ -9,8 +9,8 @@ export interface AccountSummary {
 }
 
 /**
- * `posted_at` ignores followers-only posts. Only this many recent posts are scanned, because a private account may have thousands and no
- * others.
+ * `posted_at` ignores followers-only posts. The scan is limited to this many recent posts, because a private account may have thousands of
+ * posts that are all followers-only.
  */
 const lastPostsMax = 20;
 

@@ -16,7 +16,7 @@ interface ChargedPost {
 }
 
 /** The rate limit charges for a post: one for the post itself, and one for each user it notifies. */
-export function chargesOfPost({ text, inReplyTo, details, formerHandles = [] }: ChargedPost, author: UserId, namespace: string): Charge[] {
+export function postCharges({ text, inReplyTo, details, formerHandles = [] }: ChargedPost, author: UserId, namespace: string): Charge[] {
   // A longer text is rejected anyway.
   const { handles } = entitiesOf(text.slice(0, limits.postBytesMax));
   const addressed = new Set(handles.map((handle) => userIdOf(handle as Handle, namespace)));
@@ -24,7 +24,7 @@ export function chargesOfPost({ text, inReplyTo, details, formerHandles = [] }: 
   for (const other of [inReplyTo, details?.quote]) if (other?.authorId) addressed.add(other.authorId);
   addressed.delete(author);
   const participants = (details?.to ?? []).filter((other) => !addressed.has(other));
-  // A reply to one's own post is aimed at the other participants.
+  // A reply to one's own post is aimed at the other participants, so it is charged as if it addressed them directly.
   const participantCharge = inReplyTo?.authorId === author ? directCharge : bystanderCharge;
   return [
     chargeOf('posts', author),
@@ -34,7 +34,7 @@ export function chargesOfPost({ text, inReplyTo, details, formerHandles = [] }: 
   ];
 }
 
-/** The same reply, without notifications for the recipients of the `dropped` charges. */
+/** Returns a copy of the reply that does not notify the recipients of the `dropped` charges. */
 export function withoutBystanders<Reply extends ChargedPost>(
   reply: Reply,
   dropped: readonly Charge[],

@@ -16,8 +16,8 @@ import { isValidPoll, fingerprintFieldsOfPoll } from '../../model/poll.ts';
 import type { LockState } from '../../graph/follow-requests/commands.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { isWithinMediaLimits } from '../../model/image.ts';
-import { chargesOfPost, withoutBystanders } from './charges.ts';
-import { rejectionOfPostText, rejectionOfHistoryText } from './text-rules.ts';
+import { postCharges, withoutBystanders } from './charges.ts';
+import { postTextRejection, importedTextRejection } from './text-rules.ts';
 
 /** The longest language tag that BCP 47 asks implementations to support. */
 const languageLengthMax = 35;
@@ -46,15 +46,15 @@ export type ImportPost = Omit<CreatePost, 'type'> & { readonly type: 'ImportPost
 export type DeletePost = { readonly type: 'DeletePost'; readonly postId: PostId; readonly authorId: UserId } & OperatorFlag;
 
 const rejections = ['post-not-found', 'not-the-author', 'post-empty', 'post-too-long'] as const;
-type Entry<Command extends { readonly type: string }> = CommandDefinition<
+type PostCommandDefinition<Command extends { readonly type: string }> = CommandDefinition<
   Command,
   PostsState & LockState & { readonly userId: UserId },
   (typeof rejections)[number]
 >;
 
-const createPost: Entry<CreatePost> = {
+const createPost: PostCommandDefinition<CreatePost> = {
   type: 'CreatePost',
-  rateLimit: { charges: chargesOfPost, without: withoutBystanders },
+  rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 3,
   newerFormat: ({ details, closed }) =>
     closed || !isPublicOrUnlisted(details)
@@ -79,15 +79,15 @@ const createPost: Entry<CreatePost> = {
     };
   },
   fingerprintFields({ text, inReplyTo, details }) {
-    const plain = [text, inReplyTo?.postId ?? null];
+    const baseFields = [text, inReplyTo?.postId ?? null];
     // `to` comes from a lookup, and may differ in a retry.
-    if (details === undefined || Object.keys(details).join() === 'to') return plain;
+    if (details === undefined || Object.keys(details).join() === 'to') return baseFields;
     const { contentWarning = null, sensitive = null, language = null, visibility = null } = details;
     const images = details.media?.map(({ id, description = null, focus }) => [id, description, focus?.x ?? null, focus?.y ?? null]) ?? [];
-    const more = [details.answers, details.quote?.postId, details.poll && fingerprintFieldsOfPoll(details.poll)].filter(
+    const optionalFields = [details.answers, details.quote?.postId, details.poll && fingerprintFieldsOfPoll(details.poll)].filter(
       (each) => each !== undefined,
     );
-    return [...plain, contentWarning, sensitive, language, visibility, ...images, ...more];
+    return [...baseFields, contentWarning, sensitive, language, visibility, ...images, ...optionalFields];
   },
   conflictKey: ({ postId }) => postId,
   decide: (command, state) => decidePost(command, state),
@@ -95,7 +95,7 @@ const createPost: Entry<CreatePost> = {
   replyFields: ({ postId }, recorded) => ({ postId: recorded.find((event) => event.type === 'PostCreated')?.postId ?? postId }),
 };
 
-const importPost: Entry<ImportPost> = {
+const importPost: PostCommandDefinition<ImportPost> = {
   type: 'ImportPost',
   format: 7,
   parse(body) {
@@ -110,14 +110,14 @@ const importPost: Entry<ImportPost> = {
 };
 
 function decidePost(
-  { postId, text, inReplyTo, details: given, closed, quotesNothing }: CreatePost | ImportPost,
+  { postId, text, inReplyTo, details: requestedDetails, closed, quotesNothing }: CreatePost | ImportPost,
   state: PostsState & LockState,
   history?: PostHistory,
-): ReturnType<Entry<CreatePost>['decide']> {
+): ReturnType<PostCommandDefinition<CreatePost>['decide']> {
   if (quotesNothing) return reject('post-not-found');
-  const details: PostDetails | undefined = (closed ?? state.locked) ? { visibility: 'followers', ...given } : given;
+  const details: PostDetails | undefined = (closed ?? state.locked) ? { visibility: 'followers', ...requestedDetails } : requestedDetails;
   if (inReplyTo !== undefined && inReplyTo.authorId === undefined) return reject('post-not-found');
-  const rejection = history ? rejectionOfHistoryText(text) : rejectionOfPostText(text);
+  const rejection = history ? importedTextRejection(text) : postTextRejection(text);
   if (rejection !== undefined && !(rejection === 'post-empty' && details?.media)) return reject(rejection);
   // A restarted import sends the same post ids again, possibly after the actor's deduplication window has passed.
   if (state.posts?.has(postId) || state.deletedPosts?.has(postId)) return accept();
@@ -132,7 +132,7 @@ function decidePost(
   });
 }
 
-const deletePost: Entry<DeletePost> = {
+const deletePost: PostCommandDefinition<DeletePost> = {
   type: 'DeletePost',
   rateLimit: 'unlimited',
   format: 3,

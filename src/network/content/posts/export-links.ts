@@ -14,10 +14,10 @@ export interface ExportedAction {
 export const visiblePosts = `(${live}.posts other join ${live}.users author on author.id = other.author_id and ${canViewPost('$1', 'other')})`;
 export const otherColumns = 'author.handle as other_handle, other.place as other_place';
 
-export const actionsIn = (table: string, time = 'mark.reacted_at') => `select mark.place, ${time}::float8 as time, ${otherColumns}
+export const selectActions = (table: string, time = 'mark.reacted_at') => `select mark.place, ${time}::float8 as time, ${otherColumns}
   from ${live}.${table} mark join ${visiblePosts} on other.id = mark.post_id where mark.user_id = $1`;
 
-export const urlOf = ({ publicUrl, logId }: ExportSource, handle: string, place: string) =>
+export const exportedPostUrl = ({ publicUrl, logId }: ExportSource, handle: string, place: string) =>
   `${publicUrl}/@${handle}/${toNumericId(unpackPosition(logId, place))}`;
-export const otherUrlOf = (source: ExportSource, entry: ExportedAction) =>
-  entry.other_place && urlOf(source, entry.other_handle!, entry.other_place);
+export const targetPostUrl = (source: ExportSource, entry: ExportedAction) =>
+  entry.other_place && exportedPostUrl(source, entry.other_handle!, entry.other_place);

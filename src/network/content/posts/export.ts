@@ -5,9 +5,9 @@ import { timeOfPost } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Poll } from '../../model/poll.ts';
 import { toPollResults } from '../polls/results.ts';
-import { tallyOf } from '../polls/queries.ts';
+import { tallySql } from '../polls/queries.ts';
 import type { Tally } from '../polls/queries.ts';
-import { questionOf } from '../polls/question.ts';
+import { toQuestion } from '../polls/question.ts';
 import { html } from '../../../platform/html.ts';
 import type { Content } from '../../../platform/html.ts';
 import { hrefOf, linkedText } from '../../model/linked-text.ts';
@@ -16,7 +16,7 @@ import { batchesOf } from '../../model/export/batches.ts';
 import { collectionOf } from '../../model/export/activity-streams.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { imageOf, imageTagOf } from '../../model/export/images.ts';
-import { visiblePosts, otherColumns, actionsIn, urlOf, otherUrlOf } from './export-links.ts';
+import { visiblePosts, otherColumns, selectActions, exportedPostUrl, targetPostUrl } from './export-links.ts';
 import type { ExportedAction } from './export-links.ts';
 
 interface Post extends ExportedAction {
@@ -38,7 +38,7 @@ interface Post extends ExportedAction {
 
 const ownPosts = `select post.id, post.place, post.created_at::float8 as time, ${otherColumns},
     post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media::json,
-    post.edited_at::float8, post.poll::json, case when post.poll is not null then ${tallyOf('post.id', '$1')} end as tally,
+    post.edited_at::float8, post.poll::json, case when post.poll is not null then ${tallySql('post.id', '$1')} end as tally,
     post.in_reply_to is not null or post.parent_unavailable as is_reply,
     (select rule from ${live}.answer_rules rules where thread_id = post.id order by rules.place desc limit 1) as reply_rule,
     (select array[author.handle, other.place::text] from ${live}.quotes join ${visiblePosts} on other.id = quotes.quoted_id
@@ -49,12 +49,12 @@ const publicAudience = 'https://www.w3.org/ns/activitystreams#Public';
 
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   const dates = dateFormatOf(source);
-  yield* renderPages(source, 'posts', source.t('posts.title'), postsOf(source), (post) => renderPost(source, post, dates));
+  yield* renderPages(source, 'posts', source.t('posts.title'), readPosts(source), (post) => renderPost(source, post, dates));
   async function* activities(): AsyncGenerator<(Post | ExportedAction)[]> {
-    yield* postsOf(source);
-    yield* batchesOf<ExportedAction>(source, actionsIn('reposts'));
+    yield* readPosts(source);
+    yield* batchesOf<ExportedAction>(source, selectActions('reposts'));
   }
-  yield collectionOf('outbox.json', activities(), (entry) => activityOf(source, entry));
+  yield collectionOf('outbox.json', activities(), (entry) => toActivity(source, entry));
 }
 
 export async function* images(source: ExportSource): AsyncGenerator<Image> {
@@ -63,14 +63,14 @@ export async function* images(source: ExportSource): AsyncGenerator<Image> {
 }
 
 /** Imported posts are exported with their original date. */
-async function* postsOf(source: ExportSource): AsyncGenerator<Post[]> {
+async function* readPosts(source: ExportSource): AsyncGenerator<Post[]> {
   for await (const rows of batchesOf<Post>(source, ownPosts)) yield rows.map((post) => ({ ...post, time: timeOfPost(post.id, post.time) }));
 }
 
 function renderPost(source: ExportSource, post: Post, dates: Intl.DateTimeFormat): Content {
-  const parentUrl = otherUrlOf(source, post);
+  const parentUrl = targetPostUrl(source, post);
   return [
-    html`<a href="${urlOf(source, source.user.handle, post.place)}">${dates.format(post.time)}</a>`,
+    html`<a href="${exportedPostUrl(source, source.user.handle, post.place)}">${dates.format(post.time)}</a>`,
     post.closed ? ` · ${source.t('posts.followersOnly')}` : null,
     parentUrl && html` · <a href="${parentUrl}">${source.t('export.replyTo', { handle: post.other_handle! })}</a>`,
     post.content_warning && html`<p dir="auto"><strong>${post.content_warning}</strong></p>`,
@@ -81,16 +81,16 @@ function renderPost(source: ExportSource, post: Post, dates: Intl.DateTimeFormat
       ),
     post.quoted &&
       html`<p>
-        ❝ <a href="${urlOf(source, ...post.quoted)}"><bdi>@${post.quoted[0]}</bdi></a>
+        ❝ <a href="${exportedPostUrl(source, ...post.quoted)}"><bdi>@${post.quoted[0]}</bdi></a>
       </p>`,
     post.media?.map((image) => imageTagOf(source, image)),
   ];
 }
 
-function activityOf(source: ExportSource, entry: Post | ExportedAction): object {
+function toActivity(source: ExportSource, entry: Post | ExportedAction): object {
   const { publicUrl, user } = source;
   const actor = `${publicUrl}/@${user.handle}`;
-  const id = urlOf(source, user.handle, entry.place);
+  const id = exportedPostUrl(source, user.handle, entry.place);
   const followers = `${actor}/followers`;
   const audience =
     'unlisted' in entry && entry.unlisted
@@ -98,7 +98,7 @@ function activityOf(source: ExportSource, entry: Post | ExportedAction): object 
       : { to: [publicAudience], cc: [followers] };
   const sent = { published: new Date(entry.time).toISOString(), ...audience };
   const activity = { id: `${id}#activity`, actor, ...sent };
-  if (!('text' in entry)) return { type: 'Announce', ...activity, object: otherUrlOf(source, entry) };
+  if (!('text' in entry)) return { type: 'Announce', ...activity, object: targetPostUrl(source, entry) };
   const content = html`<p>${linkedText(entry.text, publicUrl)}</p>`.markup;
   const object = {
     type: 'Note',
@@ -106,13 +106,13 @@ function activityOf(source: ExportSource, entry: Post | ExportedAction): object 
     url: id,
     attributedTo: actor,
     ...sent,
-    inReplyTo: otherUrlOf(source, entry),
+    inReplyTo: targetPostUrl(source, entry),
     // ActivityStreams has no terms for these two. The first marks a reply whose parent is unavailable.
     ...(entry.is_reply && entry.other_place === null && { isReply: true }),
     ...(entry.reply_rule !== null && { whoMayReply: entry.reply_rule }),
     ...(entry.edited_at !== null && { updated: new Date(entry.edited_at).toISOString() }),
-    ...(entry.quoted && { quote: urlOf(source, ...entry.quoted) }),
-    ...(entry.tally && questionOf(entry.poll!, entry.tally)),
+    ...(entry.quoted && { quote: exportedPostUrl(source, ...entry.quoted) }),
+    ...(entry.tally && toQuestion(entry.poll!, entry.tally)),
     summary: entry.content_warning,
     sensitive: entry.sensitive,
     content,

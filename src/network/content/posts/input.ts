@@ -46,12 +46,12 @@ function parseLanguage(input: string): string {
     const [language] = input.length <= 35 ? Intl.getCanonicalLocales(input) : [];
     if (language !== undefined) return language;
   } catch {
-    // Not a tag.
+    // The tag is malformed.
   }
   throw badUserInput('The language must be a BCP 47 tag, such as "en" or "pt-BR".');
 }
 
-/** The text to store for what a user typed into a post, an edit or a direct message. */
+/** Converts what a user typed into a post, an edit or a direct message to the text that is stored. */
 export function normalizeText(input: string, { clientInfo }: Pick<Context, 'clientInfo'>): string {
   // A longer text is rejected, so it is not worth parsing.
   return input.length > limits.postBytesMax ? input : shortenLocalMentions(input, clientInfo.publicUrl);

@@ -5,8 +5,11 @@ import type { UserRow } from '../../model/user-row.ts';
 import { isPublicOrUnlisted, isPublic } from './details.ts';
 import type { Complete } from '../../model/selection.ts';
 
-/** The row that the read model will have for a new post, with zero counts. Not for imported history, which is only read from PostgreSQL. */
-export function rowOfNewPost(
+/**
+ * Builds the row that the read model will have for a new post, with zero counts. It does not support imported posts, which are always read
+ * from PostgreSQL.
+ */
+export function toNewPostRow(
   { postId, text, inReplyTo, details }: PostCreated,
   author: UserRow,
   position: Position,

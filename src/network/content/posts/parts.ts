@@ -6,7 +6,7 @@ import type { PostCreated } from './events.ts';
 
 // Most features need only one part of a new post. These helpers skip the posts that lack it.
 
-const partsOfPost = {
+const postParts = {
   parent: ({ inReplyTo }: PostCreated) => inReplyTo,
   quote: ({ details }: PostCreated) => details?.quote,
   poll: ({ details }: PostCreated) => details?.poll,
@@ -15,18 +15,18 @@ const partsOfPost = {
   mention: ({ text }: PostCreated) => entitiesOf(text).handles[0],
 };
 
-type Part = keyof typeof partsOfPost;
-type ValueOf<Name extends Part> = NonNullable<ReturnType<(typeof partsOfPost)[Name]>>;
+type Part = keyof typeof postParts;
+type ValueOf<Name extends Part> = NonNullable<ReturnType<(typeof postParts)[Name]>>;
 
-/** For `addedBy` of a table. `rowsOf` gets the first of these parts that the post has. */
+/** Creates a handler for a table's `addedBy`. `toRows` receives the first of the named parts that the post has. */
 export function rowsIfPostHas<Name extends Part, Rows>(
   names: readonly Name[],
-  rowsOf: (post: PostCreated, about: EventContext, part: ValueOf<Name>) => Rows,
-): (post: PostCreated, about: EventContext) => Rows | [] {
-  return (post, about) => {
+  toRows: (post: PostCreated, eventContext: EventContext, part: ValueOf<Name>) => Rows,
+): (post: PostCreated, eventContext: EventContext) => Rows | [] {
+  return (post, eventContext) => {
     for (const name of names) {
-      const part = partsOfPost[name](post);
-      if (part !== undefined) return rowsOf(post, about, part as ValueOf<Name>);
+      const part = postParts[name](post);
+      if (part !== undefined) return toRows(post, eventContext, part as ValueOf<Name>);
     }
     return [];
   };
@@ -34,7 +34,7 @@ export function rowsIfPostHas<Name extends Part, Rows>(
 
 /** Like `rowsIfPostHas`, for an actor's `changes`. */
 export function changeIfPostHas<State>(name: Part, change: (state: State, post: PostCreated) => void): typeof change {
-  return (state, post) => partsOfPost[name](post) !== undefined && change(state, post);
+  return (state, post) => postParts[name](post) !== undefined && change(state, post);
 }
 
 /** The keys of the hashtags through which a new post can reach home timelines. */

@@ -1,7 +1,7 @@
 import type { PostId } from '../../model/post-id.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { CountsOfPost, PostColumns, PostCountColumns, PostRow } from '../../model/post-row.ts';
+import type { PostAndAuthorCounts, PostColumns, PostCountColumns, PostRow } from '../../model/post-row.ts';
 import type { UserColumns, UserCountColumns, UserRow } from '../../model/user-row.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { isBlocked } from '../../visibility/accounts-sql.ts';
@@ -28,7 +28,7 @@ const visiblePostsSql = `
   select wanted.number, ${postColumns} from unnest($1::uuid[], $2::uuid[]) with ordinality as wanted (id, viewer, number)
   join ${live}.posts post on post.id = wanted.id join ${live}.users on users.id = post.author_id where ${canViewPost('wanted.viewer', 'post')}`;
 
-export async function findPostCounts(db: Queryable, ids: readonly PostId[]): Promise<ReadonlyMap<PostId, CountsOfPost>> {
+export async function findPostCounts(db: Queryable, ids: readonly PostId[]): Promise<ReadonlyMap<PostId, PostAndAuthorCounts>> {
   const found = await db.query<PostCountColumns & UserCountColumns & { id: PostId }>({
     name: 'post-counts',
     text: `select post.id, ${postCountColumns}, ${userCountColumns}

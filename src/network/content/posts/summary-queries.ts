@@ -5,7 +5,7 @@ import { createPostLoader } from '../../model/post-loader.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
 import type { ViewerReactions } from '../../model/viewer-state.ts';
 
-const has = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = wanted.id)`;
+const viewerHasRowIn = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = wanted.id)`;
 
 /** The viewer's state for a post, and the post's quote count. */
 export interface PostSummary extends ViewerReactions {
@@ -18,7 +18,7 @@ export interface PostSummary extends ViewerReactions {
 export const readSummaries = sharedStatement<PostSummary, 'ids'>(
   'status-facts',
   ['ids'],
-  `select ${has('likes')} as liked, ${has('reposts')} as reposted, ${has('bookmarks')} as bookmarked, ${has('pins')} as pinned,
+  `select ${viewerHasRowIn('likes')} as liked, ${viewerHasRowIn('reposts')} as reposted, ${viewerHasRowIn('bookmarks')} as bookmarked, ${viewerHasRowIn('pins')} as pinned,
     (select count(*)::int from ${live}.quotes where quoted_id = wanted.id) as quotes,
     exists (select from ${live}.left_threads where user_id = asked.viewer)
       and exists (select from ${live}.left_threads where user_id = asked.viewer and thread_id = ${threadOf('wanted.id')}) as muted
@@ -26,7 +26,7 @@ export const readSummaries = sharedStatement<PostSummary, 'ids'>(
 );
 
 /** `place` is null if the viewer may not see the post. */
-export const loadPlaces = createPostLoader<{ place: string | null; author_place: string }>(
+export const loadPackedPositions = createPostLoader<{ place: string | null; author_place: string }>(
   'status-parents',
   `select parent.* from unnest($1::uuid[]) with ordinality as wanted (id, number) left join lateral (
     select place, (select place from ${live}.users where id = posts.author_id) as author_place

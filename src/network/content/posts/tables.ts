@@ -30,12 +30,12 @@ export const posts = readModelTable({
     // Imported from a personal archive: see `PostHistory`.
     history: 'boolean not null',
     parent_unavailable: 'boolean not null',
-    // As JSON.
+    // `media` and `poll` contain JSON.
     media: 'text',
     poll: 'text',
     quoted_id: 'uuid',
     edited_at: 'bigint',
-    // 0 for history that was only edited before its import.
+    // 0 for an imported post that was edited only before the import.
     edit_count: 'int',
     reply_count: 'count',
     repost_count: 'count',
@@ -103,7 +103,7 @@ export const historyDates = readModelTable({
   onAccountDeletion: { keepBecause: 'it does not identify any user' },
 });
 
-const imagesOf = ({ postId, details }: PostContent, { user }: EventContext) =>
+const toImageRows = ({ postId, details }: PostContent, { user }: EventContext) =>
   details?.media?.map(({ id }) => ({
     id,
     ended: null,
@@ -129,8 +129,8 @@ export const imageUses = readModelTable({
   key: ['id', 'place'],
   indexes: { picture_uses_shown_by: '(shown_by)', picture_uses_of: '(owner, purpose)' },
   addedBy: {
-    PostCreated: imagesOf,
-    PostEdited: imagesOf,
+    PostCreated: toImageRows,
+    PostEdited: toImageRows,
     ProfileChanged: (event, { user }) =>
       profileImageKinds.flatMap((purpose) =>
         event[purpose] ? { id: event[purpose].id, ended: null, owner: user, shown_by: user, purpose, open: true } : [],
@@ -150,10 +150,10 @@ export const imageUses = readModelTable({
   onAccountDeletion: 'by-feature',
 });
 
-const hashtagsOf = ({ postId, text, details }: PostContent) =>
+const toHashtagRows = ({ postId, text, details }: PostContent) =>
   isPublic(details) ? entitiesOf(text).hashtags.map(({ key }) => ({ tag: key, post_id: postId })) : [];
 
-/** Hashtags of public posts. Unlisted posts and history appear in no hashtag timeline. */
+/** Hashtags of public posts. Unlisted and imported posts appear in no hashtag timeline. */
 export const hashtags = readModelTable({
   name: 'hashtags',
   columns: {
@@ -163,7 +163,7 @@ export const hashtags = readModelTable({
   },
   key: ['post_id', 'tag'],
   indexes: { hashtags_by_tag: '(tag, place) include (post_id)' },
-  addedBy: { PostCreated: (post) => (post.history ? [] : hashtagsOf(post)), PostEdited: hashtagsOf },
+  addedBy: { PostCreated: (post) => (post.history ? [] : toHashtagRows(post)), PostEdited: toHashtagRows },
   // The hashtags of an edit get the position of the original post.
   completedBy: 'select tag, post_id, posts.place from batch join schema.posts on posts.id = post_id where not posts.history',
   completedAfterLoad: 'place in (select place from schema.post_edits)',
@@ -172,10 +172,10 @@ export const hashtags = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-const mentionsOf = ({ postId, text }: PostContent) =>
+const toMentionRows = ({ postId, text }: PostContent) =>
   entitiesOf(text).handles.map((handle, number) => ({ post_id: postId, handle, number }));
 
-const newMentionsOf = (post: PostContent) => mentionsOf(post).map((mention) => ({ silent: post.history !== undefined, ...mention }));
+const toNewMentionRows = (post: PostContent) => toMentionRows(post).map((mention) => ({ silent: post.history !== undefined, ...mention }));
 
 /** The handles that each post mentions. A handle only counts if its account existed when the mention was written. */
 export const mentions = readModelTable({
@@ -192,11 +192,11 @@ export const mentions = readModelTable({
   key: ['post_id', 'handle'],
   indexes: { mentions_by_handle: '(handle, place)' },
   addedBy: {
-    PostCreated: newMentionsOf,
+    PostCreated: toNewMentionRows,
     // A mention that survives an edit keeps its position, so nobody is notified twice.
-    PostEdited: (edit) => newMentionsOf(edit).filter(({ handle }) => !edit.formerHandles?.includes(handle)),
+    PostEdited: (edit) => toNewMentionRows(edit).filter(({ handle }) => !edit.formerHandles?.includes(handle)),
   },
-  changedBy: { PostEdited: mentionsOf },
+  changedBy: { PostEdited: toMentionRows },
   unless: 'not exists (select from schema.users where users.handle = new.handle and users.place < new.place)',
   removedBy: {
     PostEdited: (edit) => changedHandles(edit).map((handle) => ({ post_id: edit.postId, handle })),

@@ -5,7 +5,7 @@ import { parsePostId } from '../../model/post-id.ts';
 import { loadOrWait } from '../../model/read-your-writes.ts';
 import { fail } from '../../model/result.ts';
 import type { Failure, Idempotent, Result } from '../../model/result.ts';
-import { addresseesOfReply } from '../threads/addressees.ts';
+import { findReplyAddressees } from '../threads/addressees.ts';
 import { loadThreadState } from '../threads/state.ts';
 import type { CreatePost } from './commands.ts';
 import type { PostDetails } from './details.ts';
@@ -47,7 +47,7 @@ export async function resolveReplyTarget(
   if (parent === null) return unlessRetry(fail('post-not-found', 'inReplyTo'));
   const [thread, addressees] = await Promise.all([
     loadThreadState(postId, context),
-    addresseesOfReply(parent, text, without ?? [], context),
+    findReplyAddressees(parent, text, without ?? [], context),
   ]);
   if (!thread.mayReply) return unlessRetry(fail('answers-closed', 'inReplyTo'));
   return {
@@ -65,7 +65,7 @@ export async function resolveQuoteTarget(context: Context, id: string | null | u
   if (postId === undefined) return fail('post-not-found', 'quote');
 
   const post = await loadOrWait(context, context.loaders.posts, postId);
-  // The command needs some author, but this one is never recorded.
+  // The command requires an author id. The viewer's id is a placeholder that is never recorded.
   if (post === null)
     return { ok: true, reference: { postId, authorId: viewerOf(context) }, failureUnlessRetry: fail('post-not-found', 'quote') };
   return post.followersOnly ? fail('post-closed', 'quote') : { ok: true, reference: { postId, authorId: post.author.id } };

@@ -16,9 +16,9 @@ interface Reaction<Type extends string> {
 }
 export type ReactionType = 'LikePost' | 'UnlikePost' | 'Repost' | 'UndoRepost' | 'BookmarkPost' | 'RemoveBookmark';
 
-function reaction<const Type extends ReactionType>(
+function defineReactionCommand<const Type extends ReactionType>(
   type: Type,
-  eventOf: (target: { readonly postId: PostId; readonly authorId: UserId }) => UserEvent,
+  toEvent: (target: { readonly postId: PostId; readonly authorId: UserId }) => UserEvent,
 ): CommandDefinition<Reaction<Type>, object, never> {
   return {
     type,
@@ -30,7 +30,7 @@ function reaction<const Type extends ReactionType>(
     },
     fingerprintFields: ({ postId }) => [postId],
     conflictKey: ({ postId }) => postId,
-    decide: ({ postId, authorId }) => accept(eventOf({ postId, authorId })),
+    decide: ({ postId, authorId }) => accept(toEvent({ postId, authorId })),
   };
 }
 
@@ -38,12 +38,12 @@ export const reactionCommands = {
   initial: {},
   rejections: [],
   commands: [
-    reaction('LikePost', (target) => ({ type: 'PostLiked', ...target })),
-    reaction('UnlikePost', (target) => ({ type: 'PostUnliked', ...target })),
-    { ...reaction('Repost', (target) => ({ type: 'PostReposted', ...target })), rateLimit: 'posts' },
-    reaction('UndoRepost', (target) => ({ type: 'RepostUndone', ...target })),
-    reaction('BookmarkPost', ({ postId }) => ({ type: 'PostBookmarked', postId })),
-    reaction('RemoveBookmark', ({ postId }) => ({ type: 'BookmarkRemoved', postId })),
+    defineReactionCommand('LikePost', (target) => ({ type: 'PostLiked', ...target })),
+    defineReactionCommand('UnlikePost', (target) => ({ type: 'PostUnliked', ...target })),
+    { ...defineReactionCommand('Repost', (target) => ({ type: 'PostReposted', ...target })), rateLimit: 'posts' },
+    defineReactionCommand('UndoRepost', (target) => ({ type: 'RepostUndone', ...target })),
+    defineReactionCommand('BookmarkPost', ({ postId }) => ({ type: 'PostBookmarked', postId })),
+    defineReactionCommand('RemoveBookmark', ({ postId }) => ({ type: 'BookmarkRemoved', postId })),
   ],
   changes: {},
 } as const;

@@ -12,15 +12,15 @@ export type PostBookmarked = { readonly type: 'PostBookmarked'; readonly postId:
 export type BookmarkRemoved = { readonly type: 'BookmarkRemoved'; readonly postId: PostId };
 
 export const reactionEvents = {
-  PostLiked: reaction<PostLiked>('PostLiked'),
-  PostUnliked: reaction<PostUnliked>('PostUnliked'),
-  PostReposted: reaction<PostReposted>('PostReposted'),
-  RepostUndone: reaction<RepostUndone>('RepostUndone'),
+  PostLiked: defineReactionEvent<PostLiked>('PostLiked'),
+  PostUnliked: defineReactionEvent<PostUnliked>('PostUnliked'),
+  PostReposted: defineReactionEvent<PostReposted>('PostReposted'),
+  RepostUndone: defineReactionEvent<RepostUndone>('RepostUndone'),
   PostBookmarked: eventAbout<PostBookmarked>('PostBookmarked', 'postId', 2),
   BookmarkRemoved: eventAbout<BookmarkRemoved>('BookmarkRemoved', 'postId', 2),
 };
 
-function reaction<Event extends PostLiked | PostUnliked | PostReposted | RepostUndone>(type: Event['type']) {
+function defineReactionEvent<Event extends PostLiked | PostUnliked | PostReposted | RepostUndone>(type: Event['type']) {
   return defineEvent<Event, [PostId, UserId]>({
     version: 1,
     generation: 2,

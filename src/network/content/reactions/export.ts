@@ -3,15 +3,15 @@ import { renderPages, dateFormatOf } from '../../model/export/pages.ts';
 import { batchesOf, linesOf } from '../../model/export/batches.ts';
 import { collectionOf } from '../../model/export/activity-streams.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
-import { actionsIn, otherUrlOf } from '../posts/export-links.ts';
+import { selectActions, targetPostUrl } from '../posts/export-links.ts';
 import type { ExportedAction } from '../posts/export-links.ts';
 
 /** Only URLs are exported, so that other people can still delete what they wrote. */
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   const { t } = source;
   const dates = dateFormatOf(source);
-  const read = (table: string) => batchesOf<ExportedAction>(source, actionsIn(table));
-  const link = (entry: ExportedAction) => otherUrlOf(source, entry)!;
+  const read = (table: string) => batchesOf<ExportedAction>(source, selectActions(table));
+  const link = (entry: ExportedAction) => targetPostUrl(source, entry)!;
   const renderRow = (entry: ExportedAction) =>
     html`<a href="${link(entry)}"><bdi>@${entry.other_handle}</bdi> · ${dates.format(entry.time)}</a>`;
   for (const [table, title] of Object.entries({ reposts: t('posts.reposts'), likes: t('posts.likes'), bookmarks: t('posts.bookmarks') }))

@@ -18,12 +18,12 @@ export function findViewerReactions(db: Queryable, user: UserId, posts: readonly
   return readViewerReactions(db, { viewer: user, posts });
 }
 
-const has = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = post.id)`;
+const viewerHasRowIn = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = post.id)`;
 
 const readViewerReactions = sharedStatement<ViewerReactions, 'posts'>(
   'marks',
   ['posts'],
-  `select ${has('likes')} as liked, ${has('reposts')} as reposted, ${has('bookmarks')} as bookmarked
+  `select ${viewerHasRowIn('likes')} as liked, ${viewerHasRowIn('reposts')} as reposted, ${viewerHasRowIn('bookmarks')} as bookmarked
   from unnest(asked.posts::uuid[]) with ordinality as post (id, number) order by number`,
 );
 
@@ -68,7 +68,7 @@ export async function findRepostPosition(db: Queryable, logId: LogId, user: User
   return found && unpackPosition(logId, found.place);
 }
 
-/** In the order of `places`. Null where there is no repost. */
+/** Returns one time per position, with null where there is no repost. */
 export async function findRepostTimes(db: Queryable, places: readonly string[]): Promise<(number | null)[]> {
   const found = await db.query<{ at: number | null }>({
     name: 'repost-times',

@@ -38,16 +38,16 @@ const loadNotified = createPostLoader<{ readonly ids: readonly UserId[] }>(
 );
 
 /** The users whom the viewer's reply would notify, besides the post's author. */
-export async function otherParticipants({ id, author, inReplyTo, text }: PostRow, context: Context): Promise<UserId[]> {
+export async function findOtherParticipants({ id, author, inReplyTo, text }: PostRow, context: Context): Promise<UserId[]> {
   if (inReplyTo === null && entitiesOf(text).handles.length === 0) return [];
   const { ids } = await loadNotified(id, context);
   return ids.filter((user) => user !== author.id && user !== context.viewerId).slice(0, limits.addresseesMax);
 }
 
-/** The `to` of a new reply. It omits mentioned users, whom the mention notifies. */
-export async function addresseesOfReply(parent: PostRow, text: string, without: readonly string[], context: Context): Promise<UserId[]> {
+/** Returns the users for `details.to` of a new reply. It omits mentioned users, because the mention already notifies them. */
+export async function findReplyAddressees(parent: PostRow, text: string, without: readonly string[], context: Context): Promise<UserId[]> {
   const { namespace, cluster } = context.services;
-  const others = await otherParticipants(parent, context);
+  const others = await findOtherParticipants(parent, context);
   if (others.length === 0 || text.length > limits.postBytesMax) return [];
   // Older nodes cannot read `to`, so replies omit it during an upgrade.
   if (cluster.nodes().some(({ understands }) => understands.events < addresseesGeneration)) return [];
@@ -55,7 +55,7 @@ export async function addresseesOfReply(parent: PostRow, text: string, without: 
   return others.filter((user) => !mentioned.includes(user) && !without.includes(user));
 }
 
-/** The `to` of an existing post, without users who are outside its audience or have a block with the viewer. */
+/** Loads `details.to` of an existing post, without users who are outside its audience or have a block with the viewer. */
 export const loadAddressees = createPostLoader<{ readonly ids: readonly UserId[] }>(
   'addressees',
   `select array(select recipient::text from ${live}.notifications

@@ -14,9 +14,13 @@ import type { ReplyRule } from './events.ts';
 type PostCommand<Type> = { readonly type: Type; readonly postId: PostId };
 
 const rejections = ['not-your-thread', 'post-not-found'] as const;
-type Entry<Command extends { readonly type: string }> = CommandDefinition<Command, PostsState, (typeof rejections)[number]>;
+type ThreadCommandDefinition<Command extends { readonly type: string }> = CommandDefinition<
+  Command,
+  PostsState,
+  (typeof rejections)[number]
+>;
 
-const changeReplyRule: Entry<PostCommand<'ChangeAnswerRule'> & { readonly rule: ReplyRule }> = {
+const changeReplyRule: ThreadCommandDefinition<PostCommand<'ChangeAnswerRule'> & { readonly rule: ReplyRule }> = {
   type: 'ChangeAnswerRule',
   rateLimit: 'own-counter',
   format: 6,
@@ -35,7 +39,7 @@ const changeReplyRule: Entry<PostCommand<'ChangeAnswerRule'> & { readonly rule: 
 function alwaysAccepted<const Type extends string>(
   type: Type,
   event: 'AnswerHidden' | 'AnswerUnhidden' | 'ThreadLeft' | 'ThreadRejoined',
-): Entry<PostCommand<Type>> {
+): ThreadCommandDefinition<PostCommand<Type>> {
   return {
     type,
     format: 6,

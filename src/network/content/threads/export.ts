@@ -1,7 +1,7 @@
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { ExportSource } from '../../model/export/exporter.ts';
-import { urlOf } from '../posts/export-links.ts';
+import { exportedPostUrl } from '../posts/export-links.ts';
 
 /** The URLs of the replies that the user has hidden, so that they stay hidden when both people's exports are imported. */
 export async function privateData(source: ExportSource): Promise<object> {
@@ -10,5 +10,5 @@ export async function privateData(source: ExportSource): Promise<object> {
       join ${live}.users on users.id = author_id where user_id = $1 and hides and not ${isInactive('users.id')} order by posts.place`,
     values: [source.user.id],
   });
-  return { hiddenReplies: rows.map(({ handle, place }) => urlOf(source, handle, place)) };
+  return { hiddenReplies: rows.map(({ handle, place }) => exportedPostUrl(source, handle, place)) };
 }

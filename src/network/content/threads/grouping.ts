@@ -15,7 +15,7 @@ export interface GroupedPost {
   /** Null for an ancestor that was included for context. */
   readonly edge: PostEdge | null;
   startsGroup: boolean;
-  /** Its omitted ancestors, nearest first. */
+  /** The ancestors that the page omits, nearest first. */
   readonly foldedIds: PostId[];
 }
 

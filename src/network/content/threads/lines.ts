@@ -12,7 +12,7 @@ export interface ThreadLine {
   readonly id: PostId;
   readonly parentId: PostId | null;
   readonly deleted: boolean;
-  /** Its author is muted, blocked or inactive, or the viewer is not in its audience. */
+  /** The post's author is muted, blocked or inactive, or the viewer is not in its audience. */
   readonly unwanted: boolean;
   readonly hidden: boolean;
   readonly viewerMayHide: boolean;

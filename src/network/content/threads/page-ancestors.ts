@@ -22,14 +22,14 @@ interface Ancestor {
   readonly included: PostRow | null;
 }
 
-/** A repost is shown without ancestors. */
-const firstStepsOf = ({ entry }: PostRow) => (entry ? includedMax : 0);
+/** `steps` counts ancestors against `includedMax`. A repost starts at the limit, so that it is shown without ancestors. */
+const initialSteps = ({ entry }: PostRow) => (entry ? includedMax : 0);
 
 /** The in-memory equivalent of `ancestorsSql`. */
 export async function ancestorsFromCache(replies: readonly PostRow[], cache: HydrationCache, viewer: UserId | null): Promise<Ancestor[]> {
   const found: Ancestor[] = [];
-  const climb = async (reply: PostRow) => {
-    let [current, steps] = [reply, firstStepsOf(reply)];
+  const collectAncestors = async (reply: PostRow) => {
+    let [current, steps] = [reply, initialSteps(reply)];
     for (let depth = 0; depth < ancestorsMax && current.inReplyTo !== null; depth += 1) {
       const post = await cache.uncheckedPost(current.inReplyTo);
       if (post === null || !cache.showsAsAncestor(viewer, post)) return;
@@ -38,7 +38,7 @@ export async function ancestorsFromCache(replies: readonly PostRow[], cache: Hyd
       found.push({ id: current.id, parentId: current.inReplyTo, included: steps <= includedMax ? await cache.withCounts(current) : null });
     }
   };
-  await Promise.all(replies.map(climb));
+  await Promise.all(replies.map(collectAncestors));
   return found;
 }
 
@@ -75,7 +75,7 @@ export async function ancestorsFromDatabase(replies: readonly PostRow[], { servi
     viewer: viewerId,
     parents: replies.map(({ inReplyTo }) => inReplyTo),
     authors: replies.map(({ author }) => author.id),
-    first_steps: replies.map(firstStepsOf),
+    first_steps: replies.map(initialSteps),
   });
   return found.map((columns) => {
     const row = columns.post_id === null ? null : postRow(services.logId, columns);

@@ -3,7 +3,7 @@ import { live } from '../../model/live-schema.ts';
 import { isInAudience } from '../../visibility/sql.ts';
 import { createPostLoader } from '../../model/post-loader.ts';
 
-/** Keyed by thread, so that all posts of a thread share one search. */
+/** Loads whether the viewer participates in a thread. The key is the thread id, so that all posts of a thread share one query. */
 export const loadParticipation = createPostLoader<{ readonly takesPart: boolean }>(
   'thread-participation',
   `select exists (

@@ -110,7 +110,7 @@ export async function findFollowersOnlyReplies(db: Queryable, posts: readonly Po
   return (await db.query<{ id: PostId }>({ name: 'closed-answers', text, values: [plainArray(posts)] })).map(({ id }) => id);
 }
 
-/** In the order of `posts`. */
+/** Returns one thread id per post, in the same order. */
 export async function findThreadIds(db: Queryable, posts: readonly PostId[]): Promise<PostId[]> {
   const text = `select ${threadOf('wanted.id')} as id from unnest($1::uuid[]) with ordinality as wanted (id, number) order by number`;
   return (await db.query<{ id: PostId }>({ name: 'thread-ids', text, values: [plainArray(posts)] })).map(({ id }) => id);

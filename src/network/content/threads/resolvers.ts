@@ -3,10 +3,10 @@ import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { isReply } from '../../model/post-row.ts';
 import { groupPage } from './grouping.ts';
 import { replyRuleByName, replyRuleNames } from './reply-rule.ts';
-import { hideRepliesOf, hideReply, unhideReply } from './service/hide.ts';
+import { hideRepliesByAuthor, hideReply, unhideReply } from './service/hide.ts';
 import {
   getLine,
-  getPostOfLine,
+  getLinePost,
   getThread,
   isParticipant,
   listAddressees,
@@ -37,7 +37,7 @@ export const resolvers = {
     hideAnswer: (_, { input }, context) => toPayload(hideReply(context, input)),
     unhideAnswer: (_, { input }, context) => toPayload(unhideReply(context, input)),
     async hideAnswersOf(_, args, context) {
-      const result = await hideRepliesOf(context, args);
+      const result = await hideRepliesByAuthor(context, args);
       // For compatibility, a rejected command is reported under `input`, although this mutation has no such argument.
       const { userErrors } = await toPayload(result, result.commandId ? ['input'] : []);
       return { count: result.count, position: result.position, userErrors };
@@ -72,7 +72,7 @@ export const resolvers = {
   },
 
   ThreadLine: {
-    post: (line, _, context) => getPostOfLine(context, line),
+    post: (line, _, context) => getLinePost(context, line),
   },
 
   ThreadChange: {

@@ -40,7 +40,7 @@ export class ThreadWatchers {
     return updates.watch('threadChanges', this, (stream, position) => {
       this.#all.add(stream);
       for (const key of [threadId, viewerId]) this.#byThreadOrViewer.add(key, stream);
-      stream.begin([itemOf({ position, postId: null })]);
+      stream.begin([toFeedItem({ position, postId: null })]);
       return () => {
         this.#all.delete(stream);
         for (const key of [threadId, viewerId]) this.#byThreadOrViewer.remove(key, stream);
@@ -50,7 +50,7 @@ export class ThreadWatchers {
 
   async onEvents(events: readonly FeedEvent[]): Promise<void> {
     const slice = new TimeSlice(this.#ports.clock);
-    for (const [item, streams] of await this.#deliveriesOf(events)) {
+    for (const [item, streams] of await this.#planDeliveries(events)) {
       for (const stream of streams) {
         stream.push(item);
         await slice.step();
@@ -59,18 +59,18 @@ export class ThreadWatchers {
   }
 
   /** The subscription events to send, each with its recipients. */
-  async #deliveriesOf(events: readonly FeedEvent[]): Promise<[FeedItem, ReadonlySet<Stream>][]> {
+  async #planDeliveries(events: readonly FeedEvent[]): Promise<[FeedItem, ReadonlySet<Stream>][]> {
     const { database } = this.#ports;
-    const posts = events.flatMap((each) => changedPost(each) ?? []);
+    const posts = events.flatMap((feedEvent) => changedPostId(feedEvent) ?? []);
     const [threadIds, followersOnlyIds] =
       posts.length === 0 ? [[], []] : await Promise.all([findThreadIds(database, posts), findFollowersOnlyReplies(database, posts)]);
-    const threadOf = new Map(posts.map((post, at) => [post, threadIds[at]!]));
-    return events.flatMap((each) => {
-      const postId = changedPost(each);
-      const streams = postId === null ? this.#streamsToReload(each) : this.#byThreadOrViewer.get(threadOf.get(postId)!);
+    const threadByPost = new Map(posts.map((post, index) => [post, threadIds[index]!]));
+    return events.flatMap((feedEvent) => {
+      const postId = changedPostId(feedEvent);
+      const streams = postId === null ? this.#streamsToReload(feedEvent) : this.#byThreadOrViewer.get(threadByPost.get(postId)!);
       // Even the id of a followers-only reply is private.
       const disclosedId = followersOnlyIds.some((id) => id === postId) ? null : postId;
-      return streams.size === 0 ? [] : [[itemOf({ position: each.position, postId: disclosedId }), streams]];
+      return streams.size === 0 ? [] : [[toFeedItem({ position: feedEvent.position, postId: disclosedId }), streams]];
     });
   }
 
@@ -84,11 +84,11 @@ export class ThreadWatchers {
   }
 }
 
-function changedPost({ event }: FeedEvent): PostId | null {
+function changedPostId({ event }: FeedEvent): PostId | null {
   if (event.type === 'PostCreated') return event.inReplyTo ? event.postId : null;
   return event.type === 'PostDeleted' || event.type === 'AnswerHidden' || event.type === 'AnswerUnhidden' ? event.postId : null;
 }
 
-function itemOf(threadChanges: ThreadChange): FeedItem & { readonly threadChanges: ThreadChange } {
+function toFeedItem(threadChanges: ThreadChange): FeedItem & { readonly threadChanges: ThreadChange } {
   return { loaded: true, isRemoved: false, position: threadChanges.position, threadChanges };
 }

@@ -21,14 +21,14 @@ interface ListState {
 }
 
 const rejections = ['list-not-found', 'too-many-lists', 'too-many-list-members', 'member-not-followed'] as const;
-type Entry<Command extends { readonly type: string }> = CommandDefinition<
+type ListCommandDefinition<Command extends { readonly type: string }> = CommandDefinition<
   Command,
   ListsState & FollowState & { readonly userId: UserId },
   (typeof rejections)[number]
 >;
 
 /** The sender proposes `listId`. A retry returns the id of the original list. */
-const createList: Entry<WithTitle<'CreateList'> & { readonly replyPolicy?: ReplyPolicy }> = {
+const createList: ListCommandDefinition<WithTitle<'CreateList'> & { readonly replyPolicy?: ReplyPolicy }> = {
   type: 'CreateList',
   format: 6,
   newerFormat: ({ replyPolicy = defaultReplyPolicy }) => (replyPolicy === defaultReplyPolicy ? undefined : 7),
@@ -49,7 +49,7 @@ const createList: Entry<WithTitle<'CreateList'> & { readonly replyPolicy?: Reply
   replyFields: ({ listId }, recorded) => ({ listId: recorded.find((event) => event.type === 'ListCreated')?.listId ?? listId }),
 };
 
-const renameList: Entry<WithTitle<'RenameList'>> = {
+const renameList: ListCommandDefinition<WithTitle<'RenameList'>> = {
   type: 'RenameList',
   format: 6,
   parse: (body) => parseTitled('RenameList', body),
@@ -58,11 +58,11 @@ const renameList: Entry<WithTitle<'RenameList'>> = {
   decide({ listId, title }, state) {
     const list = state.lists?.[listId];
     if (list === undefined) return reject('list-not-found');
-    return list.titleHash === hashOf(title) ? accept() : accept({ type: 'ListRenamed', listId, title });
+    return list.titleHash === hashTitle(title) ? accept() : accept({ type: 'ListRenamed', listId, title });
   },
 };
 
-const setReplyPolicy: Entry<WithReplyPolicy<'SetListReplyPolicy'>> = {
+const setReplyPolicy: ListCommandDefinition<WithReplyPolicy<'SetListReplyPolicy'>> = {
   type: 'SetListReplyPolicy',
   format: 7,
   parse(body) {
@@ -80,7 +80,7 @@ const setReplyPolicy: Entry<WithReplyPolicy<'SetListReplyPolicy'>> = {
   },
 };
 
-const deleteList: Entry<{ readonly type: 'DeleteList'; readonly listId: ListId }> = {
+const deleteList: ListCommandDefinition<{ readonly type: 'DeleteList'; readonly listId: ListId }> = {
   type: 'DeleteList',
   format: 6,
   parse(body) {
@@ -92,7 +92,7 @@ const deleteList: Entry<{ readonly type: 'DeleteList'; readonly listId: ListId }
   decide: ({ listId }, state) => (state.lists?.[listId] ? accept({ type: 'ListDeleted', listId }) : reject('list-not-found')),
 };
 
-const addToList = withMember('AddToList', ({ listId, memberId }, state) => {
+const addToList = defineMemberCommand('AddToList', ({ listId, memberId }, state) => {
   const members = state.lists?.[listId]?.members;
   if (members === undefined) return reject('list-not-found');
   if (memberId !== state.userId && !state.followees?.has(memberId)) return reject('member-not-followed');
@@ -100,15 +100,15 @@ const addToList = withMember('AddToList', ({ listId, memberId }, state) => {
   return members.length < limits.listMembersMax ? accept({ type: 'ListMemberAdded', listId, memberId }) : reject('too-many-list-members');
 });
 
-const removeFromList = withMember('RemoveFromList', ({ listId, memberId }, state) => {
+const removeFromList = defineMemberCommand('RemoveFromList', ({ listId, memberId }, state) => {
   const members = state.lists?.[listId]?.members;
   if (members === undefined) return reject('list-not-found');
   return members.includes(memberId) ? accept({ type: 'ListMemberRemoved', listId, memberId }) : accept();
 });
 
 const changes: EventHandlers<ListsState> = {
-  ListCreated: (state, { listId, title }) => ((state.lists ??= {})[listId] = { titleHash: hashOf(title), members: [] }),
-  ListRenamed: (state, { listId, title }) => (state.lists![listId]!.titleHash = hashOf(title)),
+  ListCreated: (state, { listId, title }) => ((state.lists ??= {})[listId] = { titleHash: hashTitle(title), members: [] }),
+  ListRenamed: (state, { listId, title }) => (state.lists![listId]!.titleHash = hashTitle(title)),
   ListReplyPolicyChanged: (state, { listId, replyPolicy }) => (state.lists![listId]!.replyPolicy = replyPolicy),
   ListDeleted: (state, { listId }) => delete state.lists![listId],
   ListMemberAdded: (state, { listId, memberId }) => state.lists![listId]!.members.push(memberId),
@@ -128,7 +128,7 @@ function removeMember(memberId: UserId, from: readonly ListState[]): void {
   for (const list of from) list.members = list.members.filter((id) => id !== memberId);
 }
 
-function hashOf(title: string): string {
+function hashTitle(title: string): string {
   return hash('sha256', title, 'base64url').slice(0, 16);
 }
 
@@ -137,7 +137,10 @@ function parseTitled<const Type extends string>(type: Type, body: Readonly<Recor
   return listId && title ? { type, listId, title } : undefined;
 }
 
-function withMember<const Type extends string>(type: Type, decide: Entry<WithMember<Type>>['decide']): Entry<WithMember<Type>> {
+function defineMemberCommand<const Type extends string>(
+  type: Type,
+  decide: ListCommandDefinition<WithMember<Type>>['decide'],
+): ListCommandDefinition<WithMember<Type>> {
   return {
     type,
     format: 6,

@@ -31,8 +31,8 @@ export type WithMember<Type> = { readonly type: Type; readonly listId: ListId; r
 type ListDeleted = { readonly type: 'ListDeleted'; readonly listId: ListId };
 
 export const listEvents = {
-  ListCreated: withTitle('ListCreated'),
-  ListRenamed: withTitle('ListRenamed'),
+  ListCreated: defineTitleEvent('ListCreated'),
+  ListRenamed: defineTitleEvent('ListRenamed'),
   ListReplyPolicyChanged: defineEvent<WithReplyPolicy<'ListReplyPolicyChanged'>, [ListId, ReplyPolicy]>({
     version: 1,
     generation: 5,
@@ -42,13 +42,13 @@ export const listEvents = {
     fromFields: ([listId, replyPolicy]) => ({ type: 'ListReplyPolicyChanged', listId, replyPolicy }),
   }),
   ListDeleted: eventAbout<ListDeleted>('ListDeleted', 'listId', 4),
-  ListMemberAdded: withMember('ListMemberAdded'),
-  ListMemberRemoved: withMember('ListMemberRemoved'),
+  ListMemberAdded: defineMemberEvent('ListMemberAdded'),
+  ListMemberRemoved: defineMemberEvent('ListMemberRemoved'),
 };
 
-export const changesListTimeline = ['ListReplyPolicyChanged', 'ListMemberAdded', 'ListMemberRemoved', 'ListDeleted'] as const;
+export const listTimelineEventTypes = ['ListReplyPolicyChanged', 'ListMemberAdded', 'ListMemberRemoved', 'ListDeleted'] as const;
 
-function withTitle<const Type extends string>(type: Type) {
+function defineTitleEvent<const Type extends string>(type: Type) {
   return defineEvent<WithTitle<Type>, [ListId, string]>({
     version: 1,
     generation: 4,
@@ -59,7 +59,7 @@ function withTitle<const Type extends string>(type: Type) {
   });
 }
 
-function withMember<const Type extends string>(type: Type) {
+function defineMemberEvent<const Type extends string>(type: Type) {
   return defineEvent<WithMember<Type>, [ListId, UserId]>({
     version: 1,
     generation: 4,

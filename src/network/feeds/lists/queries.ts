@@ -47,7 +47,7 @@ const members: List = {
     `select member_id as other, place, null::bigint as related_at ${activeMembersOf('$4::uuid', 'owner.id')} and ${condition}`,
 };
 
-/** In the order of `lists`. */
+/** Returns one page per list, in the same order. */
 export function readMembers(db: Queryable, logId: LogId, owner: UserId, lists: readonly ListId[], range: PageRange) {
   return readPages(db, logId, members, relatedRows, range, lists, [owner]);
 }

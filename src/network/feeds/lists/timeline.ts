@@ -7,8 +7,8 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { entryRows } from '../../model/entry-row.ts';
-import { afterCursor, idsOf, readCatchUp } from '../timelines/subscriptions/queries.ts';
-import { entriesOfOwners, homeCtes, viewerAndFollowees } from '../timelines/home.ts';
+import { afterCursor, splitIds, readCatchUp } from '../timelines/subscriptions/queries.ts';
+import { ownerEntries, homeCtes, viewerAndFollowees } from '../timelines/home.ts';
 import { defaultReplyPolicy } from './events.ts';
 import type { ListId, ReplyPolicy } from './events.ts';
 import { membersOf } from './queries.ts';
@@ -23,14 +23,14 @@ const replyTargets = (viewer: UserSql): string => `
   select id from known where ${replyPolicyOf(viewer)} = 'list'
   union all select id from (${viewerAndFollowees(viewer)}) followed where ${replyPolicyOf(viewer)} = 'followed'`;
 
-const listWith = (viewer: UserSql) => homeCtes(viewer, `select member_id as id ${membersOf(viewer, '$4')}`, replyTargets(viewer));
+const listCtes = (viewer: UserSql) => homeCtes(viewer, `select member_id as id ${membersOf(viewer, '$4')}`, replyTargets(viewer));
 
 const timeline: List = {
   name: 'list-timeline',
   schema: live,
-  with: `${listWith('$3')},`,
-  entries: (condition) => entriesOfOwners('$3', condition),
-  page: ({ condition, order, limit }) => `${entriesOfOwners('$3', condition)} order by place ${order} limit ${limit}`,
+  with: `${listCtes('$3')},`,
+  entries: (condition) => ownerEntries('$3', condition),
+  page: ({ condition, order, limit }) => `${ownerEntries('$3', condition)} order by place ${order} limit ${limit}`,
 };
 
 export function readListTimeline(db: Queryable, logId: LogId, viewer: UserId, list: ListId, range: PageRange) {
@@ -39,8 +39,8 @@ export function readListTimeline(db: Queryable, logId: LogId, viewer: UserId, li
 
 const catchUpQuery = {
   name: 'list-hand-over',
-  with: listWith('$1'),
-  entries: `${entriesOfOwners('$1', afterCursor)} order by place limit $3`,
+  with: listCtes('$1'),
+  entries: `${ownerEntries('$1', afterCursor)} order by place limit $3`,
   more: `, (select string_agg(id::text, ',') from known) as members, ${replyPolicyOf('$1')} as reply_policy`,
 };
 
@@ -52,5 +52,5 @@ export async function readListCatchUp(db: Queryable, logId: LogId, viewer: UserI
     catchUpQuery,
     values,
   );
-  return { ...catchUp, members: idsOf(more?.members), replyPolicy: more?.reply_policy ?? defaultReplyPolicy };
+  return { ...catchUp, members: splitIds(more?.members), replyPolicy: more?.reply_policy ?? defaultReplyPolicy };
 }

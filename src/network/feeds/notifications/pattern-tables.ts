@@ -20,7 +20,7 @@ export const postPatterns = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-const pollPatternOf = ({ postId, details }: PostContent) =>
+const toPollPatternRow = ({ postId, details }: PostContent) =>
   details?.poll ? { post_id: postId, pattern: patternOfPost({ text: '', poll: details.poll }) } : [];
 
 /** Poll options have their own row, because an edit repeats them only if it changes them. */
@@ -28,8 +28,8 @@ export const pollPatterns = readModelTable({
   name: 'poll_patterns',
   columns: { post_id: 'uuid not null', place: 'bigint not null', pattern: 'text collate "C" not null' },
   key: ['post_id'],
-  addedBy: { PostCreated: pollPatternOf },
-  changedBy: { PostEdited: pollPatternOf },
+  addedBy: { PostCreated: toPollPatternRow },
+  changedBy: { PostEdited: toPollPatternRow },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   onAccountDeletion: 'in-batches',
 });

@@ -5,7 +5,7 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { readModelTable } from '../../model/table.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { live } from '../../model/live-schema.ts';
-import { rewordingsOf } from '../../content/polls/versions.ts';
+import { selectRewordings } from '../../content/polls/versions.ts';
 import type { PostId } from '../../model/post-id.ts';
 
 /** The event does not list its recipients. It adds one template row, which `completedBy` expands to one row per recipient. */
@@ -44,7 +44,7 @@ export const postUpdates = readModelTable({
       union all select author_id, post_id::text, place from schema.quotes where kind = 'EDIT' and quoted_id = batch.post_id and author_id <> actor
       union all select user_id, 'poll', place from schema.votes where kind = 'POLL' and post_id = batch.post_id
       union all select user_id, '#' || batch.place, place from schema.votes where kind = 'EDIT' and post_id = batch.post_id and user_id <> actor
-        and batch.place in (${rewordingsOf('schema', 'batch.post_id')})
+        and batch.place in (${selectRewordings('schema', 'batch.post_id')})
       union all select actor, 'poll', 0 where kind = 'POLL') notified
     where notified.place < batch.place and not exists (select from schema.absences where user_id = notified.id and state <> 'suspended')
     order by 1, 2, 3, batch.place`,

@@ -52,8 +52,8 @@ export const notifications = readModelTable({
     UserUnfollowed: ({ followeeId }, { user }) => ({ undone: true, ...keyOf(followeeId, 'FOLLOW', user, user) }),
     FollowerRemoved: ({ followerId }, { user }) => ({ undone: true, ...keyOf(user, 'FOLLOW', followerId, followerId) }),
     // A block removes follows in both directions. Unblocking also undoes the notifications of follows that were ignored during the block.
-    UserBlocked: ({ blockedId }, { user }) => followsBetween(user, blockedId),
-    UserUnblocked: ({ blockedId }, { user }) => followsBetween(user, blockedId),
+    UserBlocked: ({ blockedId }, { user }) => undoFollowsBetween(user, blockedId),
+    UserUnblocked: ({ blockedId }, { user }) => undoFollowsBetween(user, blockedId),
     PostLiked: ({ postId, authorId }, { user }) => ({ undone: false, ...keyOf(authorId, 'LIKE', user, postId) }),
     PostUnliked: ({ postId, authorId }, { user }) => ({ undone: true, ...keyOf(authorId, 'LIKE', user, postId) }),
     PostReposted: ({ postId, authorId }, { user }) => ({ undone: false, ...keyOf(authorId, 'REPOST', user, postId) }),
@@ -63,7 +63,7 @@ export const notifications = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-function followsBetween(one: UserId, other: UserId) {
+function undoFollowsBetween(one: UserId, other: UserId) {
   return [
     { undone: true, ...keyOf(one, 'FOLLOW', other, other) },
     { undone: true, ...keyOf(other, 'FOLLOW', one, one) },

@@ -13,7 +13,7 @@ export interface ParsedSearch extends PostSearch {
 const operator = /(?<!\S)(-?(?:from|has|is|language)|before|after|during|in(?=:(?:library|all|public)(?!\S))):(\S+)/gi;
 
 /** Parses the words and operators of a search for posts. An operator with an invalid value matches nothing, since apps search while the user types. */
-export function parsePostSearch(text: string, authorOf: (handle: string) => UserId | null, now: number): ParsedSearch {
+export function parsePostSearch(text: string, resolveAuthor: (handle: string) => UserId | null, now: number): ParsedSearch {
   const operators = Array.from(text.matchAll(operator), ([, name, value]) => ({ name: name!.toLowerCase(), value: value!.toLowerCase() }));
   const valuesOf = (wanted: string) => operators.filter(({ name }) => name === wanted).map(({ value }) => value);
   const properties = (sign: '' | '-') => [
@@ -21,7 +21,7 @@ export function parsePostSearch(text: string, authorOf: (handle: string) => User
     ...valuesOf(`${sign}is`).map((value) => `is:${value}`),
     ...valuesOf(`${sign}language`).map((value) => languageTerm(canonicalLanguage(value))),
   ];
-  const authors = (sign: '' | '-') => valuesOf(`${sign}from`).map(authorOf);
+  const authors = (sign: '' | '-') => valuesOf(`${sign}from`).map(resolveAuthor);
   const days = (name: string, offset: number) => valuesOf(name).map((value) => parseDay(value) + offset * dayMs);
   const starts = [...days('after', 1), ...days('during', 0)];
   const ends = [...days('before', 0), ...days('during', 1)];

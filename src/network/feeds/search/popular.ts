@@ -5,7 +5,7 @@ import { live } from '../../model/live-schema.ts';
 import { countedTags } from './search-hashtags.ts';
 import type { CountedTag } from './search-hashtags.ts';
 
-/** With this many cached, a search that matches 1% of all names still finds a full 100 results. */
+/** With a cache of this size, a search that matches 1% of all names still finds a full 100 results. */
 const cachedMax = 10_000;
 
 /** A refresh scans the whole table. The alternative, an index on the counts, would slow down every follow and post. */

@@ -5,7 +5,7 @@ import { positionOrNull } from '../../../events/position.ts';
 import { textArray } from '../../../projections/postgres/database.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostColumns, PostRow } from '../../model/post-row.ts';
-import { spanBits, spansOfPost, termsOfPost } from './tables.ts';
+import { spanBits, postSpansSql, postTermsSql } from './tables.ts';
 import { authorWord } from './terms.ts';
 import { hiddenFrom, isLimited } from '../../visibility/accounts-sql.ts';
 import { passesFeedRules } from '../../visibility/sql.ts';
@@ -64,7 +64,7 @@ const longSpansMax = 64;
 
 const shortPerLong = 2 ** (spanBits.long - spanBits.short);
 
-const matchesIf = (matchCondition: string, condition: string) => `
+const selectMatchesWhere = (matchCondition: string, condition: string) => `
   select place, post_id from ${live}.post_words where ${matchCondition} and ${condition} and place < $1 and place > $2 and ${hasVisibleAuthor}`;
 
 /** A GIN index returns all matches at once, unordered. It is therefore queried span by span, newest first, until the page is full. */
@@ -72,15 +72,15 @@ const matches = (matchCondition: string) => `
   with spans as materialized (
     select max(place) >> ${spanBits.long} as latest, min(place) >> ${spanBits.long} as earliest from ${live}.posts where place < $1 and place > $2)
   select of_long.* from spans, generate_series(latest, greatest(earliest, latest - ${longSpansMax - 1}), -1) long, lateral (
-    with few as materialized (${matchesIf(matchCondition, `${spansOfPost} @> array[~long]`)} limit ${sortedMax})
+    with few as materialized (${selectMatchesWhere(matchCondition, `${postSpansSql} @> array[~long]`)} limit ${sortedMax})
     (select * from few where (select count(*) from few) < ${sortedMax} order by place desc)
     union all
     select of_short.* from generate_series(least((long + 1) * ${shortPerLong} - 1, $1 >> ${spanBits.short}), long * ${shortPerLong}, -1) short,
-      lateral (${matchesIf(matchCondition, `${spansOfPost} @> array[short]`)} order by place desc) of_short
+      lateral (${selectMatchesWhere(matchCondition, `${postSpansSql} @> array[short]`)} order by place desc) of_short
     where (select count(*) from few) = ${sortedMax}
   ) of_long
   union all (
-    ${matchesIf(matchCondition, `(select earliest <= latest - ${longSpansMax} from spans) and place >> ${spanBits.long} <= (select latest - ${longSpansMax} from spans)`)}
+    ${selectMatchesWhere(matchCondition, `(select earliest <= latest - ${longSpansMax} from spans) and place >> ${spanBits.long} <= (select latest - ${longSpansMax} from spans)`)}
     order by place desc)`;
 
 /**
@@ -149,7 +149,7 @@ export async function searchPosts(
   const all = [...words, ...authors.map(authorWord)];
   // An empty array would match every post, so an empty search looks for the empty word, which matches none.
   const values = [viewer, textArray(all.length === 0 && !dates && !inLibrary ? [''] : all), ...(dates ? [textArray(dates)] : [])];
-  const matchCondition = `${termsOfPost} @> $4::text[]${dates ? ` and ${termsOfPost} && $5::text[]` : ''}`;
+  const matchCondition = `${postTermsSql} @> $4::text[]${dates ? ` and ${postTermsSql} && $5::text[]` : ''}`;
   const variant = `${dates !== undefined} ${inLibrary}`;
   const list = (inLibrary ? matchingInLibrary : matchingPosts)(matchCondition, variant);
   const [page] = await readPagesWithHistory(db, logId, range, {
@@ -168,13 +168,13 @@ export async function searchPosts(
 }
 
 /** Returns one row with the read model's position even if the search has no results. */
-export const readAt = `select always.read_at, rows.* from (
+export const selectWithCheckpoint = `select always.read_at, rows.* from (
   select (select place from starling.checkpoints where projection = '${live}') as read_at) always`;
 
 export function toRankedResults<Found extends { readonly read_at: string | null }, Row>(
   logId: LogId,
   found: readonly Found[],
-  rowsOf: (columns: Found) => readonly Row[],
+  toRows: (columns: Found) => readonly Row[],
 ): RankedResults<Row> {
-  return { rows: found.flatMap(rowsOf), position: positionOrNull(logId, found[0]?.read_at ?? null) };
+  return { rows: found.flatMap(toRows), position: positionOrNull(logId, found[0]?.read_at ?? null) };
 }

@@ -4,7 +4,7 @@ import type { Queryable, Statement } from '../../../projections/postgres/databas
 import { entitiesOf } from '../../../text/entities.ts';
 import { isInactive, isLimited } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
-import { rankedResultsMax, toRankedResults, readAt } from './queries.ts';
+import { rankedResultsMax, toRankedResults, selectWithCheckpoint } from './queries.ts';
 import type { RankedResults, HashtagRow } from './queries.ts';
 
 export interface CountedTag {
@@ -56,7 +56,7 @@ export const countedTags = (condition: string): string => `
 
 /** The newest visible post supplies the hashtag's spelling, and confirms that it is still in use. */
 const rankHashtags = (counted: string) => `
-  ${readAt} left join (
+  ${selectWithCheckpoint} left join (
     select best.*, (
       select text from ${live}.hashtags, lateral (
         select text from ${live}.posts where id = post_id and not ${isInactive('posts.author_id')} and not ${isLimited('posts.author_id')} offset 0) shown

@@ -5,10 +5,10 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PopularityCache } from './popular.ts';
 import type { RankedResults } from './queries.ts';
 import type { UserColumns, UserRow } from '../../model/user-row.ts';
-import { initialsOfUser, wordsOfUser } from './tables.ts';
+import { userInitialsSql, userWordsSql } from './tables.ts';
 import { isInactive, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow } from '../../model/user-row.ts';
-import { rankedResultsMax, toRankedResults, readAt } from './queries.ts';
+import { rankedResultsMax, toRankedResults, selectWithCheckpoint } from './queries.ts';
 import { live } from '../../model/live-schema.ts';
 
 interface UserSearch {
@@ -25,7 +25,7 @@ const rankAllMax = 1_000;
 const candidatesMax = 2 * rankedResultsMax;
 
 /** `$1` is the search query. */
-const matchesQuery = `${wordsOfUser} @@ $1::tsquery`;
+const matchesQuery = `${userWordsSql} @@ $1::tsquery`;
 
 /** The exact handle comes first, then users that the viewer follows, then the most followed. */
 const rankOrder = 'exact desc, known desc, follower_count desc, handle';
@@ -48,7 +48,7 @@ const isLookedUp = `$6 and exact and not ${isInactive('found.user_id')} and (
 /** `$2` is the viewer, `$3` is the handle, and `$4` has the ids that are already known to match. */
 const ranking = `
   with followed as materialized (select followee from ${live}.follows where follower = $2::uuid)
-  ${readAt} left join (
+  ${selectWithCheckpoint} left join (
     select * from (
       select ${userColumns}, users.handle = $3 as exact, users.id in (select followee from followed) as known
       from ${live}.users where users.id = any($4::uuid[] || ${preferred}) order by ${rankOrder} offset 0
@@ -97,7 +97,7 @@ async function findMatches(db: Queryable, words: readonly string[]): Promise<Use
     text: `
       with by_handle as materialized (select id from ${live}.users where handle >= $2 and handle < $2 || '~' order by handle limit ${rankAllMax + 1}),
         by_word as materialized (select user_id from ${live}.user_words
-          where ${hasLonger ? matchesQuery : '$1::text is null'} and ${hasInitials ? `${initialsOfUser} @> $3::text[]` : '$3::text is null'})
+          where ${hasLonger ? matchesQuery : '$1::text is null'} and ${hasInitials ? `${userInitialsSql} @> $3::text[]` : '$3::text is null'})
       select id from by_handle where (select count(*) from by_handle) > ${rankAllMax}
       union all select user_id from by_word limit ${rankAllMax + 1}`,
     values: [hasLonger ? prefixQuery(longer) : null, words.length === 1 ? words[0] : null, hasInitials ? textArray(initials) : null],

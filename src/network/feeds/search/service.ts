@@ -35,9 +35,9 @@ type SearchType = 'USERS' | 'POSTS' | 'HASHTAGS';
 export const searchCursorKind = (type: SearchType, text: string): CursorKind => `search/${type}/${text}`;
 
 export async function searchForPosts(context: Context, input: SearchInput): Promise<Connection<PostRow>> {
-  const { text, kind, range } = await prepare(context, 'POSTS', input);
+  const { text, kind, range } = await prepareSearch(context, 'POSTS', input);
   const { database, logId, clock } = context.services;
-  const { excluded, ...search } = parsePostSearch(text, (handleInput) => authorOf(handleInput, context), clock.now());
+  const { excluded, ...search } = parsePostSearch(text, (handleInput) => resolveAuthor(handleInput, context), clock.now());
   const viewer = search.inLibrary ? viewerOf(context) : context.viewerId;
   const read = async (part: PageRange) =>
     connectionOf(await searchPosts(database, logId, viewer, search, part), logId, (row) => postEdge(kind, row));
@@ -45,14 +45,14 @@ export async function searchForPosts(context: Context, input: SearchInput): Prom
 }
 
 export async function searchForUsers(context: Context, input: SearchInput): Promise<Connection<UserRow>> {
-  const { text, kind, range } = await prepare(context, 'USERS', input);
+  const { text, kind, range } = await prepareSearch(context, 'USERS', input);
   const { database, logId, popular } = context.services;
   const search = { words: searchWordsOf(text), handle: parseHandleInput(text) ?? null, isLookup: text.trim().startsWith('@') };
   return rankedConnection(await searchUsers(database, logId, context.viewerId, search, popular), kind, range, logId);
 }
 
 export async function searchForHashtags(context: Context, input: SearchInput): Promise<Connection<HashtagRow>> {
-  const { text, kind, range } = await prepare(context, 'HASHTAGS', input);
+  const { text, kind, range } = await prepareSearch(context, 'HASHTAGS', input);
   const { database, logId, mutedWords, popular, clock } = context.services;
   const { rows, position } = await searchHashtags(database, logId, parseHashtagPrefix(text.replaceAll(/\s/g, '')) ?? null, popular);
   const rules = await mutedWords.rulesFor(context.viewerId, position ?? undefined);
@@ -60,7 +60,7 @@ export async function searchForHashtags(context: Context, input: SearchInput): P
   return rankedConnection({ rows: rows.filter(({ tag }) => !isMuted(patternOf(`#${tag}`))), position }, kind, range, logId);
 }
 
-async function prepare(context: Context, type: SearchType, args: SearchInput) {
+async function prepareSearch(context: Context, type: SearchType, args: SearchInput) {
   const { text } = args;
   if (text.length > limits.searchLengthMax)
     throw badUserInput(serverMessage('error.searchTooLong', { max: limits.searchLengthMax, length: text.length }));
@@ -71,7 +71,7 @@ async function prepare(context: Context, type: SearchType, args: SearchInput) {
 }
 
 /** `from:me` is the viewer, and `from:@me` is the user with the handle "me". Returns null for an invalid handle. */
-function authorOf(handleInput: string, context: Context): UserId | null {
+function resolveAuthor(handleInput: string, context: Context): UserId | null {
   if (handleInput.toLowerCase() === 'me') return viewerOf(context);
   const handle = parseHandleInput(handleInput);
   return handle === undefined ? null : userIdOf(handle, context.services.namespace);
@@ -80,7 +80,7 @@ function authorOf(handleInput: string, context: Context): UserId | null {
 /** Ranked results have no log position, so a cursor holds the rank. */
 function rankedConnection<Row>(results: RankedResults<Row>, kind: CursorKind, range: PageRange, logId: LogId): Connection<Row> {
   return connectionOf(
-    pageOfResults(results, range),
+    paginateResults(results, range),
     logId,
     ({ rank, row }) => new Edge(kind, { logId, commit: rank, index: 0 }, noId, row),
   );
@@ -88,7 +88,7 @@ function rankedConnection<Row>(results: RankedResults<Row>, kind: CursorKind, ra
 
 const noId = '00000000-0000-0000-0000-000000000000';
 
-function pageOfResults<Row>(
+function paginateResults<Row>(
   { rows, position }: RankedResults<Row>,
   { after, count }: PageRange,
 ): Page<{ readonly rank: number; readonly row: Row }> {

@@ -22,7 +22,7 @@ export const spanBits = { short: 24, long: 29 } as const;
  * A post's two span numbers, indexed so that a search can read one period at a time. The long span's bits are inverted to keep the two
  * distinct.
  */
-export const spansOfPost = `(array[place >> ${spanBits.short}, ~(place >> ${spanBits.long})])`;
+export const postSpansSql = `(array[place >> ${spanBits.short}, ~(place >> ${spanBits.long})])`;
 
 const termColumns = {
   words: 'text[] collate "C" not null',
@@ -32,7 +32,7 @@ const termColumns = {
 } as const;
 
 /** An SQL expression for all of a post's search terms. */
-export const termsOfPost = '(words || poll_words || fixed_terms)';
+export const postTermsSql = '(words || poll_words || fixed_terms)';
 
 /** Only public posts are searchable. */
 export const postWords = readModelTable({
@@ -43,8 +43,8 @@ export const postWords = readModelTable({
     ...termColumns,
   },
   key: ['post_id'],
-  indexes: { post_words_by_word: `using gin (${termsOfPost}, ${spansOfPost}) ${pendingListLimit}` },
-  addedBy: { PostCreated: (post, about) => (post.history ? [] : wordsOfPost(post, about)) },
+  indexes: { post_words_by_word: `using gin (${postTermsSql}, ${postSpansSql}) ${pendingListLimit}` },
+  addedBy: { PostCreated: (post, eventContext) => (post.history ? [] : toWordRows(post, eventContext)) },
   changedBy: { PostEdited: editableWords },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
@@ -56,11 +56,11 @@ export const historyWords = readModelTable({
   name: 'history_words',
   columns: { post_id: 'uuid not null', place: 'bigint not null', created_at: 'bigint not null', ...termColumns },
   key: ['post_id'],
-  indexes: { history_words_by_word: `using gin (${termsOfPost}) ${pendingListLimit}`, history_words_by_date: '(created_at, place)' },
+  indexes: { history_words_by_word: `using gin (${postTermsSql}) ${pendingListLimit}`, history_words_by_date: '(created_at, place)' },
   addedBy: {
-    PostCreated(post, about) {
-      const rows = post.history ? wordsOfPost(post, about) : [];
-      return rows.map((row) => ({ created_at: createdAtOf(post.postId, post.history, about.time), ...row }));
+    PostCreated(post, eventContext) {
+      const rows = post.history ? toWordRows(post, eventContext) : [];
+      return rows.map((row) => ({ created_at: createdAtOf(post.postId, post.history, eventContext.time), ...row }));
     },
   },
   changedBy: { PostEdited: editableWords },
@@ -70,10 +70,10 @@ export const historyWords = readModelTable({
 });
 
 /** The tsvector for prefix matches. `array_to_tsvector` applies no language rules, such as stemming. */
-export const wordsOfUser = 'array_to_tsvector(handle_words || name_words)';
+export const userWordsSql = 'array_to_tsvector(handle_words || name_words)';
 
 /** The one- and two-letter prefixes of each word. They are indexed separately, because a prefix scan for them would read too many words. */
-export const initialsOfUser = '((handle_words || name_words)::varchar(1)[]::text[] || (handle_words || name_words)::varchar(2)[]::text[])';
+export const userInitialsSql = '((handle_words || name_words)::varchar(1)[]::text[] || (handle_words || name_words)::varchar(2)[]::text[])';
 
 export const userWords = readModelTable({
   name: 'user_words',
@@ -84,18 +84,18 @@ export const userWords = readModelTable({
     name_words: 'text[] collate "C" not null',
   },
   key: ['user_id'],
-  indexes: { user_words_by_word: `using gin (${wordsOfUser}, ${initialsOfUser}) ${pendingListLimit}` },
+  indexes: { user_words_by_word: `using gin (${userWordsSql}, ${userInitialsSql}) ${pendingListLimit}` },
   addedBy: {
     UserRegistered: ({ handle, name }, { user }) => ({
       user_id: user,
-      handle_words: partsOfName(handle).join(' '),
-      name_words: partsOfName(name).join(' '),
+      handle_words: splitName(handle).join(' '),
+      name_words: splitName(name).join(' '),
     }),
   },
   removedBy: { AccountDeleted: (_, { user }) => ({ user_id: user }) },
   changedBy: {
     AccountDeleted: (_, { user }) => ({ user_id: user, name_words: '' }),
-    ProfileChanged: ({ name }, { user }) => (name === undefined ? [] : { user_id: user, name_words: partsOfName(name).join(' ') }),
+    ProfileChanged: ({ name }, { user }) => (name === undefined ? [] : { user_id: user, name_words: splitName(name).join(' ') }),
   },
   onAccountDeletion: 'by-feature',
 });
@@ -107,12 +107,12 @@ function editableWords({ postId, text, details }: PostContent, { user }: EventCo
   return [{ post_id: postId, words, ...(details?.poll && { poll_words: wordsOf(details.poll.options.join(' ')).join(' ') }) }];
 }
 
-function wordsOfPost(post: PostCreated, about: EventContext) {
+function toWordRows(post: PostCreated, eventContext: EventContext) {
   const { postId, inReplyTo, details, history } = post;
   const isReply = Boolean(inReplyTo ?? history?.parentUnavailable);
   const properties = propertyTerms({ isReply, hasPoll: Boolean(details?.poll), hasQuote: Boolean(details?.quote) });
-  const fixed = [...dateTerms(timeOfPost(postId, createdAtOf(postId, history, about.time))), ...properties].join(' ');
-  return editableWords(post, about).map((row) => ({ fixed_terms: fixed, poll_words: '', ...row }));
+  const fixed = [...dateTerms(timeOfPost(postId, createdAtOf(postId, history, eventContext.time))), ...properties].join(' ');
+  return editableWords(post, eventContext).map((row) => ({ fixed_terms: fixed, poll_words: '', ...row }));
 }
 
 function visibleText(text: string, details: { readonly contentWarning?: string } | undefined): string {
@@ -120,6 +120,6 @@ function visibleText(text: string, details: { readonly contentWarning?: string }
 }
 
 /** Splits at underscores too, so that both "june_m" and "moves" match "june_moves". */
-export function partsOfName(name: string): string[] {
+export function splitName(name: string): string[] {
   return wordsOf(`${name} ${name.replaceAll('_', ' ')}`);
 }

@@ -28,13 +28,13 @@ const moderationWindowMs = 30 * 86_400_000;
 
 const latestFollows = (user: string) =>
   `select followee from ${live}.follows where follower = ${user} order by place desc limit ${followsMax}`;
-const followersOf = (user: string) => `(select follower_count from ${live}.users where users.id = ${user})`;
+const followerCount = (user: string) => `(select follower_count from ${live}.users where users.id = ${user})`;
 
 /** Each source selects rows of (id, score, through). Sources are queried in this order until there are enough suggestions. */
 const sources = {
   // Users followed by several followees rank first. Large accounts are weighted down, because almost everyone has a path to them.
   FRIENDS: `
-    select id, (ways > 1)::int + ways / ln(10 + ${followersOf('found.id')}) as score, through from (
+    select id, (ways > 1)::int + ways / ln(10 + ${followerCount('found.id')}) as score, through from (
       select next.followee as id, count(*) as ways, (array_agg(friend.followee))[1:3]::text[] as through
       from (select * from (${latestFollows('$1')}) latest where not ${isHidden('$1', 'latest.followee')} offset 0) friend
       cross join lateral (${latestFollows('friend.followee')}) next
@@ -50,7 +50,7 @@ const sources = {
   POPULAR: `
     with newest as materialized (
       select id as post_id, author_id, parent_author_id, like_count + repost_count as marks from ${live}.posts where not unlisted and not history order by place desc limit ${postsMax})
-      select id, points + ln(1 + ${followersOf('found.id')}) as score, '{}'::text[] as through from (
+      select id, points + ln(1 + ${followerCount('found.id')}) as score, '{}'::text[] as through from (
         select id, sum(points) as points from (
           select author_id as id, max(marks) as points from newest
           where marks > 0 or (select post_id from ${live}.post_patterns where post_id = newest.post_id) is null group by 1

@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Position } from '../../../events/position.ts';
 import { rowWithCounts } from '../../model/post-row.ts';
-import type { CountsOfPost, PostRow } from '../../model/post-row.ts';
+import type { PostAndAuthorCounts, PostRow } from '../../model/post-row.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { entitiesOf } from '../../../text/entities.ts';
@@ -11,12 +11,12 @@ import { postEdge, MemoizedEdge } from '../../model/edges.ts';
 import type { ResolvedPost } from '../../model/resolved-post.ts';
 
 /** The fields of the user's row that the event changes. */
-export function changesOfProfile(event: Extract<DomainEvent, { type: 'ProfileChanged' }>): Partial<UserRow> {
+export function profileChanges(event: Extract<DomainEvent, { type: 'ProfileChanged' }>): Partial<UserRow> {
   const { type: _, ...changed } = event;
   return changed;
 }
 
-export function withCounts(row: PostRow, { post, author }: CountsOfPost): PostRow {
+export function withCounts(row: PostRow, { post, author }: PostAndAuthorCounts): PostRow {
   return rowWithCounts(row, post, { ...row.author, ...author });
 }
 

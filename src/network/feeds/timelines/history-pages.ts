@@ -44,8 +44,8 @@ export async function readPagesWithHistory(db: Queryable, logId: LogId, range: P
   const endsAboveHistory = range.before !== undefined && range.before.commit > 0 && !cursors.before;
   if (endsAboveHistory || (range.take === 'first' && pages.every(({ hasNextPage }) => hasNextPage))) return [...pages];
   const history = await sections.history(historyRange(range, cursors));
-  return pages.map((page, at) => {
-    const rows = [...page.rows, ...(range.take === 'first' ? history[at]! : history[at]!.toReversed())];
+  return pages.map((page, index) => {
+    const rows = [...page.rows, ...(range.take === 'first' ? history[index]! : history[index]!.toReversed())];
     const excess = Math.max(0, rows.length - range.count);
     return range.take === 'first'
       ? { ...page, rows: rows.slice(0, range.count), hasNextPage: page.hasNextPage || excess > 0 }
@@ -58,8 +58,8 @@ async function readRegular(sections: Sections, range: PageRange, cursors: Histor
     const empty = { rows: [], hasNextPage: false, hasPreviousPage: range.take === 'first', position: cursors.readAt };
     return Array.from({ length: sections.listCount }, () => empty);
   }
-  const { before: _, ...toTheEnd } = range;
-  return sections.regular(cursors.before ? toTheEnd : range);
+  const { before: _, ...unboundedRange } = range;
+  return sections.regular(cursors.before ? unboundedRange : range);
 }
 
 /** Clients add or subtract 1 from an id to include or exclude that post, so the adjacent positions count too. */

@@ -23,7 +23,7 @@ export const viewerAndFollowees = (viewer: string): string =>
 
 /**
  * The common table expressions that `homeEntries` needs. All arguments are SQL: `viewer` is a user id, `owners` selects the users whose
- * entries the timeline shows (the CTE `owners`), and `replyTargets` selects the users that a reply may address.
+ * entries the timeline shows (the CTE `known`), and `replyTargets` selects the users that a reply may address.
  */
 export function homeCtes(viewer: string, owners = viewerAndFollowees(viewer), replyTargets = 'select id from known'): string {
   return `known as materialized (${owners}),
@@ -45,7 +45,7 @@ const postShows = (viewer: string): string => `
  * Selects the entries (place, post_id, reposted_by) of each user in `from`. `condition` filters on `place`, and may end with ORDER BY and
  * LIMIT.
  */
-export function entriesOfOwners(viewer: string, condition: string, from = 'present'): string {
+export function ownerEntries(viewer: string, condition: string, from = 'present'): string {
   const repostShows = `${passesFeedRules(viewer)} and not ${isWithheld(viewer, 'posts.author_id')} and not (
     reacted_at - posts.created_at < ${repostDedupWindowMs} and posts.author_id in (select id from known) and ${postShows(viewer)})`;
   return `
@@ -59,10 +59,10 @@ export function entriesOfOwners(viewer: string, condition: string, from = 'prese
     ) newest`;
 }
 
-/** `entriesOfOwners`, plus the public posts that appear only because of a followed hashtag. */
+/** Selects the same entries as `ownerEntries`, plus the public posts that appear only because of a followed hashtag. */
 export function homeEntries(viewer: string, condition: string, from?: string): string {
   const shows = `${isListedFor(viewer)} and not (posts.author_id in (select id from known) and ${postShows(viewer)})`;
-  return `${entriesOfOwners(viewer, condition, from)}
+  return `${ownerEntries(viewer, condition, from)}
     union all
     select distinct tagged.* from ${live}.followed_tags followed cross join lateral (
       select place, post_id, null::uuid from ${live}.hashtags

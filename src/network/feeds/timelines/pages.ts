@@ -35,13 +35,13 @@ const checkpointPollMs = 20;
 /** Pass false if stale counts are acceptable. Passing a request's loaders asks for current counts, and also attaches the cache to them. */
 export type Counts = boolean | CacheConsumer;
 
-type EdgeOf = (entry: Entry) => Connection<PostRow>['edges'][number];
+type EdgeSelector = (entry: Entry) => Connection<PostRow>['edges'][number];
 
-interface FromMemory {
+interface IndexQuery {
   /** Returns undefined for a page that the index cannot serve. */
   readonly find: (index: TimelineIndex) => readonly (IndexedPage | undefined)[];
   /** Returns an edge that all viewers share. */
-  readonly edgeOf: EdgeOf;
+  readonly edgeOf: EdgeSelector;
 }
 
 /** Serves timeline pages from memory, and falls back to PostgreSQL. A page is never older than the read model's last announced position. */
@@ -104,7 +104,7 @@ export class TimelinePages implements Hydration {
     const index = await this.#currentIndex();
     if (index === undefined) return;
     const { position } = index;
-    const cache = await this.#cacheOf(index);
+    const cache = await this.#getCache(index);
     if (cache) loaders.useCache(cache, position!);
   }
 
@@ -118,13 +118,13 @@ export class TimelinePages implements Hydration {
   };
 
   /** Undefined unless the index can serve all of the pages. */
-  async #fromMemory(range: PageRange, counts: Counts, { find, edgeOf }: FromMemory): Promise<readonly Connection<PostRow>[] | undefined> {
+  async #fromMemory(range: PageRange, counts: Counts, { find, edgeOf }: IndexQuery): Promise<readonly Connection<PostRow>[] | undefined> {
     if (range.take === 'last' || range.count === 0) return undefined;
     const index = await this.#currentIndex();
     if (index === undefined) return undefined;
     const { position } = index;
     const pages = find(index);
-    const cache = counts ? await this.#cacheOf(index) : undefined;
+    const cache = counts ? await this.#getCache(index) : undefined;
     if (cache && typeof counts === 'object') counts.useCache(cache, position!);
     if (!pages.every((page) => page !== undefined)) return undefined;
     const toEdge = counts ? await this.#countedEdges(edgeOf, pages, cache) : edgeOf;
@@ -166,7 +166,7 @@ export class TimelinePages implements Hydration {
     } = this.#ports;
     const [updater, before] = [this.#updater, index.position!];
     const checkpoint = await this.#checkpoint.read();
-    if (checkpoint?.generation !== index.generation) updater.reload(index);
+    if (checkpoint?.generation !== index.generation) updater.discard(index);
     const position = positionOrNull(before.logId, checkpoint?.place ?? null);
     const isValid = updater.index === index && position !== null && comparePositions(position, before) >= 0;
     if (this.#checked?.positions !== positions) updater.cache = undefined;
@@ -175,7 +175,7 @@ export class TimelinePages implements Hydration {
   }
 
   /** Undefined if the cache could miss an invalidation. */
-  async #cacheOf(index: TimelineIndex): Promise<IndexedHydrationCache | undefined> {
+  async #getCache(index: TimelineIndex): Promise<IndexedHydrationCache | undefined> {
     const { database, log, clock } = this.#ports;
     const updater = this.#updater;
     if (this.#checked?.positions === undefined || updater.index !== index) return undefined;
@@ -186,12 +186,12 @@ export class TimelinePages implements Hydration {
 
   /** Edges with current counts. Undefined if any of the posts was deleted. */
   async #countedEdges(
-    edgeOf: EdgeOf,
+    edgeOf: EdgeSelector,
     pages: readonly IndexedPage[],
     cache: IndexedHydrationCache | undefined,
-  ): Promise<EdgeOf | undefined> {
+  ): Promise<EdgeSelector | undefined> {
     const entries = pages.flatMap((page) => page.entries);
-    const rows = await (cache ?? this.#counts).rowsOf(entries);
+    const rows = await (cache ?? this.#counts).hydrate(entries);
     const nodes = rows && new Map(entries.map((entry, index) => [entry, rows[index]!]));
     return nodes && ((entry) => ({ cursor: edgeOf(entry).cursor, node: nodes.get(entry)! }));
   }
@@ -208,7 +208,7 @@ export class TimelinePages implements Hydration {
     const found = homePage(index, viewer, true, { count: limit, before: after });
     if (found === undefined || found.hasNextPage) return undefined;
     const relations = index.relations.relationsOf(viewer);
-    const rows = await this.#counts.rowsOf(found.entries);
+    const rows = await this.#counts.hydrate(found.entries);
     const entries = rows?.map((row, at) => ({ row, mentionedIds: found.entries[at]!.mentionedIds }));
     return entries && { position, ...relations, entries: entries.toReversed() };
   }

@@ -75,7 +75,7 @@ const profile = ({ replies, reposts }: ProfileFilter): List => ({
   },
 });
 
-/** In the order of `users`. */
+/** Returns one page per user, in the same order. */
 export function readUserTimelines(
   db: Queryable,
   logId: LogId,

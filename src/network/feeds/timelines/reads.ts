@@ -14,7 +14,7 @@ import { findReposts } from '../../content/reactions/queries.ts';
 import { findPostCounts } from '../../content/posts/queries.ts';
 import { findNewFollowers } from '../../graph/follow-requests/queries.ts';
 import { readPublicTimeline, readUserTimelines } from './queries.ts';
-import { findHomesWith, findLastEdited } from '../../content/edits/queries.ts';
+import { findViewersWithPostInHome, findLastEdited } from '../../content/edits/queries.ts';
 import { findPostUpdateRecipients } from '../notifications/post-updates.ts';
 import { comparePositions } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
@@ -34,7 +34,7 @@ function bindQueries(database: Database, logId: LogId) {
     homeTimeline: readHomeTimeline.bind(null, database, logId),
     publicTimeline: readPublicTimeline.bind(null, database, logId),
     userTimelines: readUserTimelines.bind(null, database, logId),
-    countsOfPosts: findPostCounts.bind(null, database),
+    postCounts: findPostCounts.bind(null, database),
     // Catch-up queries for new subscribers.
     homeCatchUp: readHomeCatchUp.bind(null, database, logId),
     homeChangesCatchUp: readHomeChangesCatchUp.bind(null, database, logId),
@@ -51,7 +51,7 @@ function bindQueries(database: Database, logId: LogId) {
     notificationsAt: findNotifications.bind(null, database, logId),
     postUpdateRecipients: findPostUpdateRecipients.bind(null, database),
     lastEdited: findLastEdited.bind(null, database),
-    homesWith: findHomesWith.bind(null, database),
+    homesWith: findViewersWithPostInHome.bind(null, database),
   };
 }
 

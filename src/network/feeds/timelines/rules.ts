@@ -6,17 +6,20 @@ import { isBlocked, isMutedOrBlocked } from '../../visibility/accounts-policy.ts
 import type { AccountState, Viewer } from '../../visibility/accounts-policy.ts';
 import { canViewPost, isListedFor, isWithheld, passesFeedRules } from '../../visibility/policy.ts';
 
-// Which entries belong in each timeline, for pages from memory and for subscriptions. home.ts and queries.ts select the same entries in SQL.
-// The caller picks the entries of the right owners, and leaves out those of inactive owners.
+// These rules decide which entries belong in each timeline, for pages from memory and for subscriptions. home.ts and queries.ts select the
+// same entries in SQL. The caller picks the entries of the right owners, and omits those of inactive owners.
 
 export interface TimelineView extends Viewer {
   /** The users whose entries the timeline shows. For a home timeline, they are the viewer and the viewer's followees. */
   readonly owners: Pick<ReadonlySet<UserId>, 'has'>;
-  /** Only lists have one. */
+  /** Set only for list timelines. */
   readonly replyPolicy?: ReplyPolicy;
 }
 
-/** Also for lists. The audience needs no check: the viewer follows every owner, and followers-only posts cannot be reposted. */
+/**
+ * Applies to home and list timelines. The audience needs no check: the viewer follows every owner, and followers-only posts cannot be
+ * reposted.
+ */
 export function showsInHome(view: TimelineView, entry: Entry, authorState: AccountState): boolean {
   const { row, repost } = entry;
   if (!passesFeedRules(view, entry, authorState) || isWithheld(view, row.author.id, authorState)) return false;

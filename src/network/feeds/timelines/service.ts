@@ -71,7 +71,7 @@ export async function getPublicTimeline(
 
 export async function getHashtagTimeline(context: Context, input: PageInput & { readonly tag: string }): Promise<Connection<PostRow>> {
   const { database, logId } = context.services;
-  const { key, name } = readTag(input.tag);
+  const { key, name } = requireHashtag(input.tag);
   const kind: CursorKind = `tag/${name}`;
   const range = pageRange(input, kind, logId);
   await waitForAtLeast(context, ['network'], input.atLeast);
@@ -133,11 +133,11 @@ export function watchHashtagTimeline(
   input: ResumeArguments & { readonly tag: string },
   { counts }: CountsOption = {},
 ): PostStream {
-  const { key, name } = readTag(input.tag);
+  const { key, name } = requireHashtag(input.tag);
   return services.liveFeed.publicTimeline(viewerId, key, resumePosition(input, `tag/${name}`, services), counts);
 }
 
-function readTag(input: string): Hashtag {
+function requireHashtag(input: string): Hashtag {
   const tag = parseHashtag(input);
   if (tag === undefined) throw badUserInput(serverMessage('error.tagInvalid'));
   return tag;

@@ -7,7 +7,7 @@ import type { Position } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { newlyMentioned } from '../../content/edits/events.ts';
-import { appRecipients } from './apps/recipients.ts';
+import { findAppRecipients } from './apps/recipients.ts';
 import type { AppPushPorts } from './apps/recipients.ts';
 import { timeOfMessage } from '../../messaging/direct-messages/events.ts';
 import { timeOfPost } from '../../model/post-id.ts';
@@ -66,8 +66,8 @@ async function advance(ports: Ports, from: Position, to: Position, commits: read
       recipientsOf(event, time, log.namespace).map((user) => ({ user, place: positionParameter({ logId: log.id, commit, index }) })),
     ),
   );
-  const inApps = await appRecipients(ports, log.id, recent);
-  const columnsOf = (rows: typeof recipients) => [plainArray(rows.map(({ user }) => user)), plainArray(rows.map(({ place }) => place))];
+  const inApps = await findAppRecipients(ports, log.id, recent);
+  const toColumns = (rows: typeof recipients) => [plainArray(rows.map(({ user }) => user)), plainArray(rows.map(({ place }) => place))];
   const moved = await database.query({
     name: 'collect-pushes',
     text: `with moved as (update starling.push_checkpoints set place = $3 where log_id = $1 and place = $2 returning place),
@@ -79,7 +79,7 @@ async function advance(ports: Ports, from: Position, to: Position, commits: read
         join starling.sessions using (user_id) join starling.push_subscriptions using (token_hash)
         where (on_site or subscription ? 'app') and exists (select from moved) order by notified.place for key share of push_subscriptions)
       select place from moved`,
-    values: [log.id, positionParameter(from), positionParameter(to), ...columnsOf(recipients), ...columnsOf(inApps)],
+    values: [log.id, positionParameter(from), positionParameter(to), ...toColumns(recipients), ...toColumns(inApps)],
   });
   return moved.length > 0;
 }
@@ -87,7 +87,7 @@ async function advance(ports: Ports, from: Position, to: Position, commits: read
 /** A post or message that was written long before its commit is imported, and notifies nobody. */
 function recipientsOf(event: DomainEvent, committedAt: number, namespace: string): readonly UserId[] {
   if (event.type === 'MessageSent') return timeOfMessage(event.messageId, committedAt) === committedAt ? event.to : [];
-  // Only the read model knows whether it is a request.
+  // Only the read model knows whether this is a follow request.
   if (event.type === 'UserFollowed') return [event.followeeId];
   if (event.type === 'PostEdited') return newlyMentioned(event, namespace);
   return event.type === 'PostCreated' && timeOfPost(event.postId, committedAt) === committedAt ? addresseesOf(event, namespace) : [];

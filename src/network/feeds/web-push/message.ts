@@ -49,7 +49,7 @@ export async function buildPushMessage(
   const [thread = post.id] = await findThreadIds(database, [post.id]);
   return {
     title: t(notification.kind === 'MENTION' ? 'push.mention' : notification.kind === 'QUOTE' ? 'push.quote' : 'push.reply', { name }),
-    body: bodyOf(post, await findNotificationWarning(database, recipient, post), t),
+    body: notificationBody(post, await findNotificationWarning(database, recipient, post), t),
     path: `@${handle}/${toNumericId(post.position)}`,
     tag: thread,
     unread: await countUnread(),
@@ -57,13 +57,13 @@ export async function buildPushMessage(
 }
 
 /** Text behind a content warning or a filter must not appear on the lock screen. */
-export function bodyOf(post: PostRow, filterTitle: string | undefined, t: Translate): string {
+export function notificationBody(post: PostRow, filterTitle: string | undefined, t: Translate): string {
   if (filterTitle !== undefined) return t('filters.matched', { title: filterTitle });
   return post.contentWarning || post.text || t('media.count', { count: post.media?.length ?? 1 });
 }
 
 /** The payload that `web/public/service-worker.js` reads. */
-export function payloadOf(message: PushMessage, lang: Language): string {
+export function buildBrowserPayload(message: PushMessage, lang: Language): string {
   return JSON.stringify({ ...message, ...truncateMessage(message), lang, dir: directionOf(lang) });
 }
 

@@ -6,7 +6,7 @@ import { createLogLimiter } from '../../../platform/log-limiter.ts';
 import type { AttemptResult, Lease } from '../../instance/delivery/queue.ts';
 import type { DependencyHealth } from '../../instance/health/health.ts';
 import { hasProblem } from '../../instance/health/table.ts';
-import { endSubscriptionOf } from './queue.ts';
+import { deleteFailedSubscription } from './queue.ts';
 import type { QueuedPush } from './queue.ts';
 import type { Delivery } from './send.ts';
 
@@ -49,7 +49,7 @@ export function createOutcomeHandler(ports: OutcomePorts): (push: QueuedPush & L
     }
     if (outcome !== 'gone') reportFailure(host, push.userId, delivery);
     if (outcome === 'gone' || (await isDead(push, host, delivery))) {
-      await endSubscriptionOf(database, push);
+      await deleteFailedSubscription(database, push);
       return { type: 'done' };
     }
     return outcome === 'rejected' ? { type: 'rejected', reason } : { type: 'unavailable', reason, retryAfterMs };

@@ -28,7 +28,8 @@ export const pushQueue: QueueDefinition = {
   joins: 'join starling.push_subscriptions using (token_hash) join starling.sessions using (token_hash)',
   columns: 'token_hash as "tokenHash", user_id as "userId", subscription, job.place, messages',
   deliverable: `not ${isExpired} and not ${hasSessionEnded}`,
-  // The subscription, not its host: services throttle single devices, and one user must not be able to pause a service for everyone.
+  // Backoff applies per subscription, not per host: services throttle single devices, and one user must not be able to pause a service for
+  // everyone.
   destination: `encode(sha256(token_hash || convert_to(subscription->>'endpoint', 'UTF8')), 'hex')`,
   lane: 'user_id::text',
   orderBy: 'job.due_at, job.id',
@@ -49,7 +50,7 @@ export async function enqueue(
 }
 
 /** Does nothing if the session has replaced the subscription since. */
-export async function endSubscriptionOf(database: Queryable, { subscription }: QueuedPush): Promise<void> {
+export async function deleteFailedSubscription(database: Queryable, { subscription }: QueuedPush): Promise<void> {
   await database.query({
     text: `delete from starling.push_subscriptions where subscription->>'auth' = $1 and subscription->>'endpoint' = $2`,
     values: [subscription.auth, subscription.endpoint],

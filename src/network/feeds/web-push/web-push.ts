@@ -10,10 +10,10 @@ import { createDeliveryQueue } from '../../instance/delivery/queue.ts';
 import type { AttemptResult, Lease } from '../../instance/delivery/queue.ts';
 import { startDeliveryWorker, WorkerStopping } from '../../instance/delivery/worker.ts';
 import { openAccessToken } from './apps/access-token.ts';
-import { payloadForApp } from './apps/payload.ts';
+import { buildAppPayload } from './apps/payload.ts';
 import { pushOfMessage } from '../../messaging/direct-messages/push.ts';
 import { collect } from './collect.ts';
-import { buildPushMessage, payloadOf } from './message.ts';
+import { buildPushMessage, buildBrowserPayload } from './message.ts';
 import type { Reads } from './message.ts';
 import { createOutcomeHandler } from './outcomes.ts';
 import type { OutcomePorts } from './outcomes.ts';
@@ -82,25 +82,25 @@ export function startWebPush(ports: Ports, ownServices: readonly string[]): WebP
   async function render(push: QueuedPush, position: Position | undefined): Promise<string | undefined> {
     const { subscription, userId: recipient, tokenHash } = push;
     const { language } = subscription;
-    if (position === undefined) return push.messages?.[language] && payloadOf(push.messages[language], language);
+    if (position === undefined) return push.messages?.[language] && buildBrowserPayload(push.messages[language], language);
     const t = (await import('../../../i18n/catalogue.ts')).translatorOf(language);
     if (subscription.app) {
       const accessToken = openAccessToken(ports.siteKey, tokenHash.toString('base64url'), subscription.app.sealedToken);
-      return payloadForApp(ports, { recipient, position }, subscription, t, accessToken);
+      return buildAppPayload(ports, { recipient, position }, subscription, t, accessToken);
     }
     let message = await buildPushMessage(ports, { recipient, position }, subscription, t);
     if (subscription.messages) message ??= await pushOfMessage(database, recipient, position, t);
-    return message && payloadOf(message, language);
+    return message && buildBrowserPayload(message, language);
   }
 
   const queue = createDeliveryQueue<QueuedPush>(database, pushQueue);
   const worker = startDeliveryWorker(ports, { queue, concurrency: concurrentUsersMax, timeoutMs, prepare, attempt });
   const { wake } = worker;
   return {
-    async push(users, messageOf) {
+    async push(users, buildMessage) {
       const { translatorOf } = await import('../../../i18n/catalogue.ts');
       const languages = Object.keys(languageNames) as Language[];
-      await enqueue(database, users, Object.fromEntries(languages.map((language) => [language, messageOf(translatorOf(language))])));
+      await enqueue(database, users, Object.fromEntries(languages.map((language) => [language, buildMessage(translatorOf(language))])));
       wake();
     },
     publicKey: async () => (await keys()).publicKey,

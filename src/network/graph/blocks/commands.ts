@@ -19,7 +19,7 @@ export type MuteUser = { readonly type: 'MuteUser'; readonly otherId: UserId } &
 export type UnmuteUser = { readonly type: 'UnmuteUser'; readonly otherId: UserId } & MuteTiming;
 
 const rejections = ['cannot-block-self', 'cannot-mute-self'] as const;
-type Entry<Command extends { readonly type: string }> = CommandDefinition<
+type BlockCommandDefinition<Command extends { readonly type: string }> = CommandDefinition<
   Command,
   BlocksState & { readonly userId: UserId },
   (typeof rejections)[number]
@@ -27,8 +27,8 @@ type Entry<Command extends { readonly type: string }> = CommandDefinition<
 
 function userCommand<Command extends BlockUser | UnblockUser | MuteUser | UnmuteUser>(
   type: Command['type'],
-  decide: Entry<Command>['decide'],
-): Entry<Command> {
+  decide: BlockCommandDefinition<Command>['decide'],
+): BlockCommandDefinition<Command> {
   return {
     type,
     format: 4,
@@ -52,7 +52,10 @@ const unblockUser = userCommand<UnblockUser>('UnblockUser', ({ otherId }, { user
   return blocked?.has(otherId) ? accept({ type: 'UserUnblocked', blockedId: otherId }) : accept();
 });
 
-function muteCommand<Command extends MuteUser | UnmuteUser>(type: Command['type'], decide: Entry<Command>['decide']): Entry<Command> {
+function muteCommand<Command extends MuteUser | UnmuteUser>(
+  type: Command['type'],
+  decide: BlockCommandDefinition<Command>['decide'],
+): BlockCommandDefinition<Command> {
   const plain = userCommand<Command>(type, (command, state) =>
     command.otherId === state.userId ? reject('cannot-mute-self') : decide(command, state),
   );

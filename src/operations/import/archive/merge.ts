@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isStorable } from '../../../actors/decider.ts';
 import type { Handle } from '../../../platform/handle.ts';
-import { rejectionOfHistoryText, rejectionOfPostText } from '../../../network/content/posts/text-rules.ts';
+import { importedTextRejection, postTextRejection } from '../../../network/content/posts/text-rules.ts';
 import { isPublicOrUnlisted } from '../../../network/content/posts/details.ts';
 import { textParts } from '../../../text/text-parts.ts';
 import { type LeftOut, leftOutItem } from '../left-out.ts';
@@ -128,7 +128,7 @@ function qualifyMentions(text: string, server: string | undefined, owners: Owner
 }
 
 function whyInvalid({ text, details, images }: ArchivePost, isHistory: boolean): string | undefined {
-  const rejection = isHistory ? rejectionOfHistoryText(text) : rejectionOfPostText(text);
+  const rejection = isHistory ? importedTextRejection(text) : postTextRejection(text);
   if (rejection === 'post-too-long') return reasons.tooLong;
   if (!isStorable(text) || !hasValidWarning(details)) return reasons.unreadable;
   return rejection === 'post-empty' && !images ? reasons.mediaOnly : undefined;

@@ -1,5 +1,5 @@
 import { isRecord } from '../../../platform/json.ts';
-import { pollOfQuestion } from '../../../network/content/polls/question.ts';
+import { parseQuestion } from '../../../network/content/polls/question.ts';
 import type { PostDetails } from '../../../network/content/posts/details.ts';
 import { textOfHtml } from '../../../network/reporting/trackers/sources/html-text.ts';
 import { parseUrl } from '../../../text/parse-url.ts';
@@ -57,7 +57,7 @@ function parseActivity(activity: JsonRecord, folder: Folder, followersUrl: strin
     ...(editedAt > time && { editedAt }),
     ...(quotes && { quotes, quoteUrl: quotes }),
   };
-  return withPoll(post, pollOfQuestion(note, time));
+  return withPoll(post, parseQuestion(note, time));
 }
 
 export function mediaOf({ attachment }: JsonRecord, siblingNames: readonly string[]): PostImages {

@@ -69,7 +69,7 @@ async function start({ bytesMax = 2 ** 26, counts = false, isLoading = false, is
     readModel: {
       ...readModel,
       ...reads,
-      countsOfPosts: (ids) => gates.counts.pass().then(() => readModel.countsOfPosts(ids)),
+      postCounts: (ids) => gates.counts.pass().then(() => readModel.postCounts(ids)),
       homeTimeline: (...args) => ((seen.sqlPages += 1), readModel.homeTimeline(...args)),
     },
     caughtUp,

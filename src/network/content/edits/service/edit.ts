@@ -64,7 +64,7 @@ async function tryEdit(context: Context, postId: PostId, input: EditPostInput): 
     ...(content.text === post?.text && { keepsText: true as const }),
   };
   const changesNothing = post === null || hasContent(post, content);
-  const outcome = await sendCommand(context, { type: 'EditPost', ...edit, changesNothing, asked: hashOf(input) }, input.commandId);
+  const outcome = await sendCommand(context, { type: 'EditPost', ...edit, changesNothing, asked: hashInput(input) }, input.commandId);
   const isTextRejected = !outcome.accepted && (outcome.rejection === 'post-empty' || outcome.rejection === 'post-too-long');
   return resultOf(outcome, isTextRejected ? 'text' : 'id', { postId });
 }
@@ -108,6 +108,6 @@ const hashedKeys = [
   'seconds',
 ];
 
-function hashOf(input: EditPostInput): string {
+function hashInput(input: EditPostInput): string {
   return hash('sha256', JSON.stringify(input, hashedKeys), 'base64url');
 }

@@ -5,14 +5,14 @@ import type { PostId } from '../../../model/post-id.ts';
 import { asEntry } from '../../../model/entry-row.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import { findEntryAt, findLastPositionBefore } from '../position-queries.ts';
-import { loadPlaces } from '../summary-queries.ts';
+import { loadPackedPositions } from '../summary-queries.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
-import { rowOfNewPost } from '../new-row.ts';
+import { toNewPostRow } from '../new-row.ts';
 import { userStreamOf } from '../../../../events/ids.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import { loadViewer } from '../../../model/viewer.ts';
 
-// For APIs that identify posts by their position in the log, as the Mastodon API does.
+// These use cases serve APIs that identify posts by their position in the log, as the Mastodon API does.
 
 /** The post or repost at a position, if the viewer may see it. A repost is the original post with an `entry`. */
 export async function getEntryAt({ services, loaders, viewerId }: Context, position: Position): Promise<PostRow | null> {
@@ -35,12 +35,12 @@ export async function getPostPositions(
   context: Context,
   id: PostId,
 ): Promise<{ readonly post: Position; readonly author: Position } | null> {
-  const { place, author_place } = await loadPlaces(id, context);
+  const { place, author_place } = await loadPackedPositions(id, context);
   const { logId } = context.services;
   return place === null ? null : { post: unpackPosition(logId, place), author: unpackPosition(logId, author_place) };
 }
 
-/** Reads a post that the viewer has just created from the log, for when the read model is behind. */
+/** Reads the viewer's new post from the log. Use it when the read model has not caught up yet. */
 export async function getOwnPostFromLog(context: Context, position: Position): Promise<PostRow | null> {
   const { evidenceLog } = context.services;
   const viewerId = viewerOf(context);
@@ -48,5 +48,5 @@ export async function getOwnPostFromLog(context: Context, position: Position): P
   if (author === null) throw apiError('UNAUTHENTICATED');
   if (recorded?.stream !== userStreamOf(viewerId)) return null;
   const event = recorded.events[position.index];
-  return event?.type === 'PostCreated' ? rowOfNewPost(event, author, position, recorded.time) : null;
+  return event?.type === 'PostCreated' ? toNewPostRow(event, author, position, recorded.time) : null;
 }

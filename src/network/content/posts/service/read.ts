@@ -41,7 +41,7 @@ export function listMentionedUsers({ loaders, services, viewerId }: Context, pos
     .load(post.id);
 }
 
-/** For APIs that return all of these fields with every post: one statement reads them for a whole page. */
+/** Loads the summaries of a whole page with one statement. It serves APIs that return all of these fields with every post. */
 export function getPostSummary({ loaders, services, viewerId: viewer }: Context, post: PostRow): Promise<PostSummary> {
   return loaders
     .once('post summaries', () => new DataLoader((ids: readonly PostId[]) => readSummaries(services.database, { viewer, ids })))

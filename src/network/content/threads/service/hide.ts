@@ -26,7 +26,7 @@ export function unhideReply(context: Context, input: PostActionInput): Promise<P
 }
 
 /** Hides one batch of a user's newest replies, among those that the viewer may hide. */
-export async function hideRepliesOf(context: Context, { handle }: { readonly handle: string }): Promise<HideRepliesResult> {
+export async function hideRepliesByAuthor(context: Context, { handle }: { readonly handle: string }): Promise<HideRepliesResult> {
   const viewerId = viewerOf(context);
   const authorId = await findActiveOrSuspended(handle, context);
   if (authorId === undefined) return { ...fail('user-not-found', 'handle'), count: 0 };

@@ -13,7 +13,7 @@ import { createPageLoader } from '../../../model/page-loader.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
-import { loadAddressees, otherParticipants } from '../addressees.ts';
+import { loadAddressees, findOtherParticipants } from '../addressees.ts';
 import { loadParticipation } from '../participation.ts';
 import { readAncestors, readAncestorIds, readDescendantIds, readReplies, readDescendants } from '../queries.ts';
 import { loadLine } from '../lines.ts';
@@ -77,7 +77,7 @@ export function getLine(context: Context, postId: PostId): Promise<ThreadLine> {
 }
 
 /** Returns null if the line is a placeholder. */
-export function getPostOfLine({ loaders }: Context, { id, deleted, unwanted }: ThreadLine): MaybePromise<PostRow | null> {
+export function getLinePost({ loaders }: Context, { id, deleted, unwanted }: ThreadLine): MaybePromise<PostRow | null> {
   return deleted || unwanted ? null : loaders.posts.load(id);
 }
 
@@ -92,7 +92,7 @@ export async function listAddressees(context: Context, { id }: PostRow): Promise
 
 /** The users whom the viewer's reply would notify, besides the post's author. */
 export async function listOtherParticipants(context: Context, post: PostRow): Promise<UserRow[]> {
-  return loadUsers(context, await otherParticipants(post, context));
+  return loadUsers(context, await findOtherParticipants(post, context));
 }
 
 /** Whether the viewer wrote a post in the thread, or was mentioned in or notified about one. */

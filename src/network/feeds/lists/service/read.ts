@@ -40,7 +40,7 @@ export async function getList(context: Context, rawId: string, atLeast?: AtLeast
   return (id && (await findLists(context.services.database, viewerId, { id }))[0]) ?? null;
 }
 
-/** Lists share their edges with home timelines, and therefore the kind of their cursors. */
+/** List timelines share their edges with home timelines, so their cursors also have the kind `home`. */
 export async function getListTimeline(
   context: Context,
   args: { readonly id: string } & PageArguments & AtLeast,

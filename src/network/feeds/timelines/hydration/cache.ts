@@ -12,11 +12,11 @@ import type { QuoteState } from '../../../content/quotes/queries.ts';
 import { rowWithCounts } from '../../../model/post-row.ts';
 import type { PostCounts, PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
-import { rowOfNewPost } from '../../../content/posts/new-row.ts';
+import { toNewPostRow } from '../../../content/posts/new-row.ts';
 import { isDeletionInProgress, readCounts, readRecentReactions, readUsers, readPosts } from './queries.ts';
 import type { CachedUser, RecentReactions } from './queries.ts';
 import type { CachedPost, HydrationCache } from '../../../model/hydration.ts';
-import { placeOf } from '../memory/entry-lists.ts';
+import { positionToNumber } from '../memory/entry-lists.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
 import { when } from '../../../../platform/maybe-promise.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
@@ -105,14 +105,14 @@ export class IndexedHydrationCache implements HydrationCache {
         this.deletions.begin();
         return true;
       default:
-        return leavesCacheValid.has(event.type);
+        return ignoredEventTypes.has(event.type);
     }
   }
 
   /** Pages will soon show the new post. If its author is cached, they need no query for it. */
   #applyNewPost(post: PostCreated, user: UserId, position: Position, time: number): void {
     const { postId, text, details } = post;
-    const [author, place] = [this.#users.peek(user), placeOf(position)];
+    const [author, place] = [this.#users.peek(user), positionToNumber(position)];
     // An import may add a post after its replies.
     if (!author || author.upTo >= place || post.history || !isJustWritten(postId, time)) {
       this.#counts.invalidate(postId);
@@ -123,20 +123,21 @@ export class IndexedHydrationCache implements HydrationCache {
     this.#counts.prime(postId, noCounts);
     // Only the read model can resolve mentions and quotes.
     if (details?.quote || entitiesOf(text).handles.length > 0) return this.#posts.invalidate(postId);
-    const row = rowOfNewPost(post, author.row, position, time);
+    const row = toNewPostRow(post, author.row, position, time);
     this.#posts.prime(postId, { row, mentionedIds: noMentions, isHiddenReply: false, quotedAuthorId: null });
   }
 
   /** The entries' posts with current counts. Undefined if any of them was deleted. */
-  rowsOf(entries: readonly { readonly row: PostRow }[]): MaybePromise<readonly PostRow[] | undefined> {
+  hydrate(entries: readonly { readonly row: PostRow }[]): MaybePromise<readonly PostRow[] | undefined> {
     return when(all(entries.map(({ row }) => this.withCounts(row))), (rows) => (rows.every((row) => row !== null) ? rows : undefined));
   }
 
   withCounts(row: PostRow): MaybePromise<PostRow | null> {
     const counts = this.#counts.get(row.id);
     const author = this.#users.get(row.author.id);
-    if (counts instanceof Promise || author instanceof Promise) return Promise.all([counts, author]).then((both) => rowOf(row, ...both));
-    return rowOf(row, counts, author);
+    if (counts instanceof Promise || author instanceof Promise)
+      return Promise.all([counts, author]).then((both) => mergeCounts(row, ...both));
+    return mergeCounts(row, counts, author);
   }
 
   uncheckedPost(id: PostId): MaybePromise<CachedPost | null> {
@@ -177,7 +178,7 @@ export class IndexedHydrationCache implements HydrationCache {
   reaction(viewer: UserId, { id, position }: PostRow, name: keyof ViewerReactions): MaybePromise<boolean | undefined> {
     return when(this.#reactions.get(viewer), (reactions) => {
       const { posts, since } = reactions![name];
-      return posts.includes(id) || (placeOf(position) >= since ? false : undefined);
+      return posts.includes(id) || (positionToNumber(position) >= since ? false : undefined);
     });
   }
 
@@ -210,8 +211,11 @@ export class IndexedHydrationCache implements HydrationCache {
   }
 }
 
-/** Only frequent events need to be listed. Blocks and mutes are read from the index, so they are not cached here. */
-const leavesCacheValid: ReadonlySet<EventType> = new Set([
+/**
+ * Events that change nothing in the cache. Only frequent ones need to be listed, because an unlisted event merely discards the cache.
+ * Blocks and mutes are read from the index.
+ */
+const ignoredEventTypes: ReadonlySet<EventType> = new Set([
   ...(['FilterSaved', 'FilterDeleted', 'FilterKeywordSaved', 'FilterKeywordRemoved'] as const),
   ...(['CommandNoted', 'UserUnblocked', 'UserMuted', 'UserUnmuted', 'MuteTimed', 'WordMuted', 'WordUnmuted'] as const),
   'ListReplyPolicyChanged',
@@ -229,7 +233,7 @@ const leavesCacheValid: ReadonlySet<EventType> = new Set([
   ...(['PasswordChanged', 'SessionsEnded', 'RecoveryCodeMade', 'PasskeyAdded', 'IdentityLinked'] as const),
 ]);
 
-function rowOf(row: PostRow, counts: PostCounts | null, author: CachedUser | null): PostRow | null {
+function mergeCounts(row: PostRow, counts: PostCounts | null, author: CachedUser | null): PostRow | null {
   return counts && author && rowWithCounts(row, counts, author.row);
 }
 

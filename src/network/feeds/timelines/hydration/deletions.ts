@@ -2,7 +2,7 @@ import DataLoader from 'dataloader';
 import type { Clock } from '../../../../platform/clock.ts';
 import { sharedByRequests } from '../../../model/shared-statement.ts';
 
-/** Every request checks during the first `shortMs` of a deletion. After that, checks are throttled. */
+/** During the first `shortMs` of a deletion, every request checks whether it has finished. After that, checks are throttled. */
 const polling = { shortMs: 1_000, intervalMs: 200, roundMs: 30_000 };
 
 /** The reload rate limit. It is more than a quiet gateway needs, and a few percent of a busy gateway's work. */

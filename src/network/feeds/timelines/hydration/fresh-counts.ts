@@ -1,5 +1,5 @@
 import type { PostId } from '../../../model/post-id.ts';
-import type { CountsOfPost, PostRow } from '../../../model/post-row.ts';
+import type { PostAndAuthorCounts, PostRow } from '../../../model/post-row.ts';
 import { withCounts } from '../entry.ts';
 import type { Entry } from '../entry.ts';
 import { SharedRead } from '../shared-read.ts';
@@ -7,20 +7,20 @@ import type { TimelineReads } from '../reads.ts';
 
 /** Reads the counts of posts when the cache is unavailable. Concurrent pages share one statement. */
 export class FreshCounts {
-  readonly #read: SharedRead<ReadonlyMap<PostId, CountsOfPost>>;
+  readonly #read: SharedRead<ReadonlyMap<PostId, PostAndAuthorCounts>>;
   /** The posts that the next statement will read. */
   #pendingIds = new Set<PostId>();
 
-  constructor({ countsOfPosts }: Pick<TimelineReads, 'countsOfPosts'>) {
+  constructor({ postCounts }: Pick<TimelineReads, 'postCounts'>) {
     this.#read = new SharedRead(() => {
       const posts = [...this.#pendingIds];
       this.#pendingIds = new Set();
-      return countsOfPosts(posts);
+      return postCounts(posts);
     });
   }
 
   /** The entries' posts with current counts. Undefined if any of them was deleted. */
-  async rowsOf(entries: readonly Entry[]): Promise<readonly PostRow[] | undefined> {
+  async hydrate(entries: readonly Entry[]): Promise<readonly PostRow[] | undefined> {
     if (entries.length === 0) return [];
     for (const { postId } of entries) this.#pendingIds.add(postId);
     const counts = await this.#read.read();

@@ -5,15 +5,15 @@ import type { Position } from '../../../../events/position.ts';
 import type { EventType } from '../../../../events/event-types.ts';
 import { changesMutedWords } from '../../../graph/filters/events.ts';
 import { changesTags } from '../../../graph/followed-tags/events.ts';
-import { changesPost } from '../../../content/edits/events.ts';
+import { postChangeEventTypes } from '../../../content/edits/events.ts';
 import type { Entry } from '../entry.ts';
 import type { EntryRef } from '../entry.ts';
 import type { UserFollowed } from '../../../graph/follows/events.ts';
-import { changesListTimeline } from '../../lists/events.ts';
+import { listTimelineEventTypes } from '../../lists/events.ts';
 import { followerChangeEvents } from '../../../graph/follow-requests/effective-follows.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
 
-/** An event that affects timelines, subscriptions or sessions, with what has been looked up for it. */
+/** An event that affects timelines, subscriptions or sessions, with the data that has been looked up for it. */
 export interface EnrichedEvent extends FeedEvent {
   readonly time: number;
   /** Set for a new post or repost. */
@@ -31,7 +31,7 @@ export interface Batch {
   readonly events: readonly EnrichedEvent[];
   readonly end: Position;
   /** When the batch arrived from the log, and when the read model had applied it. */
-  readonly committedAt: number;
+  readonly receivedAt: number;
   readonly projectedAt: number;
 }
 
@@ -53,9 +53,9 @@ const relevantEvents: ReadonlySet<EventType> = new Set([
   ...timelineEvents,
   ...threadChangeEvents,
   ...followerChangeEvents,
-  ...changesListTimeline,
+  ...listTimelineEventTypes,
   ...sessionRevokingEvents,
-  ...changesPost,
+  ...postChangeEventTypes,
   'PostLiked',
   'PostUnliked',
   'MessageSent',
@@ -65,7 +65,7 @@ const relevantEvents: ReadonlySet<EventType> = new Set([
   'MessageUnliked',
 ]);
 
-export function eventsOf(logId: LogId, commits: readonly RecordedCommit[]): EnrichedEvent[] {
+export function extractEvents(logId: LogId, commits: readonly RecordedCommit[]): EnrichedEvent[] {
   const found: EnrichedEvent[] = [];
   for (const { commit, stream, time, events } of commits) {
     const user = userOfStream(stream);

@@ -3,7 +3,7 @@ import type { RecordedCommit } from '../../../../events/event-log.ts';
 import { userOfStream } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import { Entry } from '../entry.ts';
-import { rowOfNewPost } from '../../../content/posts/new-row.ts';
+import { toNewPostRow } from '../../../content/posts/new-row.ts';
 import type { IndexedHydrationCache } from '../hydration/cache.ts';
 import { loadTimelineIndex } from '../memory/load.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
@@ -29,7 +29,7 @@ export class IndexUpdater {
   index: TimelineIndex | undefined;
   /** Created by the first request that needs it. */
   cache: IndexedHydrationCache | undefined;
-  /** A batch is waiting for the read model, which may have applied it a moment ago. */
+  /** True while a batch waits for the read model. The read model may already have applied it, without this gateway knowing yet. */
   isWaiting = false;
   readonly #ports: TimelinePorts;
   readonly #reader: RetryingReader;
@@ -37,7 +37,7 @@ export class IndexUpdater {
   readonly #waiters = new Set<{ readonly position: Position; readonly settle: (reached: boolean) => void }>();
   /** Events that arrived while the index loads. Undefined at other times. */
   #buffered: EnrichedEvent[] | undefined;
-  #onDropped: (() => void) | undefined;
+  #onDiscarded: (() => void) | undefined;
   #isPaused = false;
 
   constructor(ports: TimelinePorts, reader: RetryingReader, logPosition: () => Position) {
@@ -49,18 +49,18 @@ export class IndexUpdater {
   /** Returns when the subscriber closes. */
   async keepLoaded(): Promise<void> {
     while (this.#ports.bytesMax > 0 && !this.#reader.isClosed) {
-      if (this.index !== undefined) await new Promise<void>((resolve) => (this.#onDropped = resolve));
+      if (this.index !== undefined) await new Promise<void>((resolve) => (this.#onDiscarded = resolve));
       else await this.#reader.retry('load the timeline index', () => this.#load().finally(() => (this.#buffered = undefined)));
     }
   }
 
-  /** Does nothing if `outdated` has already been replaced. */
-  reload(outdated: TimelineIndex | undefined): void {
+  /** Discards the index, which makes `keepLoaded` load a new one. Does nothing if `outdated` has already been replaced. */
+  discard(outdated: TimelineIndex | undefined): void {
     if (this.index !== outdated) return;
     this.index = undefined;
     this.cache = undefined;
     this.#releaseWaiters();
-    this.#onDropped?.();
+    this.#onDiscarded?.();
   }
 
   /** No batch will arrive until `work` finishes, so pages do not wait for one. */
@@ -108,7 +108,7 @@ export class IndexUpdater {
       await this.#applyTo(index, events, end);
     } catch (error) {
       this.#ports.logger.warn({ err: error }, 'could not apply a batch to the timeline index; reloading it');
-      this.reload(index);
+      this.discard(index);
     }
     for (const waiter of this.#waiters) if (index.hasReached(waiter.position)) waiter.settle(true);
   }
@@ -141,7 +141,7 @@ export class IndexUpdater {
     // The tables may have been ahead of the subscriber.
     if (index.hasReached(end)) return;
     const events = all.filter(({ event, position }) => timelineEvents.has(event.type) && !index.hasReached(position));
-    const posts = await this.#postsOf(events, index);
+    const posts = await this.#loadPosts(events, index);
     for (const [at, enriched] of events.entries()) {
       const { event, user, position, posted } = enriched;
       const post = posts[at];
@@ -160,7 +160,7 @@ export class IndexUpdater {
   }
 
   /** For each event, the post that the index needs to apply it. Posts of suspended authors are included, because they may be restored. */
-  async #postsOf(events: readonly EnrichedEvent[], index: TimelineIndex): Promise<(ResolvedPost | undefined)[]> {
+  async #loadPosts(events: readonly EnrichedEvent[], index: TimelineIndex): Promise<(ResolvedPost | undefined)[]> {
     const built = events.map((each) => buildPost(each, index));
     const toRead = events.map((each, at) => (built[at] ? undefined : postToRead(each)));
     const read = await this.#reader.readRows(
@@ -187,7 +187,7 @@ export class IndexUpdater {
 function buildPost({ event, user, position, time, posted }: EnrichedEvent, index: TimelineIndex): ResolvedPost | undefined {
   if (posted === undefined || event.type !== 'PostCreated' || hasHandles(event.text)) return undefined;
   const author = index.author(user);
-  return author && { row: rowOfNewPost(event, author, position, time), mentionedIds: noMentions };
+  return author && { row: toNewPostRow(event, author, position, time), mentionedIds: noMentions };
 }
 
 function postToRead({ event, user, position, posted }: EnrichedEvent): EntryRef | undefined {

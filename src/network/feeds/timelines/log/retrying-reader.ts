@@ -11,7 +11,10 @@ import type { ResolvedPost } from '../../../model/resolved-post.ts';
 const backoffMsMin = 50;
 const backoffMsMax = 2_000;
 
-/** Runs the background reads for timelines. It retries through outages of the log and the database, until the gateway closes. */
+/**
+ * Runs the background reads for timelines, and retries other background work. It retries through outages of the log and the database, until
+ * the gateway closes.
+ */
 export class RetryingReader {
   readonly #ports: TimelinePorts;
   readonly #closing: AbortSignal;
@@ -30,7 +33,7 @@ export class RetryingReader {
     while (!this.isClosed && !(await this.#ports.caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs, true)));
   }
 
-  /** A session that fails once the gateway closes, so that shutdown does not wait for a long load. */
+  /** Wraps `db` so that queries fail once the gateway closes. Shutdown then does not wait for a long load. */
   whileOpen(db: Queryable): Queryable {
     return { query: (statement) => (this.isClosed ? Promise.reject(new Error('the log subscriber is closed')) : db.query(statement)) };
   }
@@ -42,19 +45,19 @@ export class RetryingReader {
     if (entries.length === 0) return rows;
     await this.retry('read the posts of a batch', async () => {
       const reposts = entries.filter(({ repost }) => repost !== null);
-      // In parallel, because pages are waiting.
+      // The two queries run in parallel, because timeline requests are waiting for this batch.
       const [repostStates, found] = await Promise.all([
         reposts.length > 0 ? readModel.repostsAsOf(reposts.map(({ position }) => position)) : undefined,
         readModel[query](entries.map(({ postId }) => postId)),
       ]);
       checkNotBehind(repostStates?.position ?? null, reposts);
       checkNotBehind(found.position, entries);
-      for (const [at, posted] of entries.entries()) {
-        const [post, { position, repost }] = [found.posts[at], posted];
+      for (const [index, posted] of entries.entries()) {
+        const [post, { position, repost }] = [found.posts[index], posted];
         if (post) rows.set(posted, repost ? { ...post, row: asEntry(post.row, position, repost.by) } : post);
       }
       // A repeated repost adds no entry.
-      for (const [at, posted] of reposts.entries()) if (!repostStates?.existing[at]) rows.delete(posted);
+      for (const [index, posted] of reposts.entries()) if (!repostStates?.existing[index]) rows.delete(posted);
     });
     return rows;
   }

@@ -5,7 +5,7 @@ import { lastPositionOf } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { startOfLog } from '../../../../gateway/connections.ts';
 import { toEffectiveFollows, followerChangeEvents, followStartEvents } from '../../../graph/follow-requests/effective-follows.ts';
-import { sessionRevokingEvents, eventsOf } from './events.ts';
+import { sessionRevokingEvents, extractEvents } from './events.ts';
 import type { EnrichedEvent, Batch } from './events.ts';
 import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
@@ -82,12 +82,15 @@ export class LogSubscriber {
   async close(): Promise<void> {
     this.#closing.abort();
     // Discarding the index wakes `keepLoaded`, which then sees the abort and returns.
-    this.indexUpdater.reload(this.indexUpdater.index);
+    this.indexUpdater.discard(this.indexUpdater.index);
     await this.#running;
     await this.#publishing;
   }
 
-  /** Runs until the subscriber is closed or the log turns out to be corrupt. Throws any other error, so that the caller retries. */
+  /**
+   * Runs until the subscriber is closed or the log turns out to be corrupt, which a retry cannot fix. Throws any other error, so that the
+   * caller retries.
+   */
   async #consumeLog(feed: Feed): Promise<void> {
     const { log, throughput, logger } = this.#ports;
     try {
@@ -110,17 +113,17 @@ export class LogSubscriber {
   async #processBatch(commits: readonly RecordedCommit[], feed: Feed): Promise<void> {
     const { log, clock, sessions } = this.#ports;
     const end = lastPositionOf(log.id, commits.at(-1)!);
-    const rawEvents = eventsOf(log.id, commits);
-    const committedAt = clock.now();
+    const loggedEvents = extractEvents(log.id, commits);
+    const receivedAt = clock.now();
 
     // 1. Wait for the read model, so that a client can query anything it receives from a subscription or a timeline.
     this.indexUpdater.isWaiting = true;
     const isIndexEnabled = this.#ports.bytesMax > 0;
-    if (rawEvents.length > 0 || isIndexEnabled) await this.reader.waitForReadModel(end);
+    if (loggedEvents.length > 0 || isIndexEnabled) await this.reader.waitForReadModel(end);
     this.indexUpdater.isWaiting = false;
-    const events = rawEvents.some(({ event }) => followerChangeEvents.includes(event.type))
-      ? await this.#resolveFollows(rawEvents)
-      : rawEvents;
+    const events = loggedEvents.some(({ event }) => followerChangeEvents.includes(event.type))
+      ? await this.#resolveFollows(loggedEvents)
+      : loggedEvents;
     if (this.reader.isClosed) return;
     const projectedAt = clock.now();
 
@@ -135,7 +138,7 @@ export class LogSubscriber {
     await this.indexUpdater.apply(events, end);
 
     // 4. Queue the batch for the live feed. Publishing runs in the background, so a large fan-out does not delay timeline queries.
-    this.#queue.push({ commits, events, end, committedAt, projectedAt });
+    this.#queue.push({ commits, events, end, receivedAt, projectedAt });
     if (this.#queue.length === 1) this.#publishing = this.#publishing.then(() => this.#publishQueued(feed));
     if (this.#queue.reduce((sum, batch) => sum + batch.commits.length, 0) >= queuedCommitsMax)
       await this.indexUpdater.pauseUntil(this.#publishing);
@@ -145,8 +148,8 @@ export class LogSubscriber {
    * Replaces follow-related events with the follows and unfollows that actually took effect. An event alone is not enough to tell:
    * following a private account, for example, only creates a follow request. The read model has the outcome.
    */
-  async #resolveFollows(rawEvents: readonly EnrichedEvent[]): Promise<EnrichedEvent[]> {
-    const candidates = rawEvents.filter(({ event }) => followStartEvents.includes(event.type));
+  async #resolveFollows(loggedEvents: readonly EnrichedEvent[]): Promise<EnrichedEvent[]> {
+    const candidates = loggedEvents.filter(({ event }) => followStartEvents.includes(event.type));
     const newFollowers = new Map<EnrichedEvent, readonly UserId[]>();
     if (candidates.length > 0)
       await this.reader.retry('read the follows of a batch', async () => {
@@ -154,7 +157,7 @@ export class LogSubscriber {
         checkNotBehind(position, candidates);
         for (const [index, event] of candidates.entries()) newFollowers.set(event, followers[index]!);
       });
-    return rawEvents.flatMap((event) => toEffectiveFollows(event, newFollowers.get(event)));
+    return loggedEvents.flatMap((event) => toEffectiveFollows(event, newFollowers.get(event)));
   }
 
   #publishQueued(feed: Feed): Promise<void> {

@@ -19,12 +19,12 @@ export const entriesPerOwnerMax = 1_000;
 /** The most entries that are skipped to reach a cursor. Skipping this many blocks the event loop for a few milliseconds. */
 export const skippedMax = 20_000;
 
-export function placeOf({ commit, index }: Position): number {
+export function positionToNumber({ commit, index }: Position): number {
   return packEventPosition(commit, index);
 }
 
-export function placeOfEntry({ position }: Entry): number {
-  return placeOf(position);
+export function entryPlace({ position }: Entry): number {
+  return positionToNumber(position);
 }
 
 /**
@@ -78,8 +78,8 @@ export class EntryLists {
   /** `end` says whether the entry is newer or older than all stored entries. */
   add(owner: number, entry: Entry, end: 'newest' | 'oldest' = 'newest'): void {
     const record = this.#store.add(entry, end === 'newest');
-    const hash = hashOf(entry.postId);
-    this.#places.set(record, placeOfEntry(entry));
+    const hash = hashPostId(entry.postId);
+    this.#places.set(record, entryPlace(entry));
     this.#owners.set(record, owner);
     this.#hashes.set(record, hash);
     this.#byOwner.add(owner, record, end);
@@ -134,7 +134,7 @@ export class EntryLists {
    * This is a k-way merge. With a million users, reading an entry is usually a CPU cache miss, so the owners are kept in a heap ordered by
    * the position of their next entry, and only the entry at the top is read.
    */
-  newestOf(owners: Int32Array, shows: EntryFilter, { below, end, count }: MergeRange): Entry[] | undefined {
+  mergeNewest(owners: Int32Array, shows: EntryFilter, { below, end, count }: MergeRange): Entry[] | undefined {
     const found: Entry[] = [];
     const places = this.#places;
     let skipped = 0;
@@ -158,7 +158,7 @@ export class EntryLists {
   }
 
   *#recordsOf(id: PostId, owner?: number): Generator<number> {
-    for (const record of this.#byPost.all(hashOf(id)))
+    for (const record of this.#byPost.all(hashPostId(id)))
       if ((owner === undefined || this.#owners.get(record) === owner) && this.#store.get(record).postId === id) yield record;
   }
 
@@ -197,7 +197,7 @@ interface MergeRange {
 }
 
 /** FNV-1a, truncated to 30 bits so that V8 stores it as a small integer without allocating. */
-function hashOf(id: PostId): number {
+function hashPostId(id: PostId): number {
   let hash = 0x811c9dc5;
   for (let at = 0; at < id.length; at += 1) hash = Math.imul(hash ^ id.charCodeAt(at), 0x01000193);
   return hash >>> 2;

@@ -19,7 +19,7 @@ export class EntryStore {
   readonly #records = new Records<Packed>();
   readonly #authorOf = new NumberArray(none);
   readonly #unpacked = new Map<number, Entry>();
-  /** The same for all entries, so it is stored once. */
+  /** The log id is the same for all entries, so it is stored once. */
   #logId: LogId | undefined;
 
   constructor(numberOf: (user: UserId) => number) {

@@ -15,78 +15,80 @@ import type { MentionsColumn } from '../../../model/resolved-post.ts';
 const rowsPerFetch = 250;
 
 /** Returns the SQL source to load in place of a table. The newest public posts are always loaded from the whole table. */
-export type RowsOf = (table: 'absences' | 'blocks' | 'mutes' | 'limitations' | 'followed_tags' | 'follows' | 'posts' | 'reposts') => string;
-const allRows: RowsOf = (table) => `${live}.${table}`;
+export type TableSource = (
+  table: 'absences' | 'blocks' | 'mutes' | 'limitations' | 'followed_tags' | 'follows' | 'posts' | 'reposts',
+) => string;
+const allRows: TableSource = (table) => `${live}.${table}`;
 
 /** Builds an index from the read model. `db` must be a transaction with a consistent snapshot. */
 export async function loadTimelineIndex(
   db: Queryable,
   log: { id: LogId },
   bytesMax: number,
-  { rowsOf = allRows, postsBytesMax }: { rowsOf?: RowsOf; postsBytesMax?: number | undefined } = {},
+  { rowsOf = allRows, postsBytesMax }: { rowsOf?: TableSource; postsBytesMax?: number | undefined } = {},
 ): Promise<TimelineIndex> {
   const checkpoint = await findCheckpoint(db, live);
   const index = new TimelineIndex(positionOrNull(log.id, checkpoint?.place ?? null), checkpoint?.generation);
   await loadRelations(db, index, rowsOf);
-  for await (const rows of batches<{ author_id: UserId }>(db, `select distinct author_id from ${rowsOf('posts')} where history`))
+  for await (const rows of fetchBatches<{ author_id: UserId }>(db, `select distinct author_id from ${rowsOf('posts')} where history`))
     for (const row of rows) index.authorsWithHistory.add(row.author_id);
   await loadEntries(db, log.id, index, index.memoryLimit(bytesMax, postsBytesMax), rowsOf);
   return index;
 }
 
-async function loadRelations(db: Queryable, { relations }: TimelineIndex, rowsOf: RowsOf): Promise<void> {
-  type Absence = { user_id: UserId; state: 'suspended' | 'leaving' | 'gone' };
-  for await (const rows of batches<Absence>(db, `select user_id, state from ${rowsOf('absences')}`))
+async function loadRelations(db: Queryable, { relations }: TimelineIndex, rowsOf: TableSource): Promise<void> {
+  type InactiveAccount = { user_id: UserId; state: 'suspended' | 'leaving' | 'gone' };
+  for await (const rows of fetchBatches<InactiveAccount>(db, `select user_id, state from ${rowsOf('absences')}`))
     for (const row of rows) relations.addInactive(row.user_id, row.state);
-  for await (const rows of batches<{ blocker: UserId; blocked: UserId }>(db, `select blocker, blocked from ${rowsOf('blocks')}`))
+  for await (const rows of fetchBatches<{ blocker: UserId; blocked: UserId }>(db, `select blocker, blocked from ${rowsOf('blocks')}`))
     for (const row of rows) relations.addBlock(row.blocker, row.blocked);
-  for await (const rows of batches<{ muter: UserId; muted: UserId }>(db, `select muter, muted from ${rowsOf('mutes')}`))
+  for await (const rows of fetchBatches<{ muter: UserId; muted: UserId }>(db, `select muter, muted from ${rowsOf('mutes')}`))
     for (const row of rows) relations.addMute(row.muter, row.muted);
-  for await (const rows of batches<{ user_id: UserId }>(db, `select user_id from ${rowsOf('limitations')}`))
+  for await (const rows of fetchBatches<{ user_id: UserId }>(db, `select user_id from ${rowsOf('limitations')}`))
     for (const row of rows) relations.limited.add(row.user_id);
-  for await (const rows of batches<{ user_id: UserId; tag: string }>(db, `select user_id, tag from ${rowsOf('followed_tags')}`))
+  for await (const rows of fetchBatches<{ user_id: UserId; tag: string }>(db, `select user_id, tag from ${rowsOf('followed_tags')}`))
     for (const row of rows) relations.tags.add(row.user_id, row.tag);
   const follows = `select follower, string_agg(uuid_send(followee), '') as followees from ${rowsOf('follows')} group by follower`;
-  for await (const rows of batches<{ follower: UserId; followees: Buffer }>(db, follows))
+  for await (const rows of fetchBatches<{ follower: UserId; followees: Buffer }>(db, follows))
     for (const row of rows) relations.addFollowees(row.follower, row.followees);
 }
 
 /** Loads the newest entries that fit in `bytesMax`. One extra public post is loaded, so that its eviction records that older ones exist. */
-async function loadEntries(db: Queryable, logId: LogId, index: TimelineIndex, bytesMax: number, rowsOf: RowsOf): Promise<void> {
+async function loadEntries(db: Queryable, logId: LogId, index: TimelineIndex, bytesMax: number, rowsOf: TableSource): Promise<void> {
   type Columns = EntryColumns & MentionsColumn & { readonly reacted_at: string | null };
-  const entryOf = (found: Columns) => {
+  const toEntry = (found: Columns) => {
     const repost = found.reposted_by === null ? null : { by: found.reposted_by, at: Number(found.reacted_at) };
     return new Entry(entryRows.toRow(logId, found), repost, found.mentioned_ids ?? noMentions);
   };
-  for await (const rows of batches<Columns>(db, newestPublic(entriesPerOwnerMax + 1)))
-    for (const row of rows) index.addPublic(entryOf(row));
+  for await (const rows of fetchBatches<Columns>(db, selectNewestPublic(entriesPerOwnerMax + 1)))
+    for (const row of rows) index.addPublic(toEntry(row));
   // Entries over the per-owner limit use no memory, so without a row limit a few very active users could cause a full table scan.
   let rowsLeft = bytesMax / bytesPerEntryMin;
-  for await (const rows of batches<Columns>(db, newestOfAll(rowsOf))) {
+  for await (const rows of fetchBatches<Columns>(db, selectNewestEntries(rowsOf))) {
     if (index.bytes >= bytesMax || rowsLeft <= 0) {
       index.entries.markNotLoadedUpTo(Number(rows[0]!.place));
       break;
     }
-    for (const row of rows) index.add(entryOf(row), 'oldest');
+    for (const row of rows) index.add(toEntry(row), 'oldest');
     rowsLeft -= rows.length;
   }
   index.shrinkTo(bytesMax);
 }
 
 /** `offset 0` forces a plan that returns its first rows immediately. */
-const newestOfAll = (rowsOf: RowsOf) => `
+const selectNewestEntries = (rowsOf: TableSource) => `
     select found.* from (
       select place, id as post_id, null::uuid as reposted_by, null::bigint as reacted_at from ${rowsOf('posts')} where not history
       union all select place, post_id, user_id, reacted_at from ${rowsOf('reposts')} order by place desc
     ) newest, lateral (select entry.reacted_at, ${entryRows.columns}, ${mentionsColumn} from (select newest.*) ${entryRows.from} offset 0) found
     order by newest.place desc`;
 
-const newestPublic = (count: number) => `
+const selectNewestPublic = (count: number) => `
     select null::bigint as reacted_at, ${entryRows.columns}, ${mentionsColumn} from (
       select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and not history order by place desc limit ${count}
     ) ${entryRows.from} order by entry.place`;
 
-async function* batches<Row extends object>(db: Queryable, query: string): AsyncGenerator<readonly Row[]> {
+async function* fetchBatches<Row extends object>(db: Queryable, query: string): AsyncGenerator<readonly Row[]> {
   await db.query({ text: `declare timeline_state no scroll cursor for ${query}` });
   const fetch = () => Promise.allSettled([db.query<Row>({ text: `fetch ${rowsPerFetch} from timeline_state` })]);
   let next = fetch();

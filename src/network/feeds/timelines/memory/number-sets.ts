@@ -17,7 +17,7 @@ export class NumberSets {
   readonly #capacities = new NumberArray(0);
   /** Free lists of block addresses. The blocks at index n hold at least 2^n numbers. */
   readonly #free: number[][] = [];
-  #usedOfLast = numbersPerBuffer;
+  #usedInLastBuffer = numbersPerBuffer;
   #allocated = 0;
   #count = 0;
 
@@ -78,12 +78,12 @@ export class NumberSets {
   }
 
   #allocate(capacity: number): number {
-    if (this.#usedOfLast + capacity > numbersPerBuffer) {
+    if (this.#usedInLastBuffer + capacity > numbersPerBuffer) {
       this.#buffers.push(new Int32Array(Math.max(capacity, numbersPerBuffer)));
-      this.#usedOfLast = 0;
+      this.#usedInLastBuffer = 0;
     }
-    const address = (this.#buffers.length - 1) * numbersPerBuffer + this.#usedOfLast;
-    this.#usedOfLast += capacity;
+    const address = (this.#buffers.length - 1) * numbersPerBuffer + this.#usedInLastBuffer;
+    this.#usedInLastBuffer += capacity;
     this.#allocated += capacity;
     return address;
   }

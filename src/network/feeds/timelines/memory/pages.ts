@@ -5,7 +5,7 @@ import { showsByFollowedTag, showsInHome, showsOnProfile } from '../rules.ts';
 import type { Entry } from '../entry.ts';
 import type { TimelineView } from '../rules.ts';
 import { publicOwner } from './timeline-index.ts';
-import { placeOf, placeOfEntry } from './entry-lists.ts';
+import { positionToNumber, entryPlace } from './entry-lists.ts';
 import type { EntryLists, EntryFilter } from './entry-lists.ts';
 import type { TimelineIndex } from './timeline-index.ts';
 import type { AccountState } from '../../../visibility/accounts-policy.ts';
@@ -18,7 +18,7 @@ import { isListedFor } from '../../../visibility/policy.ts';
 export function homePage(index: TimelineIndex, viewer: UserId, own: boolean, range: IndexedRange): IndexedPage | undefined {
   const view = homeView(index, viewer);
   const shows = (entry: Entry) => hasActiveOwner(index, entry) && showsInHome(view, entry, authorState(index, entry));
-  const page = mergePage(index.entries, ownersOfHome(index, viewer, own), shows, range);
+  const page = mergePage(index.entries, homeOwners(index, viewer, own), shows, range);
   const tags = index.relations.tags.get(viewer);
   if (page === undefined || tags.size === 0) return page;
   const isAdded = (entry: Entry) =>
@@ -31,7 +31,7 @@ function withPublicPosts(page: IndexedPage, index: TimelineIndex, shows: EntryFi
   const before = page.hasNextPage ? page.entries.at(-1)?.position : undefined;
   const added = mergePage(index.publicEntries, Int32Array.of(publicOwner), shows, { ...range, ...(before && { before }) });
   if (added === undefined) return undefined;
-  const entries = [...page.entries, ...added.entries].toSorted((a, b) => placeOfEntry(b) - placeOfEntry(a));
+  const entries = [...page.entries, ...added.entries].toSorted((a, b) => entryPlace(b) - entryPlace(a));
   return {
     entries: entries.slice(0, range.count),
     hasNextPage: page.hasNextPage || added.hasNextPage || entries.length > range.count,
@@ -67,7 +67,7 @@ function homeView({ relations }: TimelineIndex, viewerId: UserId): TimelineView 
   return { viewerId, followees, blocked, blockedBy, muted, owners: { has: (other) => other === viewerId || followees.has(other) } };
 }
 
-function ownersOfHome({ relations }: TimelineIndex, viewer: UserId, own: boolean): Int32Array {
+function homeOwners({ relations }: TimelineIndex, viewer: UserId, own: boolean): Int32Array {
   const followees = relations.followees(viewer);
   if (!own) return followees;
   const owners = new Int32Array(followees.length + 1);
@@ -100,15 +100,15 @@ function mergePage(
   shows: EntryFilter,
   { count, after, before }: IndexedRange,
 ): IndexedPage | undefined {
-  const below = after === undefined ? Infinity : placeOf(after);
-  const end = before === undefined ? -1 : placeOf(before);
-  const entries = lists.newestOf(owners, shows, { below, end, count: count + 1 });
+  const below = after === undefined ? Infinity : positionToNumber(after);
+  const end = before === undefined ? -1 : positionToNumber(before);
+  const entries = lists.mergeNewest(owners, shows, { below, end, count: count + 1 });
   if (entries === undefined) return undefined;
-  const oldest = entries.length > count ? placeOfEntry(entries.at(-1)!) : end;
+  const oldest = entries.length > count ? entryPlace(entries.at(-1)!) : end;
   if (lists.isIncompleteAfter(oldest, owners)) return undefined;
   return {
     entries: entries.slice(0, count),
     hasNextPage: entries.length > count,
-    hasPreviousPage: after !== undefined && lists.newestOf(owners, shows, { below: Infinity, end: below - 1, count: 1 })?.length === 1,
+    hasPreviousPage: after !== undefined && lists.mergeNewest(owners, shows, { below: Infinity, end: below - 1, count: 1 })?.length === 1,
   };
 }

@@ -7,7 +7,7 @@ import { bytesPerId, UserNumbers } from './user-numbers.ts';
 import { anonymousViewer } from '../../../visibility/accounts-policy.ts';
 import type { AccountState, Viewer } from '../../../visibility/accounts-policy.ts';
 
-/** The id and eight array slots, measured just after the arrays grew. */
+/** The memory for a user's id and eight array slots, measured just after the arrays grew. */
 const bytesPerUser = 130;
 
 /** An in-memory copy of follows, blocks, mutes and account statuses. It applies events by the same rules as their tables. */

@@ -6,10 +6,10 @@ import type { PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { rowAfterEdit } from '../../../content/edits/events.ts';
 import type { PostEdited } from '../../../content/edits/events.ts';
-import { Entry, changesOfProfile } from '../entry.ts';
+import { Entry, profileChanges } from '../entry.ts';
 import { EntryStore } from './entry-store.ts';
 import { Relations } from './relations.ts';
-import { placeOf, EntryLists } from './entry-lists.ts';
+import { positionToNumber, EntryLists } from './entry-lists.ts';
 import { noMentions } from '../../../model/resolved-post.ts';
 import type { ResolvedPost } from '../../../model/resolved-post.ts';
 import { asEntry } from '../../../model/entry-row.ts';
@@ -25,7 +25,7 @@ export class TimelineIndex {
   readonly entries = new EntryLists(this.#store, (owner) => this.relations.isInactiveByNumber(owner));
   /** The newest public posts. There are few, so they do not count towards the memory limit. */
   readonly publicEntries = new EntryLists(this.#store);
-  /** History is not kept in memory, so PostgreSQL serves the ends of these users' profiles. */
+  /** Imported history is not kept in memory, so PostgreSQL serves the later pages of these users' profiles. */
   readonly authorsWithHistory = new Set<UserId>();
   /** The generation of the tables that it was loaded from. A replay starts a new one. */
   readonly generation: string | undefined;
@@ -37,7 +37,7 @@ export class TimelineIndex {
   constructor(position: Position | null, generation: string | undefined) {
     this.position = position;
     this.generation = generation;
-    this.#changedAt = position === null ? -1 : placeOf(position);
+    this.#changedAt = position === null ? -1 : positionToNumber(position);
   }
 
   /** An estimate. */
@@ -51,7 +51,7 @@ export class TimelineIndex {
 
   /** Whether the only changes after this position are new posts and reposts. */
   hasOnlyGrownSince(position: Position): boolean {
-    return placeOf(position) >= this.#changedAt;
+    return positionToNumber(position) >= this.#changedAt;
   }
 
   add(entry: Entry, end?: 'newest' | 'oldest'): void {
@@ -78,14 +78,14 @@ export class TimelineIndex {
 
   /** Applies any change other than a new post or repost. */
   apply(event: DomainEvent, user: UserId, position: Position): void {
-    this.#changedAt = placeOf(position);
+    this.#changedAt = positionToNumber(position);
     if (event.type === 'PostDeleted') {
       this.entries.removePost(event.postId);
       this.publicEntries.removePost(event.postId);
     } else if (event.type === 'RepostUndone') {
       this.entries.removeRepost(event.postId, this.relations.numberOf(user));
     } else if (event.type === 'ProfileChanged') {
-      this.#authors.change(this.relations.numberOf(user), changesOfProfile(event));
+      this.#authors.change(this.relations.numberOf(user), profileChanges(event));
     } else if (event.type === 'PostCreated' && event.history) {
       this.authorsWithHistory.add(user);
     } else this.relations.apply(event, user);

@@ -16,7 +16,7 @@ import { NotificationItem, Removal } from './items.ts';
 import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
 import { changesPreferences } from './delivery-event.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
-import { shows, stillShows, isHome, keyOf } from './timeline.ts';
+import { shows, stillShows, isHome, timelineKey } from './timeline.ts';
 import type { Timeline, FeedStream, AudienceView, Audience } from './timeline.ts';
 import { isMutedOrBlocked } from '../../../visibility/accounts-policy.ts';
 
@@ -54,7 +54,7 @@ export class Audiences {
   }
 
   /** Applies the event to the viewers' relationships, and yields each item with each audience that receives it. */
-  *deliveriesOf({ event, user, position, items, deleted }: DeliveryEvent, namespace: string): Generator<readonly [FeedItem, Audience]> {
+  *route({ event, user, position, items, deleted }: DeliveryEvent, namespace: string): Generator<readonly [FeedItem, Audience]> {
     const viewers = this.applyRelationship(event, user);
     for (const viewerId of viewers) for (const audience of this.#byViewer.get(viewerId)) dropHidden(audience, position);
     for (const item of items) {
@@ -95,7 +95,7 @@ export class Audiences {
    * ahead of the feed, which is safe because applying a relationship change is idempotent.
    */
   join(timeline: Timeline, stream: FeedStream, from: Position, view: AudienceView): void {
-    const key = keyOf(timeline);
+    const key = timelineKey(timeline);
     let audience = this.#byTimeline.get(key);
     if (audience === undefined) {
       const { viewerId, blocked, blockedBy, muted, followees, replyPolicy } = view;
@@ -118,7 +118,7 @@ export class Audiences {
   }
 
   leave(timeline: Timeline, stream: FeedStream): void {
-    const key = keyOf(timeline);
+    const key = timelineKey(timeline);
     const audience = this.#byTimeline.get(key);
     if (audience === undefined || !audience.streams.delete(stream) || audience.streams.size > 0) return;
     this.#byTimeline.delete(key);
@@ -130,7 +130,7 @@ export class Audiences {
 
   /** Undefined if the timeline has no subscribers. */
   find(timeline: Timeline): Audience | undefined {
-    return this.#byTimeline.get(keyOf(timeline));
+    return this.#byTimeline.get(timelineKey(timeline));
   }
 
   /** Applies an event of the user `from`, and returns the viewers whose timelines it changed. */

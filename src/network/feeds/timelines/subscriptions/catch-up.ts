@@ -12,7 +12,7 @@ import { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { Audiences } from './audiences.ts';
 import { stillShows } from './timeline.ts';
-import { invalidationsOf } from './invalidations.ts';
+import { collectInvalidations } from './invalidations.ts';
 import { otherUserOf } from '../../../model/live/account-events.ts';
 import type { Timeline } from './timeline.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
@@ -83,7 +83,7 @@ export class CatchUps {
     const recording = new Recording();
     recordings.add(recording);
     try {
-      const snapshot = await readSnapshot(readModel, (post, readAt) => this.#postOf(post, readAt), timeline, start);
+      const snapshot = await readSnapshot(readModel, (post, readAt) => this.#toSharedItem(post, readAt), timeline, start);
       const readAt = snapshot.position ?? { ...start, commit: 0, index: 0 };
       if (isAfter(from, readAt) || isAfter(start, readAt)) {
         // The read model can briefly move backwards when a replay replaces its tables.
@@ -110,12 +110,12 @@ export class CatchUps {
     joined.join(timeline, stream, readAt, view);
     let backlog = [...missed];
     for (const event of delivered) {
-      for (const [item] of joined.deliveriesOf(event, log.namespace)) backlog.push(item);
+      for (const [item] of joined.route(event, log.namespace)) backlog.push(item);
       const other = otherUserOf(event.event);
       if (other === undefined || (event.user !== timeline.viewerId && other !== timeline.viewerId)) continue;
       backlog = backlog.filter((item) => stillShows(joined.find(timeline)!, item));
     }
-    const invalidations = invalidationsOf(delivered);
+    const invalidations = collectInvalidations(delivered);
     if (invalidations !== undefined) for (const item of backlog) item.invalidate?.(invalidations);
     audiences.join(timeline, stream, later(readAt, position()), joined.find(timeline)!.view);
     stream.begin(backlog);
@@ -123,7 +123,7 @@ export class CatchUps {
   }
 
   /** Clients whose snapshots have the same position share their items. */
-  #postOf({ row, mentionedIds }: ResolvedPost, readAt: Position): PostItem {
+  #toSharedItem({ row, mentionedIds }: ResolvedPost, readAt: Position): PostItem {
     if (this.#newest === undefined || comparePositions(readAt, this.#newest.readAt) > 0) this.#newest = { readAt, byPlace: new Map() };
     const shared = comparePositions(readAt, this.#newest.readAt) === 0 ? this.#newest.byPlace : undefined;
     const position = row.entry?.position ?? row.position;

@@ -21,8 +21,8 @@ export interface DeliveryEvent extends FeedEvent, Pick<EnrichedEvent, 'deleted'>
   readonly items: FeedItem[];
 }
 
-export function deliveryEventOf({ event, user, position, posted, request, deleted }: EnrichedEvent, namespace: string): DeliveryEvent {
-  const items: FeedItem[] = notificationsOf(request ?? event, user, position, namespace);
+export function toDeliveryEvent({ event, user, position, posted, request, deleted }: EnrichedEvent, namespace: string): DeliveryEvent {
+  const items: FeedItem[] = createNotificationItems(request ?? event, user, position, namespace);
   if (posted !== undefined)
     items.unshift(Object.assign(new PostItem(posted), event.type === 'PostCreated' && { tags: publicTagsOf(event) }));
   else if (otherUserOf(event) !== undefined || changesAccount(event) || changesPreferences(event)) items.unshift(new Reset(position));
@@ -31,7 +31,7 @@ export function deliveryEventOf({ event, user, position, posted, request, delete
 }
 
 /** Candidate notifications. The read model decides which of them exist. */
-function notificationsOf(event: DomainEvent, userId: UserId, position: Position, namespace: string): NotificationItem[] {
+function createNotificationItems(event: DomainEvent, userId: UserId, position: Position, namespace: string): NotificationItem[] {
   const notify = (recipients: readonly UserId[], postId: PostId | null) =>
     recipients.flatMap((recipient) => (recipient === userId ? [] : [new NotificationItem(recipient, userId, postId, position)]));
   switch (event.type) {
@@ -47,7 +47,7 @@ function notificationsOf(event: DomainEvent, userId: UserId, position: Position,
   }
 }
 
-/** The users who are replied to, quoted, mentioned or part of the thread, each once. History notifies nobody. */
+/** The users who are replied to, quoted, mentioned or part of the thread, each once. An imported post notifies nobody. */
 export function addresseesOf({ text, inReplyTo, details, history }: PostCreated, namespace: string): UserId[] {
   if (history) return [];
   const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, namespace));

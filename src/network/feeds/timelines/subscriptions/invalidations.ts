@@ -5,17 +5,17 @@ import { otherUserOf, changesAccount } from '../../../model/live/account-events.
 import type { DeliveryEvent } from './delivery-event.ts';
 
 /** Collects the changes that may affect queued items. `events` must be in log order. Undefined if there are none. */
-export function invalidationsOf(events: readonly DeliveryEvent[]): Invalidations | undefined {
+export function collectInvalidations(events: readonly DeliveryEvent[]): Invalidations | undefined {
   const last = new Map<string, Position>();
-  const note = (position: Position, ...ids: readonly string[]) => void last.set(ids.join(' '), position);
+  const record = (position: Position, ...ids: readonly string[]) => void last.set(ids.join(' '), position);
   for (const { event, user, position } of events) {
     const other = otherUserOf(event);
-    if (other !== undefined) note(position, user, other);
-    else if (changesAccount(event)) note(position, user);
-    else if (event.type === 'PostDeleted') note(position, event.postId);
-    else if (event.type === 'PostEdited') note(position, 'text', event.postId);
-    else if (event.type === 'RepostUndone') note(position, event.postId, user);
-    else if (event.type === 'PostUnliked') note(position, 'like', event.postId, user);
+    if (other !== undefined) record(position, user, other);
+    else if (changesAccount(event)) record(position, user);
+    else if (event.type === 'PostDeleted') record(position, event.postId);
+    else if (event.type === 'PostEdited') record(position, 'text', event.postId);
+    else if (event.type === 'RepostUndone') record(position, event.postId, user);
+    else if (event.type === 'PostUnliked') record(position, 'like', event.postId, user);
   }
   if (last.size === 0) return undefined;
   return {

@@ -6,7 +6,7 @@ import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
 import { checkNotBehind } from '../reads.ts';
 import type { EnrichedEvent } from '../log/events.ts';
 import type { TimelinePorts } from '../log/ports.ts';
-import { NotificationItem, removalsOf } from './items.ts';
+import { NotificationItem, toRemovals } from './items.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
 import { newlyMentioned } from '../../../content/edits/events.ts';
 import type { RetryingReader } from '../log/retrying-reader.ts';
@@ -55,7 +55,7 @@ export class ItemLoader {
     const posts = items.filter((item) => item instanceof PostItem).filter(({ position }) => built.has(position));
     if (posts.length === 0) return;
     // If this fails, `load` retries until the database is available.
-    const counts = needsCounts ? await readModel.countsOfPosts(posts.map(({ postId }) => postId)).catch(() => undefined) : undefined;
+    const counts = needsCounts ? await readModel.postCounts(posts.map(({ postId }) => postId)).catch(() => undefined) : undefined;
     for (const post of posts) {
       const [entry, found] = [built.get(post.position)!, counts?.get(post.postId)];
       post.entry = needsCounts ? found && new Entry(withCounts(entry.row, found), entry.repost, entry.mentionedIds) : entry;
@@ -97,7 +97,7 @@ export class ItemLoader {
       const { position, entries } = await this.#ports.readModel.removedEntries([...new Set(deletions.map(({ postId }) => postId))]);
       checkNotBehind(position, deletions);
       const itemsAt = new Map(deletions.map((each) => [packPosition(each.position), each.items]));
-      for (const removal of removalsOf(entries)) itemsAt.get(packPosition(removal.position))?.push(removal);
+      for (const removal of toRemovals(entries)) itemsAt.get(packPosition(removal.position))?.push(removal);
     });
   }
 }

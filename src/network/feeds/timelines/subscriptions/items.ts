@@ -69,7 +69,7 @@ export class NotificationItem implements FeedItem {
     this.#row = undefined;
   }
 
-  /** The value of the Subscription field with this name. */
+  /** GraphQL resolves the `notifications` subscription field from this property. */
   get notifications(): MemoizedEdge<NotificationRow> | null {
     return this.#row ? (this.#edge ??= new MemoizedEdge(notificationEdge(this.#row))) : null;
   }
@@ -99,7 +99,7 @@ export class Removal implements FeedItem {
  * Sorted by the time of removal. Deleting a post also removes its reposts. Only the last of those removals carries the event's position,
  * so a client that disconnects in between receives all of them again.
  */
-export function removalsOf(entries: readonly RemovedEntry[]): Removal[] {
+export function toRemovals(entries: readonly RemovedEntry[]): Removal[] {
   const sorted = entries.toSorted((a, b) =>
     Number(packPosition(a.endedAt) - packPosition(b.endedAt) || packPosition(a.position) - packPosition(b.position)),
   );

@@ -17,11 +17,11 @@ import type { Recording } from './catch-up.ts';
 import type { NotificationItem } from './items.ts';
 import { Audiences } from './audiences.ts';
 import { shows } from './timeline.ts';
-import { invalidationsOf } from './invalidations.ts';
-import { deliveryEventOf } from './delivery-event.ts';
+import { collectInvalidations } from './invalidations.ts';
+import { toDeliveryEvent } from './delivery-event.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
 import type { Timeline } from './timeline.ts';
-import { changesPost } from '../../../content/edits/events.ts';
+import { postChangeEventTypes } from '../../../content/edits/events.ts';
 import { PostWatchers } from '../../../content/edits/watchers.ts';
 import type { LiveUpdates, Watchers } from '../../../model/live/watchers.ts';
 import { ItemLoader } from './item-loader.ts';
@@ -201,10 +201,10 @@ export class LiveFeed implements LiveUpdates {
     // An earlier attempt failed during delivery. Nothing may be delivered twice.
     if (comparePositions(end, this.#position) <= 0) return;
     const enriched = batches.flatMap((batch) => batch.events);
-    const changed = enriched.flatMap(({ event }) => (changesPost.includes(event.type) && 'postId' in event && event.postId) || []);
+    const changed = enriched.flatMap(({ event }) => (postChangeEventTypes.includes(event.type) && 'postId' in event && event.postId) || []);
     if (changed.length > 0) await this.posts.publish(changed);
-    const events = this.#streams.size === 0 ? [] : enriched.map((each) => deliveryEventOf(each, log.namespace));
-    const invalidations = invalidationsOf(events);
+    const events = this.#streams.size === 0 ? [] : enriched.map((each) => toDeliveryEvent(each, log.namespace));
+    const invalidations = collectInvalidations(events);
     if (events.length > 0) {
       await this.#items.addPostNotifications(events);
       const needed = events.flatMap(({ items }) => items.filter((item) => this.#audiences.isNeeded(item)));
@@ -222,8 +222,8 @@ export class LiveFeed implements LiveUpdates {
       for (const stream of this.#streams) for (const item of stream.waiting()) item.invalidate?.(invalidations);
     await this.#deliver(events);
     const pushedAt = clock.now();
-    for (const { commits, events: all, committedAt, projectedAt } of batches) {
-      posts?.add(commits, { committedAt, projectedAt, pushedAt });
+    for (const { commits, events: all, receivedAt, projectedAt } of batches) {
+      posts?.add(commits, { committedAt: receivedAt, projectedAt, pushedAt });
       if (all.some(({ posted }) => posted !== undefined)) observeDelay(metrics.pushSeconds, pushedAt - commits.at(-1)!.time);
     }
   }
@@ -232,7 +232,7 @@ export class LiveFeed implements LiveUpdates {
     const { clock, log } = this.#ports;
     const slice = new TimeSlice(clock);
     for (const event of events) {
-      for (const [item, audience] of this.#audiences.deliveriesOf(event, log.namespace)) {
+      for (const [item, audience] of this.#audiences.route(event, log.namespace)) {
         for (const [stream, from] of audience.streams) {
           if (comparePositions(event.position, from) <= 0) continue;
           stream.push(item);

@@ -45,7 +45,7 @@ export interface ChangesCatchUp extends CatchUp {
 }
 
 /** SQL fragments in which `$1` is the viewer, `$2` is the cursor's position or null, and `$3` is the row limit. */
-interface Timeline {
+interface CatchUpQuery {
   readonly name: string;
   readonly with?: string;
   /** Entries after the cursor, oldest first. */
@@ -56,14 +56,14 @@ interface Timeline {
 
 export const afterCursor = 'place > $2 order by place limit $3';
 
-const home: Timeline = {
+const home: CatchUpQuery = {
   name: 'home-hand-over',
   with: homeCtes('$1'),
   entries: `select * from (${homeEntries('$1', afterCursor)}) entries order by place limit $3`,
 };
 
 /** Adds removals and the reset flag. Any deleted post may have had a followed hashtag, so deletions reset viewers who follow one. */
-const homeChanges: Timeline = {
+const homeChanges: CatchUpQuery = {
   ...home,
   name: 'home-changes-hand-over',
   more: `,
@@ -85,7 +85,7 @@ const homeChanges: Timeline = {
 };
 
 /** `$4` is the profile's owner. */
-const userTimeline: Timeline = {
+const userTimeline: CatchUpQuery = {
   name: 'user-hand-over',
   entries: `
     select * from (
@@ -98,14 +98,14 @@ const userTimeline: Timeline = {
     ) entries where not ${isBlocked('$1::uuid', '$4::uuid')} order by place limit $3`,
 };
 
-const publicTimeline: Timeline = {
+const publicTimeline: CatchUpQuery = {
   name: 'public-hand-over',
   with: hiddenFrom('$1::uuid'),
   entries: `select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not history and ${isListedFor('$1::uuid')} and ${afterCursor}`,
 };
 
 /** `$4` is the tag. */
-const hashtagTimeline: Timeline = {
+const hashtagTimeline: CatchUpQuery = {
   name: 'hashtag-hand-over',
   with: hiddenFrom('$1::uuid'),
   entries: `
@@ -216,7 +216,7 @@ interface ViewerRelations {
 export async function readCatchUp<More extends object>(
   db: Queryable,
   logId: LogId,
-  { name, with: ctes, entries, more = '' }: Timeline,
+  { name, with: ctes, entries, more = '' }: CatchUpQuery,
   values: readonly unknown[],
 ): Promise<{ readonly catchUp: CatchUp; readonly more: Partial<More> | undefined }> {
   const ids = (column: string, from: string) => `(select string_agg(${column}::text, ',') from ${live}.${from} = $1)`;
@@ -243,16 +243,16 @@ export async function readCatchUp<More extends object>(
   const [relations] = found;
   const catchUp = {
     position: positionOrNull(logId, relations?.read_at ?? null),
-    followees: idsOf(relations?.followees),
-    blocked: idsOf(relations?.blocked),
-    blockedBy: idsOf(relations?.blocked_by),
-    muted: idsOf(relations?.muted),
+    followees: splitIds(relations?.followees),
+    blocked: splitIds(relations?.blocked),
+    blockedBy: splitIds(relations?.blocked_by),
+    muted: splitIds(relations?.muted),
     ...(relations?.tags ? { tags: relations.tags.split(',') } : {}),
     entries: found.filter(({ place }) => place !== null).map((columns) => resolvedPost(entryRows.toRow(logId, columns), columns)),
   };
   return { catchUp, more: relations };
 }
 
-export function idsOf(text: string | null | undefined): readonly UserId[] {
+export function splitIds(text: string | null | undefined): readonly UserId[] {
   return (text?.split(',') ?? []) as UserId[];
 }

@@ -5,7 +5,7 @@ import { comparePositions } from '../../../../events/position.ts';
 import type { CatchUp } from './queries.ts';
 import type { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
-import { NotificationItem, Reset, removalsOf } from './items.ts';
+import { NotificationItem, Reset, toRemovals } from './items.ts';
 import type { AudienceView, Timeline } from './timeline.ts';
 import type { TimelineReads } from '../reads.ts';
 import type { ResolvedPost } from '../../../model/resolved-post.ts';
@@ -22,53 +22,53 @@ export interface Snapshot {
 /** Reads what a subscription to `timeline` has missed since `after`. */
 export async function readSnapshot(
   readModel: TimelineReads,
-  postOf: (post: ResolvedPost, readAt: Position) => PostItem,
+  toItem: (post: ResolvedPost, readAt: Position) => PostItem,
   timeline: Timeline,
   after: Position,
 ): Promise<Snapshot> {
   const limit = limits.resumeEntriesMax;
   const { viewerId } = timeline;
-  const snapshotOf = (found: CatchUp, owners: Iterable<UserId>, more: readonly FeedItem[] = []): Snapshot => {
+  const toSnapshot = (found: CatchUp, owners: Iterable<UserId>, otherItems: readonly FeedItem[] = []): Snapshot => {
     const { position } = found;
-    const posts = position === null ? [] : found.entries.map((post) => postOf(post, position));
+    const posts = position === null ? [] : found.entries.map((post) => toItem(post, position));
     const view = {
-      ...viewOf(viewerId, owners, found),
+      ...createView(viewerId, owners, found),
       ...((timeline.kind === 'user' || timeline.kind === 'list') && { followees: new Set(found.followees) }),
       ...(found.tags && { tags: new Set(found.tags) }),
     };
-    return { position, view, missed: inOrder([...posts, ...more]) };
+    return { position, view, missed: sortByPosition([...posts, ...otherItems]) };
   };
   switch (timeline.kind) {
     case 'home': {
       const found = await readModel.homeCatchUp(timeline.viewerId, after, limit);
-      return snapshotOf(found, [timeline.viewerId, ...found.followees]);
+      return toSnapshot(found, [timeline.viewerId, ...found.followees]);
     }
     case 'changes': {
       const found = await readModel.homeChangesCatchUp(timeline.viewerId, after, limit);
       const owners = [timeline.viewerId, ...found.followees];
       // A reset makes individual changes unnecessary.
-      if (found.reset && found.position !== null) return { ...snapshotOf(found, owners), missed: [new Reset(found.position)] };
-      return snapshotOf(found, owners, removalsOf(found.gone));
+      if (found.reset && found.position !== null) return { ...toSnapshot(found, owners), missed: [new Reset(found.position)] };
+      return toSnapshot(found, owners, toRemovals(found.gone));
     }
     case 'list': {
       const found = await readModel.listCatchUp(timeline.viewerId, timeline.listId, after, limit);
-      const snapshot = snapshotOf(found, found.members);
+      const snapshot = toSnapshot(found, found.members);
       return { ...snapshot, view: { ...snapshot.view, replyPolicy: found.replyPolicy } };
     }
     case 'user':
-      return snapshotOf(await readModel.userCatchUp(viewerId, timeline.ownerId, after, limit), [timeline.ownerId]);
+      return toSnapshot(await readModel.userCatchUp(viewerId, timeline.ownerId, after, limit), [timeline.ownerId]);
     case 'public':
-      return snapshotOf(await readModel.publicCatchUp(viewerId, timeline.tag, after, limit), []);
+      return toSnapshot(await readModel.publicCatchUp(viewerId, timeline.tag, after, limit), []);
     case 'notifications': {
       const { position, rows } = await readModel.notifications(timeline.viewerId, { take: 'last', count: limit + 1, before: after });
-      return { position, view: viewOf(viewerId, []), missed: rows.toReversed().map((row) => NotificationItem.of(row)) };
+      return { position, view: createView(viewerId, []), missed: rows.toReversed().map((row) => NotificationItem.of(row)) };
     }
   }
 }
 
 type ViewerRelations = Pick<CatchUp, 'blocked' | 'blockedBy' | 'muted'>;
 
-function viewOf(
+function createView(
   viewerId: UserId | null,
   owners: Iterable<UserId>,
   { blocked, blockedBy, muted }: ViewerRelations = { blocked: [], blockedBy: [], muted: [] },
@@ -83,6 +83,6 @@ function viewOf(
   };
 }
 
-function inOrder(items: readonly FeedItem[]): FeedItem[] {
+function sortByPosition(items: readonly FeedItem[]): FeedItem[] {
   return items.toSorted((a, b) => comparePositions(a.position, b.position));
 }

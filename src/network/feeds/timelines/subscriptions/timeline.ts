@@ -61,7 +61,7 @@ export function isHome({ kind }: Timeline): boolean {
   return kind === 'home' || kind === 'changes';
 }
 
-export function keyOf(timeline: Timeline): string {
+export function timelineKey(timeline: Timeline): string {
   const { kind, viewerId } = timeline;
   const subject = kind === 'user' ? timeline.ownerId : kind === 'public' ? timeline.tag : kind === 'list' ? timeline.listId : null;
   return `${kind}/${subject ?? ''}/${viewerId ?? ''}`;

@@ -1,5 +1,5 @@
 /** The Mastodon type for each kind of notification. */
-export const typeOfKind = {
+export const mastodonTypeByKind = {
   FOLLOW: 'follow',
   FOLLOW_REQUEST: 'follow_request',
   MENTION: 'mention',

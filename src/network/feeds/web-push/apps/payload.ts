@@ -9,9 +9,9 @@ import { findRelations } from '../../../graph/relationships/queries.ts';
 import { pushOfMessage } from '../../../messaging/direct-messages/push.ts';
 import { findMessage } from '../../../messaging/direct-messages/queries/messages.ts';
 import { findNotifications } from '../../notifications/queries.ts';
-import { bodyOf, truncateMessage } from '../message.ts';
+import { notificationBody, truncateMessage } from '../message.ts';
 import type { AppAlerts, Subscription } from '../subscriptions.ts';
-import { typeOfKind } from './notification-types.ts';
+import { mastodonTypeByKind } from './notification-types.ts';
 
 interface Ports {
   readonly database: Queryable;
@@ -39,7 +39,7 @@ const titles = {
  * Builds a Web Push payload in Mastodon's format. Returns undefined if the notification is no longer visible, or the app has opted out of
  * it.
  */
-export async function payloadForApp(
+export async function buildAppPayload(
   ports: Ports,
   key: NotificationKey,
   { app, language, site }: Subscription,
@@ -67,10 +67,10 @@ async function notificationAlert({ database }: Ports, key: NotificationKey, t: T
   const [post] = postId === null ? [] : await findPosts(database, key.position.logId, [{ id: postId, viewer: key.recipient }]);
   if (post === null) return undefined;
   return {
-    type: typeOfKind[kind],
+    type: mastodonTypeByKind[kind],
     from: actor.id,
     title: t(titles[kind], { name: actor.name }),
-    body: post ? bodyOf(post, await findNotificationWarning(database, key.recipient, post), t) : `@${actor.handle}`,
+    body: post ? notificationBody(post, await findNotificationWarning(database, key.recipient, post), t) : `@${actor.handle}`,
   };
 }
 

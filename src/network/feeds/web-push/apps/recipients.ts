@@ -14,18 +14,18 @@ export interface AppPushPorts {
 }
 
 /** The possible recipients of notifications that only apps receive: follows, likes, reposts, edits and ended polls. */
-export async function appRecipients(ports: AppPushPorts, logId: LogId, commits: readonly RecordedCommit[]) {
+export async function findAppRecipients(ports: AppPushPorts, logId: LogId, commits: readonly RecordedCommit[]) {
   const recipients: { user: UserId; place: string }[] = [];
   for (const { commit, events } of commits) {
     for (const [index, event] of events.entries()) {
       const position = { logId, commit, index };
-      for (const user of await recipientsOf(ports, event, position)) recipients.push({ user, place: positionParameter(position) });
+      for (const user of await findRecipients(ports, event, position)) recipients.push({ user, place: positionParameter(position) });
     }
   }
   return recipients;
 }
 
-async function recipientsOf({ database, caughtUp }: AppPushPorts, event: DomainEvent, position: Position): Promise<UserId[]> {
+async function findRecipients({ database, caughtUp }: AppPushPorts, event: DomainEvent, position: Position): Promise<UserId[]> {
   if (event.type === 'UserFollowed') return [event.followeeId];
   if (event.type === 'PostLiked' || event.type === 'PostReposted') return [event.authorId];
   if (event.type !== 'PostEdited' && event.type !== 'PollEnded') return [];

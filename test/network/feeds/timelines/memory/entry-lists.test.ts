@@ -5,10 +5,10 @@ import type { PostId } from '../../../../../src/network/model/post-id.ts';
 import type { PostRow } from '../../../../../src/network/model/post-row.ts';
 import type { UserRow } from '../../../../../src/network/model/user-row.ts';
 import { Entry } from '../../../../../src/network/feeds/timelines/entry.ts';
-import { rowOfNewPost } from '../../../../../src/network/content/posts/new-row.ts';
+import { toNewPostRow } from '../../../../../src/network/content/posts/new-row.ts';
 import { unpackedCache } from '../../../../../src/network/feeds/timelines/memory/entry-store.ts';
 import { TimelineIndex } from '../../../../../src/network/feeds/timelines/memory/timeline-index.ts';
-import { placeOf, placeOfEntry, skippedMax } from '../../../../../src/network/feeds/timelines/memory/entry-lists.ts';
+import { positionToNumber, entryPlace, skippedMax } from '../../../../../src/network/feeds/timelines/memory/entry-lists.ts';
 import { seededRandom } from '../../../../../src/platform/random.ts';
 import { memoryAfterCollection } from '../../../../support/heap.ts';
 
@@ -17,7 +17,7 @@ const at = (commit: number) => ({ logId: 'log' as LogId, commit, index: commit %
 const counts = { postCount: 1, followerCount: 2, followingCount: 3 };
 const authorOf = (user: number): UserRow => ({ id: idOf(user), handle: 'ada' as Handle, name: 'Ada', bio: '', createdAt: 5, ...counts });
 const rowOf = (author: UserRow, commit: number, text: string, postId = `post ${commit}` as PostId) =>
-  rowOfNewPost({ type: 'PostCreated', postId, text }, author, at(commit), 1_700_000_000_000 + commit);
+  toNewPostRow({ type: 'PostCreated', postId, text }, author, at(commit), 1_700_000_000_000 + commit);
 
 const everything = { below: Infinity, end: -1, count: Infinity };
 const ownersIn = ({ relations }: TimelineIndex, users: readonly UserRow[]) => Int32Array.from(users, ({ id }) => relations.numberOf(id));
@@ -75,11 +75,16 @@ test.each([1, 2, 3])('packed entries match a plain array after random operations
     ])();
 
     const some = authors.filter(() => float() < 0.7);
-    const [below, end] = [placeOf(at(commit + 5 - Math.floor(100 * float()))), placeOf(at(commit - Math.floor(300 * float())))];
-    const isWanted = (each: Entry) => some.some(({ id }) => id === each.ownerId) && placeOfEntry(each) < below && placeOfEntry(each) > end;
-    expect(index.entries.newestOf(ownersIn(index, some), () => true, { below, end, count: 8 })).toEqual(plain.filter(isWanted).slice(0, 8));
+    const [below, end] = [
+      positionToNumber(at(commit + 5 - Math.floor(100 * float()))),
+      positionToNumber(at(commit - Math.floor(300 * float()))),
+    ];
+    const isWanted = (each: Entry) => some.some(({ id }) => id === each.ownerId) && entryPlace(each) < below && entryPlace(each) > end;
+    expect(index.entries.mergeNewest(ownersIn(index, some), () => true, { below, end, count: 8 })).toEqual(
+      plain.filter(isWanted).slice(0, 8),
+    );
   }
-  expect(index.entries.newestOf(ownersIn(index, authors), () => true, everything)).toEqual(plain);
+  expect(index.entries.mergeNewest(ownersIn(index, authors), () => true, everything)).toEqual(plain);
   index.shrinkTo(0);
   expect(index.bytes).toBe(index.relations.bytes);
 });
@@ -90,7 +95,7 @@ test('a page that would skip too many entries falls back to PostgreSQL', () => {
   const posts = skippedMax + 1_000;
   for (let commit = 1; commit <= posts; commit += 1) index.add(new Entry(rowOf(authors[commit % 50]!, commit, `${commit}`), null, []));
   const before = (commit: number) =>
-    index.entries.newestOf(ownersIn(index, authors), () => true, { below: placeOf(at(commit)), end: -1, count: 1 });
+    index.entries.mergeNewest(ownersIn(index, authors), () => true, { below: positionToNumber(at(commit)), end: -1, count: 1 });
   expect(before(2_000)?.map(({ row }) => row.text)).toEqual(['1999']);
   expect(before(100)).toBeUndefined();
 });
@@ -113,7 +118,7 @@ test('posts and authors stay off the heap even after being read, and the size es
   const index = new TimelineIndex(null, undefined);
   for (let commit = 1; commit <= posts; commit += 1)
     index.add(new Entry(rowOf(authors[commit % authors.length]!, commit, 'x'.repeat(90), idOf(commit) as string as PostId), null, []));
-  expect(index.entries.newestOf(ownersIn(index, authors), () => false, everything)).toEqual([]);
+  expect(index.entries.mergeNewest(ownersIn(index, authors), () => false, everything)).toEqual([]);
   const after = memoryAfterCollection();
   expect((after.heapUsed - before.heapUsed) / posts).toBeLessThan(100);
   expect((after.heapUsed - before.heapUsed + after.arrayBuffers - before.arrayBuffers) / index.bytes).toBeLessThan(1.15);

@@ -11,7 +11,7 @@ test('callers that arrive during a query share the next query, and get current c
   const queries: (readonly PostId[])[] = [];
   let likeCount = 0;
   const counts = new FreshCounts({
-    async countsOfPosts(ids) {
+    async postCounts(ids) {
       queries.push(ids);
       const post = { replyCount: 0, repostCount: 0, likeCount };
       const author = { postCount: 1, followerCount: 2, followingCount: 3 };
@@ -21,9 +21,9 @@ test('callers that arrive during a query share the next query, and get current c
   });
   const likesOf = (rows: readonly PostRow[] | undefined) => rows?.map((row) => [row.id, row.likeCount]);
 
-  const first = counts.rowsOf([entryOf('a')]);
+  const first = counts.hydrate([entryOf('a')]);
   likeCount = 1;
-  const later = [['a', 'b'], ['b', 'c'], ['gone']].map((ids) => counts.rowsOf(ids.map(entryOf)));
+  const later = [['a', 'b'], ['b', 'c'], ['gone']].map((ids) => counts.hydrate(ids.map(entryOf)));
   expect(likesOf(await first)).toEqual([['a', 0]]);
   expect((await Promise.all(later)).map(likesOf)).toEqual([
     [
@@ -37,7 +37,7 @@ test('callers that arrive during a query share the next query, and get current c
     undefined,
   ]);
   expect(queries).toEqual([['a'], ['a', 'b', 'c', 'gone']]);
-  expect((await counts.rowsOf([entryOf('a')]))?.[0]).toEqual({
+  expect((await counts.hydrate([entryOf('a')]))?.[0]).toEqual({
     ...entryOf('a').row,
     replyCount: 0,
     repostCount: 0,

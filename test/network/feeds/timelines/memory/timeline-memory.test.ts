@@ -8,7 +8,7 @@ import { MutedWords } from '../../../../../src/network/graph/filters/muted-words
 import type { PostId } from '../../../../../src/network/model/post-id.ts';
 import { SlidingWindowCounters } from '../../../../../src/network/instance/rate-limits/sliding-window.ts';
 import { Entry } from '../../../../../src/network/feeds/timelines/entry.ts';
-import { rowOfNewPost } from '../../../../../src/network/content/posts/new-row.ts';
+import { toNewPostRow } from '../../../../../src/network/content/posts/new-row.ts';
 import { unpackedCache } from '../../../../../src/network/feeds/timelines/memory/entry-store.ts';
 import { NumberSets } from '../../../../../src/network/feeds/timelines/memory/number-sets.ts';
 import { entriesPerOwnerMax } from '../../../../../src/network/feeds/timelines/memory/entry-lists.ts';
@@ -39,7 +39,7 @@ function createIndex() {
     apply: (user: number, event: DomainEvent) => index.apply(event, idOf(user), at(0)),
     post(this: void, user: number, commit: number, end?: 'oldest') {
       const event = { type: 'PostCreated', postId: postIdOf(commit), text: 'x'.repeat(90) } as const;
-      index.add(new Entry(index.withSharedAuthor(rowOfNewPost(event, { id: idOf(user), ...profile }, at(commit), 0)), null, []), end);
+      index.add(new Entry(index.withSharedAuthor(toNewPostRow(event, { id: idOf(user), ...profile }, at(commit), 0)), null, []), end);
     },
   };
 }

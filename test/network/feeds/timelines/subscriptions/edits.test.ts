@@ -5,7 +5,7 @@ import type { PostId } from '../../../../../src/network/model/post-id.ts';
 import type { PostRow } from '../../../../../src/network/model/post-row.ts';
 import { Entry } from '../../../../../src/network/feeds/timelines/entry.ts';
 import { PostItem } from '../../../../../src/network/feeds/timelines/subscriptions/post-item.ts';
-import { invalidationsOf } from '../../../../../src/network/feeds/timelines/subscriptions/invalidations.ts';
+import { collectInvalidations } from '../../../../../src/network/feeds/timelines/subscriptions/invalidations.ts';
 import { flushTasks, userIdNumber } from './world.ts';
 
 const user = userIdNumber(1);
@@ -16,7 +16,7 @@ test('a post queued for a slow subscriber is reloaded after an edit', () => {
   const entry = new Entry(rowOf(ids[0]!), null, []);
   const queued = new PostItem(entry, entry);
   const event = { type: 'PostEdited', postId: entry.postId, number: 1, text: 'new' } as const;
-  queued.invalidate(invalidationsOf([{ event, user, position: { ...entry.position, commit: 2 }, items: [] }])!);
+  queued.invalidate(collectInvalidations([{ event, user, position: { ...entry.position, commit: 2 }, items: [] }])!);
   expect([queued.loaded, queued.isRemoved]).toEqual([false, false]);
 });
 
