@@ -198,6 +198,6 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     await eventually(async () => (await fetch(`${starling.url}/readyz`)).ok, 'the read models are built', 30_000, 50);
     expect((await requestAsApp(starling.url, 'GET /api/v1/apps/verify_credentials', accessToken)).body.name).toBe('Perch');
     expect((await requestAsApp(starling.url, 'GET /api/v1/push/subscription', accessToken)).body.endpoint).toBe(endpoint);
-    await expect(gql(starling.url, '{ viewer { id } }', {}, accessToken)).rejects.toThrow('token of an app');
+    await expect(gql(starling.url, '{ viewer { id } }', {}, accessToken)).rejects.toThrow('OAuth app tokens');
   });
 });

@@ -38,12 +38,12 @@ afterAll(async () => {
   await directory.remove();
 });
 
-test('below a path of a proxy, an operator sees nodes by name, shards in their colours, and the way of a post that was just written', async (context) => {
+test('shows an operator the nodes, shard owners and a post trace, behind a proxy with a path prefix', async (context) => {
   if (chromium === undefined) return context.skip('no Chromium on PATH: install the package chromium to run this');
   const { page } = browser;
   const shown = () => page.evaluate<string>("document.body?.innerText ?? ''");
   await page.open(`${proxy.url}/machine-room`);
-  await eventually(async () => (await shown()).includes('Only operators see this'), 'strangers are told who may see it', 20_000);
+  await eventually(async () => (await shown()).includes('Only operators'), 'the page denies access', 20_000);
 
   expect(starling.output()).toContain('has no account yet. Create it with: npx starling user create chief');
   const data = join(directory.path, 'data');
@@ -53,8 +53,8 @@ test('below a path of a proxy, an operator sees nodes by name, shards in their c
   await page.evaluate(`localStorage.setItem('starling:/sky/:token', ${JSON.stringify(JSON.stringify(token))}); location.reload()`);
   await eventually(async () => /actors-7\s+pid \d+/.test(await shown()), 'the node has its name', 20_000);
   expect(await page.evaluate<number>("document.querySelectorAll('.shards i:not(.free)').length")).toBe(256);
-  const colour = "getComputedStyle(document.querySelector('.shards i')).backgroundColor";
-  expect(await page.evaluate<string>(colour)).toMatch(/^oklch\(/);
+  const color = "getComputedStyle(document.querySelector('.shards i')).backgroundColor";
+  expect(await page.evaluate<string>(color)).toMatch(/^oklch\(/);
 
   await gql(starling.url, 'mutation { createPost(input: { text: "<b>Watch</b> me" }) { position } }', {}, token);
   await eventually(async () => /<b>Watch<\/b> me[\s\S]+committed[\s\S]+delivered/.test(await shown()), 'the post is shown', 20_000);
@@ -63,13 +63,13 @@ test('below a path of a proxy, an operator sees nodes by name, shards in their c
   await rename(join(data, 'media'), join(data, 'unmounted'));
   await eventually(
     async () => /Images\s+1 stored[\s\S]+The media store is unavailable/.test(await shown()),
-    'pictures and their store are shown',
+    'the media store is reported as unavailable',
     20_000,
   );
   await page.evaluate(await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'));
   expect(await page.evaluate('axe.run().then(({ violations }) => violations.map(({ id }) => id))')).toEqual([]);
 
-  // On a phone, the numbers of a busy network stand inside their cards.
+  // Large numbers must fit inside their cards on a phone.
   await page.resize(390, 800);
   const widths = `[...document.querySelectorAll('.chart .number')].map((number) => {
     number.textContent = '888,888';
@@ -79,6 +79,6 @@ test('below a path of a proxy, an operator sees nodes by name, shards in their c
   })`;
   expect(Math.min(...(await page.evaluate<number[]>(widths)))).toBeGreaterThan(0);
 
-  // That the first look was refused is no fault of the page.
+  // The 403 responses from before the login are expected.
   expect(page.errors.filter((each) => !each.includes('403'))).toEqual([]);
 });

@@ -7,28 +7,28 @@ import { filters } from './features/filters.ts';
 import { lists } from './features/lists.ts';
 import { messages } from './features/direct-messages.ts';
 import { moderation } from './features/moderation.ts';
-import { peace } from './features/mutes.ts';
+import { mutes } from './features/mutes.ts';
 import { privateAccounts } from './features/follow-requests.ts';
 import { privateNotes } from './features/private-notes.ts';
 import { threads } from './features/threads.ts';
-import { writing } from './features/posts.ts';
+import { composing } from './features/posts.ts';
 import type { Stage } from './features/stage.ts';
 
-const subjects = {
-  // First, since it counts the reports.
+const suites = {
+  // Runs first, because it counts the reports.
   'moderation in a browser': moderation,
-  'writing on the site': writing,
+  'composing posts': composing,
   'edits, quotes and polls, in two browsers': edits,
   'lists and followed hashtags, by keyboard': lists,
-  'messages, in two browsers': messages,
-  'being left in peace, in a browser': peace,
+  'direct messages, in two browsers': messages,
+  'mutes and notification filters': mutes,
   'filters on the site': filters,
   'private accounts': privateAccounts,
   'private notes on a phone': privateNotes,
-  'a talk of three, on phones and a screen': threads,
+  'a thread with three users, on phones and a desktop': threads,
 };
 
-describe.skipIf((await findBrowser()) === undefined)('the site by subject, on one system (skipped without Chromium)', () => {
+describe.skipIf((await findBrowser()) === undefined)('website features on one shared system (skipped without Chromium)', () => {
   let stage: Stage;
   beforeAll(async () => {
     const [system, windows] = await Promise.all([startWholeSystem({ livedIn: true, operators: 'asha' }), openWindows()]);
@@ -39,8 +39,8 @@ describe.skipIf((await findBrowser()) === undefined)('the site by subject, on on
     await stage?.system.stop();
   });
 
-  describe.each(Object.entries(subjects))('%s', (_, subject) => {
+  describe.each(Object.entries(suites))('%s', (_, suite) => {
     afterAll(() => stage.windows.vacate());
-    subject(() => stage);
+    suite(() => stage);
   });
 });

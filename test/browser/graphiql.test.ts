@@ -43,13 +43,13 @@ afterAll(async () => {
 const post = (text: string) =>
   gql(starling.url, 'mutation ($text: String!) { createPost(input: { text: $text }) { position } }', { text }, token);
 
-/** What a user does with the page. */
+/** User actions on the GraphiQL page. */
 function userOf(page: BrowserPage) {
   const queryEditor = "document.querySelector('.graphiql-query-editor .CodeMirror').CodeMirror";
-  // Variables stand before it.
+  // The first editor is for variables.
   const headerEditor = "document.querySelectorAll('.graphiql-editor-tool .CodeMirror')[1].CodeMirror";
-  // The page parses a document a moment after it was written, and runs what it has parsed.
-  const hasRead = (document: string) => `${queryEditor}.documentAST?.loc.source.body ${document}`;
+  // GraphiQL parses a document after a delay, and executes the last one it parsed.
+  const hasParsed = (document: string) => `${queryEditor}.documentAST?.loc.source.body ${document}`;
   const user = {
     shown: () => page.evaluate<string>("document.querySelector('.result-window')?.innerText ?? ''"),
     headers: () => page.evaluate<string>(`${headerEditor}.getValue()`),
@@ -57,17 +57,17 @@ function userOf(page: BrowserPage) {
     async open(url: string) {
       await page.evaluate('window.isBefore = true');
       await page.open(url);
-      const isOpen = () => page.evaluate<boolean>(`!window.isBefore && ${hasRead('!== undefined')}`);
+      const isOpen = () => page.evaluate<boolean>(`!window.isBefore && ${hasParsed('!== undefined')}`);
       await eventually(isOpen, 'the page has read its first document', 60_000);
     },
     async write(query: string) {
       await page.evaluate(`${queryEditor}.setValue(${JSON.stringify(query)})`);
-      await eventually(() => page.evaluate<boolean>(hasRead(`=== ${JSON.stringify(query)}`)), 'the page has read the document', 30_000);
+      await eventually(() => page.evaluate<boolean>(hasParsed(`=== ${JSON.stringify(query)}`)), 'the page has read the document', 30_000);
     },
-    /** While the page loads its pane for answers, the button does nothing. Once it works, it becomes the one that stops. */
+    /** The button does nothing until the result pane has loaded. During execution, it becomes a stop button. */
     press: () => page.evaluate("document.querySelector('.graphiql-execute-button[aria-label^=Execute]')?.click()"),
-    /** A subscription shows nothing from before it began, and the page does not say when that is. */
-    async isPushed(what: string) {
+    /** Posts repeatedly, because GraphiQL does not show when the subscription has started. */
+    async expectEvent(what: string) {
       let number = 0;
       const isShown = async () => {
         await post(`${what} ${++number}`);
@@ -79,7 +79,7 @@ function userOf(page: BrowserPage) {
   return user;
 }
 
-test('the page in a browser loads from the gateway alone, queries, and is pushed new posts', async (context) => {
+test('GraphiQL loads only from the gateway, and runs queries and subscriptions', async (context) => {
   if (chromium === undefined) return context.skip(missing);
   await post('Hello from before');
   browser = await startBrowser(chromium);
@@ -87,30 +87,30 @@ test('the page in a browser loads from the gateway alone, queries, and is pushed
   const user = userOf(page);
   await user.open(`${starling.url}/graphiql`);
   await user.write('{ publicTimeline(first: 1) { edges { node { text author { handle } } } } }');
-  // Each press empties the pane, so the look comes first.
-  const isAnswered = async () => {
+  // Each click clears the result pane, so check it first.
+  const hasResponse = async () => {
     const isShown = (await user.shown()).includes('Hello from before');
     if (!isShown) await user.press();
     return isShown;
   };
-  await eventually(isAnswered, 'the answer is shown', 30_000, 200);
+  await eventually(hasResponse, 'the response is shown', 30_000, 200);
 
   await user.write('subscription { userTimeline(handle: "ada") { node { text } } }');
   const isConnected = async () => {
     await user.press();
-    return page.requested.some((address) => address.startsWith('ws://'));
+    return page.requested.some((url) => url.startsWith('ws://'));
   };
   await eventually(isConnected, 'the page opens a WebSocket', 30_000, 500);
-  await user.isPushed('Pushed');
+  await user.expectEvent('Pushed');
 
   const { host } = new URL(starling.url);
-  const elsewhere = page.requested.filter((address) => !address.startsWith('data:') && new URL(address).host !== host);
+  const elsewhere = page.requested.filter((url) => !url.startsWith('data:') && new URL(url).host !== host);
   expect(elsewhere).toEqual([]);
   expect(page.requested.length).toBeGreaterThan(6);
   expect(page.errors).toEqual([]);
 });
 
-test('below a path of a proxy it keeps its log-in over a reload, and a subscription when a second tab is opened', async (context) => {
+test('behind a path prefix, GraphiQL keeps its headers across a reload, and its subscription when a tab is added', async (context) => {
   if (chromium === undefined) return context.skip(missing);
   browser = await startBrowser(chromium);
   const { page } = browser;
@@ -125,11 +125,11 @@ test('below a path of a proxy it keeps its log-in over a reload, and a subscript
   await user.write('subscription { homeTimeline { node { text } } }');
   const isConnected = async () => {
     await user.press();
-    return page.requested.some((address) => address.startsWith('ws://'));
+    return page.requested.some((url) => url.startsWith('ws://'));
   };
   await eventually(isConnected, 'the page opens a WebSocket', 30_000, 500);
-  await user.isPushed('Before');
+  await user.expectEvent('Before');
   await page.evaluate("document.querySelector('.graphiql-tab-add').click()");
-  await user.isPushed('After');
+  await user.expectEvent('After');
   expect(page.errors).toEqual([]);
 });

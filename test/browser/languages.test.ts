@@ -15,17 +15,14 @@ import type { Window, Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser({ full: true });
 
-test.for(['de', 'es', 'fr', 'ja', 'ar'])(
-  'in %s the first load has grown by less than 7 kB since the site was English alone',
-  (language) => {
-    const bytesThen = 59_452;
-    const read = (file: string) => readFileSync(new URL(`../../dist/web/${file}`, import.meta.url), 'utf8');
-    const files = read('index.html').match(/[\w./-]+\.(?:js|css)(?=")/g)!;
-    const assets = readdirSync(new URL('../../dist/web/assets', import.meta.url));
-    files.push(`assets/${assets.find((name) => name.startsWith(`${language}-first`) && name.endsWith('.js'))}`);
-    expect(files.reduce((sum, file) => sum + gzipSync(read(file)).length, 0)).toBeLessThan(bytesThen + 7_000);
-  },
-);
+test.for(['de', 'es', 'fr', 'ja', 'ar'])('in %s, the first load is less than 7 kB above the English-only baseline', (language) => {
+  const baselineBytes = 59_452;
+  const read = (file: string) => readFileSync(new URL(`../../dist/web/${file}`, import.meta.url), 'utf8');
+  const files = read('index.html').match(/[\w./-]+\.(?:js|css)(?=")/g)!;
+  const assets = readdirSync(new URL('../../dist/web/assets', import.meta.url));
+  files.push(`assets/${assets.find((name) => name.startsWith(`${language}-first`) && name.endsWith('.js'))}`);
+  expect(files.reduce((sum, file) => sum + gzipSync(read(file)).length, 0)).toBeLessThan(baselineBytes + 7_000);
+});
 
 describe.skipIf(chromium === undefined)('the site in other languages and on a phone (skipped without Chromium)', () => {
   let system: WholeSystem;
@@ -57,7 +54,7 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
       .url;
   }
 
-  test('the browser chooses the language, or a stranger by keyboard; refusals follow, and no other language is loaded', async () => {
+  test("uses the browser's language or the visitor's choice, translates errors, and loads no other language", async () => {
     const window = await windows.open({ locale: 'de-AT', viewport: { width: 360, height: 800 } });
     const loaded: string[] = [];
     window.on('request', (request) => loaded.push(...(request.url().match(/(?<=assets\/)\w\w-(?:first|rest)/) ?? [])));
@@ -77,7 +74,7 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
     expect([loaded, window.complaints]).toEqual([['de-first', 'de-rest', 'ja-first'], []]);
   });
 
-  test('a language that cannot be loaded leaves English, and a view that cannot be loaded says so', async () => {
+  test('falls back to English if a language fails to load, and shows an error if a view fails to load', async () => {
     const window = await windows.open({ locale: 'fr' });
     await window.route(/assets\/(fr|search)-/, (route) => route.abort());
     await window.goto(`${proxy.url}/search`);
@@ -85,6 +82,22 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
     await window.unrouteAll();
     await window.getByRole('button', { name: 'Try again' }).click();
     await window.getByText('Recherche des publications').waitFor();
+  });
+
+  test('translates a user error with a parameter, and an upload error', async () => {
+    const window = await windows.open({ locale: 'de' });
+    await window.goto(`${proxy.url}/join`);
+    await window.locator('[name=username]').fill('not valid!');
+    await window.locator('[name=password]').fill('correct horse');
+    await window.keyboard.press('Enter');
+    await window.getByText('Unterstriche enthalten, höchstens 30 Zeichen.').waitFor();
+
+    await signUp(window, 'uploader');
+    await window.goto(`${proxy.url}/`);
+    await window
+      .locator('input[type=file][multiple]')
+      .setInputFiles({ name: 'a.jpg', mimeType: 'image/jpeg', buffer: Buffer.from('not an image') });
+    await window.getByText('Diese Datei ist kein Bild oder ist beschädigt.').waitFor();
   });
 
   test('uses one kind of digits in Egyptian Arabic', async () => {
@@ -108,7 +121,7 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
     await window.getByText('Cannot connect to Harbor.').waitFor();
   });
 
-  test('while the scripts are those of another version, the notice is in the chosen language', async () => {
+  test('shows the upgrade notice in the chosen language', async () => {
     const window = await windows.open({ locale: 'fr' });
     await window.addInitScript(`localStorage['starling:/sky/:language'] = '"de"'`);
     await window.route('**/assets/*.js', (route) => route.fulfill({ status: 404 }));
@@ -116,15 +129,15 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
     await window.locator('html[lang=de]').getByText('Diese Website wird aktualisiert.').waitFor();
   });
 
-  test('the site has a manifest, and a push that one has chosen is shown until one logs out', async ({ onTestFinished }) => {
-    const whole = await openWindows({ full: true });
-    onTestFinished(() => whole.close());
+  test('serves a manifest, and shows enabled Web Push notifications until logout', async ({ onTestFinished }) => {
+    const fullBrowser = await openWindows({ full: true });
+    onTestFinished(() => fullBrowser.close());
     const t = translatorOf('es');
-    const window = await whole.open({ locale: 'es', permissions: ['notifications'], viewport: { width: 390, height: 800 } });
+    const window = await fullBrowser.open({ locale: 'es', permissions: ['notifications'], viewport: { width: 390, height: 800 } });
     const { webPushKey } = await gql(system.urls[0], '{ webPushKey }', {}, friend);
     const device = service.newDevice(webPushKey);
     const { endpoint, ...keys } = device.subscription;
-    // Chromium would subscribe at its maker's service. Ours takes its place, and the test carries its pushes into the browser.
+    // Replace Google's push service with the test service. The test then delivers its messages to the browser.
     await window.addInitScript(`
       PushManager.prototype.subscribe = async ({ applicationServerKey }) =>
         applicationServerKey === '${webPushKey}' && { toJSON: () => (${JSON.stringify({ endpoint, keys })}) };
@@ -148,9 +161,9 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
     await window.getByRole('button', { name: t('push.enable') }).press('Enter');
     await window.getByLabel(t('push.onReply')).press('Space');
     await window.locator('.push-settings [aria-busy=false]').waitFor();
-    const kept = await system.node.readSide!.database.query({ text: 'select subscription from starling.push_subscriptions' });
-    expect(kept).toMatchObject([{ subscription: { mentions: true, answers: false } }]);
-    // No badge can be read back, so what is set is noted.
+    const stored = await system.node.readSide!.database.query({ text: 'select subscription from starling.push_subscriptions' });
+    expect(stored).toMatchObject([{ subscription: { mentions: true, answers: false } }]);
+    // The badge cannot be read, so record the calls that set it.
     const worker = await eventually(() => window.context().serviceWorkers()[0], 'the service worker runs');
     await worker.evaluate(`
       navigator.setAppBadge = async (count) => (self.badge = count);

@@ -24,20 +24,20 @@ const password = 'correct horse';
 const phone = { viewport: { width: 390, height: 844 } };
 
 const press = (window: Window, name: string) => window.getByRole('button', { name, exact: true }).press('Enter');
-const sees = (window: Window, text: string) => window.getByText(text).first().waitFor();
-const isAt = (window: Window, name: string) => window.getByRole('heading', { name, exact: true }).waitFor();
+const expectText = (window: Window, text: string) => window.getByText(text).first().waitFor();
+const expectHeading = (window: Window, name: string) => window.getByRole('heading', { name, exact: true }).waitFor();
 
 async function submit(window: Window, label: string, text: string): Promise<void> {
   await window.getByLabel(label, { exact: true }).fill(text);
   await window.keyboard.press('Enter');
 }
 
-async function isUsable(window: Window, part: string): Promise<void> {
+async function expectUsable(window: Window, part: string): Promise<void> {
   expect(await axeViolations(window, part)).toEqual([]);
   expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
 }
 
-describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authentication.md says (skipped without Chromium)', () => {
+describe.skipIf(chromium === undefined)('login methods, configured as in docs/running/authentication.md (skipped without Chromium)', () => {
   let directory: TempDir;
   let proxy: Awaited<ReturnType<typeof startPathProxy>>;
   let provider: TestProvider;
@@ -86,22 +86,22 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authent
     await window.goto(url);
     return window;
   }
-  async function ageProofs(): Promise<void> {
+  async function expireReauthentication(): Promise<void> {
     const database = await openDatabase((await findEmbeddedPostgres(join(data, 'postgres')))!, { logger: silentLogger });
     await database.query({ text: 'update starling.sessions set proved_at = 0' }).finally(() => database.close());
   }
   async function endSession(window: Window): Promise<void> {
     const token = await window.evaluate<string>(`JSON.parse(localStorage['starling:/sky/:token'])`);
     await gql(starling.url, 'mutation { logout { userErrors { code } } }', {}, token);
-    await isAt(window, 'Your session has ended');
+    await expectHeading(window, 'Your session has ended');
   }
 
-  test('the code of the sign-up brings one back; a link logs a phone in; the provider is linked and unlinked', async () => {
+  test('recovers an account by code, links and unlinks an identity provider, and logs in by link', async () => {
     const first = await open(`${site}/join`, phone);
     await first.getByLabel('Username').fill('forgetful');
     await submit(first, 'Password', password);
     const code = await first.locator('.secret code').innerText();
-    await isUsable(first, ':has(> .secret)');
+    await expectUsable(first, ':has(> .secret)');
 
     const window = await open(`${site}/recover`);
     await window.getByLabel('Username').fill('forgetful');
@@ -113,11 +113,11 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authent
     await press(window, 'Link to Acme');
     await submit(window, 'Who at Acme', 'forgetful');
     await press(window, 'Unlink');
-    await sees(window, 'Your account is not linked to Acme.');
+    await expectText(window, 'Your account is not linked to Acme.');
 
     await press(window, 'Create a login link');
     const arabic = await open(await window.locator('.secret code').innerText(), { ...phone, locale: 'ar' });
-    await sees(arabic, '@forgetful');
+    await expectText(arabic, '@forgetful');
     await arabic.locator('main form button').press('Enter');
     await arabic.locator('.signed-in').waitFor();
     await arabic.follow(`${site}/settings`);
@@ -125,74 +125,74 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authent
     await arabic.locator('.secret').waitFor();
   });
 
-  test('with a passkey alone one logs in, comes back, and deletes the account', async () => {
+  test('logs in, renews an ended session and deletes the account with only a passkey', async () => {
     await register(starling.url, 'keyed', password);
     const window = await open(`${site}/settings`);
     await window.getByLabel('Username').fill('keyed');
     await submit(window, 'Password', password);
-    await isAt(window, 'Passkeys');
+    await expectHeading(window, 'Passkeys');
     const devTools = await window.context().newCDPSession(window);
     await devTools.send('WebAuthn.enable');
     await devTools.send('WebAuthn.addVirtualAuthenticator', {
       options: { protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true, isUserVerified: true },
     });
-    await ageProofs();
+    await expireReauthentication();
     await press(window, 'Add a passkey');
     await submit(window, 'Password', password);
     await press(window, 'Remove password');
-    await sees(window, 'Set a password');
+    await expectText(window, 'Set a password');
     await press(window, 'Add a passkey');
-    await sees(window, 'This device already has a passkey for your account.');
+    await expectText(window, 'This device already has a passkey for your account.');
     await window.locator('.passkeys button').press('Enter');
-    await sees(window, 'This is your only login method.');
-    await isUsable(window, '.passkeys');
+    await expectText(window, 'This is your only login method.');
+    await expectUsable(window, '.passkeys');
 
-    // The virtual authenticator takes at once what the name field offers.
+    // The virtual authenticator completes passkey autofill automatically.
     await press(window, 'Log out');
     await window.locator('.signed-out').waitFor();
     await window.goto(`${site}/login`);
-    await isAt(window, 'Home');
+    await expectHeading(window, 'Home');
     await endSession(window);
-    await sees(window, 'Continue with Acme');
-    await isUsable(window, 'dialog[open]');
+    await expectText(window, 'Continue with Acme');
+    await expectUsable(window, 'dialog[open]');
     await press(window, 'Use a passkey');
     await window.getByRole('link', { name: 'Settings' }).first().click();
-    await sees(window, 'Set a password');
-    await ageProofs();
+    await expectText(window, 'Set a password');
+    await expireReauthentication();
     await press(window, 'Delete account…');
     await press(window, 'Delete permanently');
-    await isAt(window, 'Confirm your identity');
-    await isUsable(window, 'dialog[open]');
+    await expectHeading(window, 'Confirm your identity');
+    await expectUsable(window, 'dialog[open]');
     await press(window, 'Use a passkey');
-    await sees(window, 'Your account has been deleted.');
+    await expectText(window, 'Your account has been deleted.');
     await devTools.detach();
   });
 
-  test("the provider's people join a closed site, come back, set a password, log out of both, and read of a suspension", async () => {
+  test("lets an identity provider's user join a closed site, set a password, log out of both, and see a suspension", async () => {
     await runStarling([...step(/starling (registration .*)/).split(' '), '--data', data]);
     await expect(register(starling.url, 'outsider')).rejects.toThrow('registration-closed');
     const window = await open(`${site}/join`, phone);
     await press(window, 'Continue with Acme');
     await submit(window, 'Who at Acme', 'maria');
     expect(await window.getByLabel('Username').inputValue()).toBe('maria_jo');
-    await isUsable(window, 'main');
+    await expectUsable(window, 'main');
     await press(window, 'Sign up');
-    await isAt(window, 'Home');
+    await expectHeading(window, 'Home');
     await window.follow(`${site}/settings`);
     await endSession(window);
     await window.getByRole('dialog').getByRole('button', { name: 'Continue with Acme' }).click();
-    await sees(window, 'Set a password');
+    await expectText(window, 'Set a password');
 
-    await ageProofs();
+    await expireReauthentication();
     await submit(window, 'New password', password);
     await press(window, 'Continue with Acme');
     await submit(window, 'Who at Acme', 'maria');
-    await sees(window, 'Set a password');
+    await expectText(window, 'Set a password');
     await submit(window, 'New password', password);
-    await sees(window, 'Current password');
+    await expectText(window, 'Current password');
     await press(window, 'Log out');
     await window.getByRole('link', { name: 'Log out of Acme too' }).click();
-    await isAt(window, 'Leave Acme?');
+    await expectHeading(window, 'Leave Acme?');
 
     await runStarling(['user', 'suspend', 'maria_jo', '--data', data]);
     await window.goto(`${site}/login`);
@@ -200,7 +200,7 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/running/authent
     await window.waitForURL(`${site}/standing`);
   });
 
-  test("a product's own page gets a token, for a newcomer and again", async () => {
+  test('gives an external app a token for a new user and for a returning user', async () => {
     const window = await open('about:blank');
     await window.addInitScript('prompt = (_, proposed) => proposed');
     for (const isNew of [true, false]) {

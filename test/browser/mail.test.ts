@@ -33,14 +33,14 @@ async function start(name: string): Promise<void> {
   proxy.forwardTo(starling.url);
 }
 
-// As a provider has it: STARTTLS, and a password.
+// Like a real provider, the mail server requires STARTTLS and a password.
 beforeAll(async () => {
   [directory, proxy] = await Promise.all([createTempDir('site-mail'), startPathProxy('/sky')]);
   const [{ ca, server }] = await Promise.all([createCertificates(directory.path), createFreshData(inside('data'))]);
   smtp = await startSmtpServer({
     cert: await readFile(server.cert),
     key: await readFile(server.key),
-    onAuth: ({ password }, _, answer) => answer(password === 'hush/hush' ? null : new Error('wrong'), { user: 'sky' }),
+    onAuth: ({ password }, _, callback) => callback(password === 'hush/hush' ? null : new Error('wrong'), { user: 'sky' }),
   });
   env = { STARLING_MAIL: `smtp://sky:hush%2Fhush@localhost:${smtp.port}?from=hello@starling.example&tls=true`, NODE_EXTRA_CA_CERTS: ca };
   await start('data');
@@ -51,7 +51,7 @@ afterAll(async () => {
   await directory.remove();
 });
 
-describe.skipIf(chromium === undefined)('the way back, below a path of a proxy (skipped without Chromium)', () => {
+describe.skipIf(chromium === undefined)('account recovery behind a path prefix (skipped without Chromium)', () => {
   let windows: Windows;
   beforeAll(async () => void (windows = await openWindows()));
   afterAll(() => windows.close());
@@ -67,70 +67,70 @@ describe.skipIf(chromium === undefined)('the way back, below a path of a proxy (
   }
   const press = (window: Window, name: string) => window.getByRole('button', { name, exact: true }).press('Enter');
 
-  /** The field has the focus by itself. */
+  /** Expects the field to be focused already. */
   async function type(window: Window, field: string, text: string): Promise<void> {
     await window.locator(`[name=${field}]:focus`).fill(text);
     await window.keyboard.press('Enter');
   }
 
-  const sees = (window: Window, text: string) => window.locator('main').getByText(text, { exact: true }).waitFor();
+  const expectText = (window: Window, text: string) => window.locator('main').getByText(text, { exact: true }).waitFor();
 
-  test('somebody new adds an address, forgets the password, comes back, and undoes a change', async () => {
+  test('lets a new user add an email address, reset the password and undo an address change', async () => {
     const address = 'wren@example.org';
     await register(starling.url, 'new_wren', 'soon forgotten');
     const phone = await open(`${proxy.url}/login`, 390);
     await phone.locator('[name=username]').fill('new_wren');
     await phone.locator('[name=password]').fill('soon forgotten');
     await phone.keyboard.press('Enter');
-    await sees(phone, 'Add email address');
+    await expectText(phone, 'Add email address');
     await press(phone, 'Add email address');
     await type(phone, 'address', address);
     const confirmation = await smtp.next(address);
     expect(confirmation.secure).toBe(true);
     await phone.goto(confirmation.links[0]!);
-    await sees(phone, 'Confirm your email address');
+    await expectText(phone, 'Confirm your email address');
     await press(phone, 'Confirm');
     await phone.getByText('Email address confirmed').waitFor();
 
-    const desk = await open(`${proxy.url}/login`, 1280, 'ar');
-    await desk.getByRole('link', { name: 'هل نسيت كلمة المرور؟' }).press('Enter');
-    await sees(desk, 'أرسل لي رابطًا');
-    await type(desk, 'account', address);
-    await sees(desk, 'تفقّد بريدك');
-    expect(await axeViolations(desk, 'main')).toEqual([]);
+    const desktop = await open(`${proxy.url}/login`, 1280, 'ar');
+    await desktop.getByRole('link', { name: 'هل نسيت كلمة المرور؟' }).press('Enter');
+    await expectText(desktop, 'أرسل لي رابطًا');
+    await type(desktop, 'account', address);
+    await expectText(desktop, 'تفقّد بريدك');
+    expect(await axeViolations(desktop, 'main')).toEqual([]);
     const link = (await smtp.next(address)).links[0]!;
-    // Opening it, as a scanner does, uses nothing up.
+    // Merely opening the link, as an email scanner would, does not redeem it.
     await phone.goto(link);
-    await sees(phone, 'Choose a new password');
-    await desk.goto(link);
-    await type(desk, 'password', 'remembered now');
-    await desk.locator('.home-composer').waitFor();
+    await expectText(phone, 'Choose a new password');
+    await desktop.goto(link);
+    await type(desktop, 'password', 'remembered now');
+    await desktop.locator('.home-composer').waitFor();
     expect((await smtp.next(address)).subject).toBe('Your password on Starling was changed');
     await phone.reload();
-    await sees(phone, 'Get a new link');
+    await expectText(phone, 'Get a new link');
 
-    await desk.locator('a[href$="/settings"]:visible').first().press('Enter');
-    await press(desk, 'تغيير البريد الإلكتروني');
-    await type(desk, 'address', 'other@example.org');
-    await sees(desk, 'لم يُؤكَّد بعد');
+    await desktop.locator('a[href$="/settings"]:visible').first().press('Enter');
+    await press(desktop, 'تغيير البريد الإلكتروني');
+    await type(desktop, 'address', 'other@example.org');
+    await expectText(desktop, 'لم يُؤكَّد بعد');
     await ageAddresses();
     await act('confirmEmail', `token: "${(await smtp.next('other@example.org')).token}"`);
     const undo = await smtp.next(address);
     expect(undo.subject).toContain('تغيّر عنوان بريدك');
-    await desk.goto(undo.links[0]!);
-    await sees(desk, 'تراجع عن التغيير');
+    await desktop.goto(undo.links[0]!);
+    await expectText(desktop, 'تراجع عن التغيير');
     // Undoing ends the session. While the next step loads, the site must forget it instead of asking for the old password.
-    await desk.route('**/graphql', async (route) => {
+    await desktop.route('**/graphql', async (route) => {
       const request = route.request();
       if (request.postData()?.includes('accountLink') && !request.headers()['authorization'])
-        await desk.waitForFunction(() =>
+        await desktop.waitForFunction(() =>
           Object.entries(Reflect.get(globalThis, 'localStorage')).some(([key, value]) => key.endsWith(':viewer') && value === 'null'),
         );
       await route.continue();
     });
-    await press(desk, 'تراجع عن التغيير');
-    await type(desk, 'password', 'mine alone again');
-    await desk.waitForURL('**/settings');
+    await press(desktop, 'تراجع عن التغيير');
+    await type(desktop, 'password', 'mine alone again');
+    await desktop.waitForURL('**/settings');
     await smtp.next(address);
   });
 });
@@ -142,12 +142,12 @@ async function ageAddresses(): Promise<void> {
   await database.close();
 }
 
-/** The code of its refusal. */
+/** Runs a mutation and returns its error code, if any. */
 async function act(name: string, input: string): Promise<string | undefined> {
   return (await gql(starling.url, `mutation { ${name}(input: { ${input} }) { userErrors { code } } }`))[name].userErrors[0]?.code;
 }
 
-test('a backup brings addresses back, but no link and no waiting mail; log lines have none of them', async () => {
+test('restores email addresses from a backup but not links or queued emails, and logs none of them', async () => {
   const address = 'kept@example.org';
   const { token } = await register(starling.url, 'new_kept');
   await smtp.addConfirmedAddress(starling.url, token, address);
@@ -169,7 +169,7 @@ test('a backup brings addresses back, but no link and no waiting mail; log lines
   expect(await (await fetch(`${starling.url}/metrics`)).text()).toContain('starling_mails_waiting 0');
 });
 
-test('mail needs the public address', async () => {
+test('requires a public URL to send email', async () => {
   const { exitCode, output } = await runStarling(['start', '--data', inside('none'), '--port', '0'], { env });
   expect([exitCode, output]).toEqual([2, expect.stringContaining('STARLING_MAIL: needs --public-url')]);
 });

@@ -15,25 +15,31 @@ import type { WholeSystem } from '../support/whole-system.ts';
 import { axeViolations, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 
-// Every page in Arabic, at 390 and 1280 px, by keyboard and by axe. STARLING_SCREENSHOTS names a folder for pictures of them.
+// Checks every page in Arabic at 390 and 1280 px, by keyboard and with axe. Set STARLING_SCREENSHOTS to a folder to save screenshots.
 
 const web = join(import.meta.dirname, '../../web');
 const routes = readFileSync(join(web, 'site/app/routes.tsx'), 'utf8');
-const [open, own] = routes.split('const loggedInRoutes').map((table) => [...table.match(/(?<=^ +')\/[^']*(?=':)/gm)!]) as [
-  string[],
-  string[],
+const [publicRoutes, loggedInRoutes] = routes
+  .split('const loggedInRoutes')
+  .map((table) => [...table.match(/(?<=^ +')\/[^']*(?=':)/gm)!]) as [string[], string[]];
+const separatePages = readdirSync(web).flatMap((file) => file.match(/^(?!index).*(?=\.html$)/) ?? []);
+
+const parameterizedRoutes = [
+  '/@sami',
+  '/@layla/followers',
+  '/@layla/following',
+  '/@layla/POST',
+  '/tags/قوارب',
+  '/lists/ID',
+  '/messages/with',
 ];
-const apart = readdirSync(web).flatMap((file) => file.match(/^(?!index).*(?=\.html$)/) ?? []);
+const serverRendered = ['/', '/about', '/privacy', '/@sami', '/@layla/POST', '/nowhere'];
 
-/** Routes with a name or an id in them. */
-const named = ['/@sami', '/@layla/followers', '/@layla/following', '/@layla/POST', '/tags/قوارب', '/lists/ID', '/messages/with'];
-const writtenByServer = ['/', '/about', '/privacy', '/@sami', '/@layla/POST', '/nowhere'];
+/** The other axe rules do not depend on the width. */
+const layoutRules = ['target-size', 'scrollable-region-focusable', 'button-name', 'link-name'];
 
-/** All else that axe looks for is the same at each width. */
-const rulesOfLayout = ['target-size', 'scrollable-region-focusable', 'button-name', 'link-name'];
-
-/** Latin letters that belong on an Arabic page: what people wrote, and names. */
-const notOurs = [
+/** Latin text that is expected on an Arabic page: user content and names. */
+const allowedLatin = [
   ...languageGroups.flatMap(({ people, texts, tags }) => [
     ...Object.values(people),
     ...texts.flatMap((text) => text.split('\n\n')),
@@ -46,11 +52,11 @@ const notOurs = [
 ].toSorted((a, b) => b.length - a.length);
 const isEnglish = (text: string) =>
   /[a-z]{2}/i.test(
-    notOurs.reduce((rest, known) => rest.replaceAll(known, ''), text).replaceAll(/\w*@[\w.]*|https?:\S+|\b(layla|sami)\b/g, ''),
+    allowedLatin.reduce((rest, known) => rest.replaceAll(known, ''), text).replaceAll(/\w*@[\w.]*|https?:\S+|\b(layla|sami)\b/g, ''),
   );
 
-test('each route with a name or an id in it has an example', () => {
-  const parts = named.flatMap((path) => path.split('/'));
+test('has an example for every parameterized route', () => {
+  const parts = parameterizedRoutes.flatMap((path) => path.split('/'));
   expect(routes.match(/(?<=(?:first|second) === ')\w+/g)!.filter((part) => !parts.includes(part))).toEqual([]);
 });
 
@@ -60,13 +66,13 @@ describe.skipIf((await findBrowser()) === undefined)('all pages (skipped without
   let proxy: Awaited<ReturnType<typeof startPathProxy>>;
   let windows: Windows;
   let window: Window;
-  let scene: Awaited<ReturnType<typeof furnish>>;
+  let scene: Awaited<ReturnType<typeof createContent>>;
 
   beforeAll(async () => {
     [smtp, proxy, windows] = await Promise.all([startSmtpServer(), startPathProxy('/sky'), openWindows()]);
     system = await startWholeSystem({ livedIn: true, ...smtp.settings, publicUrl: proxy.url, operators: 'layla', rates: 'off' });
     proxy.forwardTo(system.urls[0]);
-    scene = await furnish(system.urls[0], smtp);
+    scene = await createContent(system.urls[0], smtp);
     await system.caughtUp();
     window = await windows.open({ locale: 'ar' });
     await window.addInitScript(readFileSync(join(import.meta.dirname, 'features/inspector.js'), 'utf8'));
@@ -77,34 +83,36 @@ describe.skipIf((await findBrowser()) === undefined)('all pages (skipped without
     await Promise.all([proxy?.close(), smtp?.stop()]);
   });
 
-  const urlOf = (path: string) => proxy.url + (scene.addresses[path] ?? path);
+  const urlOf = (path: string) => proxy.url + (scene.urls[path] ?? path);
 
-  /** The first page is loaded. Further ones have the same frame around them, which axe then leaves out. */
-  async function walk(who: string, path: string): Promise<void> {
+  /** Only the first page is a full load. Later pages share its shell, so axe skips the shell for them. */
+  async function checkRoute(who: string, path: string): Promise<void> {
     // The server has to know each route too.
     expect((await fetch(urlOf(path), { method: 'HEAD' })).status).toBe(path === '/nowhere' ? 404 : 200);
     if (path === '/') await window.goto(urlOf(path));
     else await window.evaluate(`history.pushState(null, '', ${JSON.stringify(urlOf(path))}); dispatchEvent(new Event('popstate'))`);
-    expect(await faultsOf(window, who + path, path === '/')).toEqual([]);
+    expect(await findProblems(window, who + path, path === '/')).toEqual([]);
   }
 
-  test.for(writtenByServer)('without scripts: %s', async (path) => {
-    // Axe is a script itself, so only those of the site fail.
+  test.for(serverRendered)('without scripts: %s', async (path) => {
+    // axe needs JavaScript, so disable only the site's scripts.
     await window.route('**/assets/*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
     await window.goto(urlOf(path));
     await window.evaluate(`dispatchEvent(new Event('error'))`);
     await window.unrouteAll();
-    expect(await faultsOf(window, `plain${path}`)).toEqual([]);
+    expect(await findProblems(window, `plain${path}`)).toEqual([]);
   });
 
   const withSession = ['/oauth/authorize', '/standing', '/search'];
-  test.for([...open.filter((path) => !withSession.includes(path)), '/nowhere'])('a stranger: %s', (path) => walk('stranger', path));
+  test.for([...publicRoutes.filter((path) => !withSession.includes(path)), '/nowhere'])('a visitor: %s', (path) =>
+    checkRoute('visitor', path),
+  );
 
   describe('an operator', () => {
     beforeAll(() => window.logInWithToken(proxy.url, scene.token));
-    test.for(['/', ...withSession, ...own, ...named])('%s', (path) => walk('operator', path));
+    test.for(['/', ...withSession, ...loggedInRoutes, ...parameterizedRoutes])('%s', (path) => checkRoute('operator', path));
 
-    test('by night only the colours are others', async () => {
+    test('has sufficient contrast in the dark theme', async () => {
       await window.emulateMedia({ colorScheme: 'dark' });
       await window.follow(urlOf('/@layla/POST'));
       await window.evaluate('inspector.settle()');
@@ -112,46 +120,46 @@ describe.skipIf((await findBrowser()) === undefined)('all pages (skipped without
       await window.emulateMedia({ colorScheme: 'light' });
     });
 
-    test.for(apart)('/%s', async (name) => {
+    test.for(separatePages)('/%s', async (name) => {
       await window.goto(urlOf(`/${name}`));
-      const isAtWork = () => scene.write().then(() => window.locator('.dashboard:has(.types li):has(.login-method)').isVisible());
-      if (name === 'machine-room') await expect.poll(isAtWork, { interval: 500, timeout: 30_000 }).toBe(true);
-      expect(await faultsOf(window, `operator/${name}`)).toEqual([]);
+      const showsActivity = () => scene.write().then(() => window.locator('.dashboard:has(.types li):has(.trace-steps)').isVisible());
+      if (name === 'machine-room') await expect.poll(showsActivity, { interval: 500, timeout: 30_000 }).toBe(true);
+      expect(await findProblems(window, `operator/${name}`)).toEqual([]);
     });
   });
 });
 
-async function faultsOf(window: Window, name: string, withFrame = false): Promise<string[]> {
+async function findProblems(window: Window, name: string, withFrame = false): Promise<string[]> {
   await window.evaluate('inspector.settle()');
   const page = await window.evaluate<{ language: string; texts: string[]; forMouse: string[] }>(
-    `({ language: document.documentElement.lang + ' ' + document.dir, texts: inspector.texts(), forMouse: inspector.forMouseAlone() })`,
+    `({ language: document.documentElement.lang + ' ' + document.dir, texts: inspector.texts(), forMouse: inspector.mouseOnlyControls() })`,
   );
   expect(page.language).toBe('ar rtl');
-  const faults = [
+  const problems = [
     ...page.texts.filter(isEnglish).map((text) => `English: ${text}`),
     ...page.forMouse.map((kind) => `no key reaches ${kind}`),
   ];
-  // The first rows of a list stand for the others.
+  // Check only the first rows of a list.
   const exclude = `main article:nth-of-type(n + 4), [role=feed] > :nth-child(n + 4)${withFrame ? '' : ', .rail, .top-bar, .shell > aside'}`;
-  // Beginning with the width that the window has saves a layout.
+  // Start with the current width to save a layout.
   for (const width of window.viewportSize()!.width === 390 ? [390, 1280] : [1280, 390]) {
     await window.setViewportSize({ width, height: 720 });
     const overflow = await window.evaluate<number>('scrollTo(0, 0), inspector.overflow()');
-    const found = await axeViolations(window, { exclude }, width === 390 || withFrame ? undefined : rulesOfLayout);
+    const found = await axeViolations(window, { exclude }, width === 390 || withFrame ? undefined : layoutRules);
     if (overflow > 0) found.push(`${overflow} px too wide`);
     const folder = process.env['STARLING_SCREENSHOTS'];
     if (folder) await window.screenshot({ path: join(folder, `${width}-${name.replaceAll('/', '-')}.png`) });
-    while (await window.evaluate('inspector.standBeforeNext()')) {
+    while (await window.evaluate('inspector.focusBeforeNext()')) {
       await window.keyboard.press('Tab');
-      found.push(...(await window.evaluate<string[]>('inspector.faultsOfFocus()')));
+      found.push(...(await window.evaluate<string[]>('inspector.focusProblems()')));
     }
-    faults.push(...found.map((fault) => `at ${width} px: ${fault}`));
+    problems.push(...found.map((problem) => `at ${width} px: ${problem}`));
   }
-  return [...faults, ...window.complaints];
+  return [...problems, ...window.complaints];
 }
 
-/** Gives each page something to show. `addresses`: of the routes that need more than their path. */
-async function furnish(url: string, smtp: SmtpServer) {
+/** Creates content for every page. `urls` holds the full URL of each route that needs parameters. */
+async function createContent(url: string, smtp: SmtpServer) {
   const logIn = async (handle: string) => userClient(url, handle, await tokenOf(url, handle));
   const [layla, sami, huda] = await Promise.all([logIn('layla'), logIn('sami'), logIn('huda')]);
   const act = async (who: typeof layla, mutation: string, input: string) => expect(await who.act(mutation, input)).toBeUndefined();
@@ -169,9 +177,9 @@ async function furnish(url: string, smtp: SmtpServer) {
   });
   await huda.post('و'.repeat(90), { inReplyTo: post.id, contentWarning: 'عاصفة' });
   await sami.post('فجرًا', { inReplyTo: post.id });
-  const picture = async () => [{ id: (await upload(url, sami.token!)).id, description: 'قارب' }];
-  await sami.post('بعد العاصفة', { media: await picture(), sensitive: true });
-  const quote = await sami.post(`${'و'.repeat(90)} #قوارب`, { quote: post.id, media: await picture() });
+  const image = async () => [{ id: (await upload(url, sami.token!)).id, description: 'قارب' }];
+  await sami.post('بعد العاصفة', { media: await image(), sensitive: true });
+  const quote = await sami.post(`${'و'.repeat(90)} #قوارب`, { quote: post.id, media: await image() });
   await act(layla, 'bookmark', `id: "${quote.id}"`);
   await act(layla, 'follow', 'handle: "sami"');
   const { list } = (await layla.ask('mutation { createList(input: { title: "البحّارة" }) { list { id } } }')).createList;
@@ -188,7 +196,7 @@ async function furnish(url: string, smtp: SmtpServer) {
   await act(sami, 'requestPasswordReset', 'account: "sami"');
   await act(layla, 'changeEmail', 'address: "layla@example.org" language: "ar"');
   const secretFor = async (name: string) => (await smtp.next(`${name}@example.org`)).token;
-  const addresses: Record<string, string> = {
+  const urls: Record<string, string> = {
     '/undo': `/undo#${await secretFor('old')}`,
     '/reset': `/reset#${await secretFor('sami')}`,
     '/confirm': `/confirm#${await secretFor('layla')}`,
@@ -200,5 +208,5 @@ async function furnish(url: string, smtp: SmtpServer) {
     '/lists/ID': `/lists/${list.id}`,
     '/@layla/POST': post.url.slice(post.url.indexOf('/@')),
   };
-  return { token: layla.token, addresses, write: () => sami.post('صباح الخير') };
+  return { token: layla.token, urls, write: () => sami.post('صباح الخير') };
 }

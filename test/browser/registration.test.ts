@@ -17,7 +17,7 @@ const phone = { viewport: { width: 390, height: 844 } };
 const name = 'Reed Lane School </title> $&';
 const description = 'Class 7b watches birds. "><img src=x onerror=alert(1)>';
 
-async function expectFit(window: Window, part: string): Promise<void> {
+async function expectUsable(window: Window, part: string): Promise<void> {
   expect([...(await axeViolations(window, part)), ...window.complaints]).toEqual([]);
   expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
 }
@@ -25,13 +25,13 @@ async function expectFit(window: Window, part: string): Promise<void> {
 const press = (window: Window, button: string) =>
   window.getByRole('main').getByRole('button', { name: button, exact: true }).press('Enter');
 
-describe.skipIf(chromium === undefined)('a teacher opens a site (skipped without Chromium)', () => {
+describe.skipIf(chromium === undefined)('setting up a site for a school class (skipped without Chromium)', () => {
   let directory: TempDir;
   let proxy: Awaited<ReturnType<typeof startPathProxy>>;
   let starling: StarlingProcess;
   let windows: Windows;
   let teacher: Window;
-  const tell = (...words: string[]) => runStarling([...words, '--data', join(directory.path, 'data')]);
+  const runCommand = (...args: string[]) => runStarling([...args, '--data', join(directory.path, 'data')]);
 
   beforeAll(async () => {
     [directory, proxy, windows] = await Promise.all([createTempDir('joining'), startPathProxy('/sky'), openWindows()]);
@@ -52,7 +52,7 @@ describe.skipIf(chromium === undefined)('a teacher opens a site (skipped without
     await directory?.remove();
   });
 
-  test('its name and rules show at once, also without scripts and in previews', async () => {
+  test('shows a new name and rules immediately, including without JavaScript and in link previews', async () => {
     await teacher.getByRole('link', { name: 'Site settings' }).press('Enter');
     const typed = {
       Description: description,
@@ -75,7 +75,7 @@ describe.skipIf(chromium === undefined)('a teacher opens a site (skipped without
     expect(await reader.locator('main').textContent()).toContain(typed.Privacy);
   });
 
-  test('a pupil joins by the link, by keyboard, and takes the data along', async () => {
+  test('lets an invited user sign up by keyboard and export their data', async () => {
     await teacher.follow(`${proxy.url}/settings/joining`);
     await teacher.getByLabel('Invitation only').press('Space');
     await press(teacher, 'Save');
@@ -96,32 +96,32 @@ describe.skipIf(chromium === undefined)('a teacher opens a site (skipped without
       await pupil.keyboard.press(text === password ? 'Enter' : 'Tab');
     }
     await pupil.getByRole('navigation', { name: 'Main' }).waitFor();
-    expect((await tell('invitation', 'list')).output).toContain('1 of 30 used');
+    expect((await runCommand('invitation', 'list')).output).toContain('1 of 30 used');
 
     await pupil.follow(`${proxy.url}/settings`);
     const [saved] = await Promise.all([pupil.waitForEvent('download'), press(pupil, 'Export my data')]);
     expect(pupil.complaints).toEqual([]);
     expect(saved.suggestedFilename()).toBe('pia.zip');
     expect(await readFile(await saved.path(), 'latin1')).toMatch(/^PK[^]*index\.html/);
-    expect(await tell('user', 'export', 'pia', join(directory.path, 'pia.zip'))).toMatchObject({ exitCode: 0 });
+    expect(await runCommand('user', 'export', 'pia', join(directory.path, 'pia.zip'))).toMatchObject({ exitCode: 0 });
   });
 
-  test('a parent asks in Arabic, and is let in from a phone', async () => {
-    await tell('registration', 'approval');
+  test('lets a user request to join in Arabic, and the operator approve on a phone', async () => {
+    await runCommand('registration', 'approval');
     const parent = await windows.open({ ...phone, locale: 'ar' });
     await parent.goto(`${proxy.url}/join`);
     for (const [field, text] of Object.entries({ reason: 'ابنتي في هذا الصف.', username: 'umm_pia', password }))
       await parent.locator(`[name=${field}]`).fill(text);
-    await expectFit(parent, '[name=reason]');
+    await expectUsable(parent, '[name=reason]');
     await parent.keyboard.press('Enter');
     await parent.getByText('طلبك بانتظار الموافقة').waitFor();
 
     await teacher.setViewportSize(phone.viewport);
     await teacher.reload();
     await teacher.getByText('ابنتي في هذا الصف.').waitFor();
-    await expectFit(teacher, 'main');
+    await expectUsable(teacher, 'main');
     await press(teacher, 'Approve');
     await teacher.getByText('@umm_pia can now log in.').waitFor();
-    expect(await tell('verify')).toMatchObject({ exitCode: 0 });
+    expect(await runCommand('verify')).toMatchObject({ exitCode: 0 });
   });
 });

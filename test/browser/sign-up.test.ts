@@ -71,7 +71,7 @@ describe.skipIf(chromium === undefined)('signing up on the site (skipped without
 
     const other = await open('/login');
     await submit(other, { username: email, password: 'not the password' });
-    await expectPage(other, 'Incorrect e-mail address');
+    await expectPage(other, 'Incorrect email address');
     await submit(other, { password });
     await other.getByRole('navigation', { name: 'Main' }).waitFor();
   });
@@ -85,7 +85,7 @@ describe.skipIf(chromium === undefined)('signing up on the site (skipped without
     await expectPage(window, 'These addresses received a link');
   });
 
-  test('creating an invitation saves the selected "By invitation"', async () => {
+  test('creating an invitation saves the selected "Invitation only"', async () => {
     const window = await open('/settings/joining', boss);
     await window.getByLabel('Invitation only').check();
     await expectPage(window, 'Not saved yet');

@@ -11,12 +11,12 @@ import { translator } from '../support/translator.ts';
 import { openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
-import { picturesOnSite } from './features/media.ts';
+import { mediaTests } from './features/media.ts';
 
 const chromium = await findBrowser();
 const hostile = `<img src=x onerror="alert('run')"><script>alert('run')</script>`;
 
-describe.skipIf(chromium === undefined)('the site, in a browser, below a path of a proxy (skipped without Chromium)', () => {
+describe.skipIf(chromium === undefined)('the website behind a proxy with a path prefix (skipped without Chromium)', () => {
   let directory: TempDir;
   let proxy: Awaited<ReturnType<typeof startPathProxy>>;
   let starling: StarlingProcess;
@@ -49,14 +49,13 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     const window = await windows.open();
     await window.goto(`${proxy.url}/join`);
     await window.getByLabel('Username').fill(` @${handle.toUpperCase()} `);
-    await window.getByLabel('Name').fill(name);
+    await window.getByLabel('Name', { exact: true }).fill(name);
     await window.getByLabel('Password', { exact: true }).fill('correct horse');
     await window.locator('form').getByRole('button', { name: 'Sign up' }).click();
     await window.getByRole('heading', { name: 'Home' }).waitFor();
     return window;
   }
-  /** A command of operators. */
-  const tell = (...command: string[]) => runStarling([...command, '--data', join(directory.path, 'data')]);
+  const runCommand = (...command: string[]) => runStarling([...command, '--data', join(directory.path, 'data')]);
   async function registerAll<Handle extends string>(...handles: Handle[]): Promise<Record<Handle, string>> {
     const people = await Promise.all(handles.map(async (handle) => [handle, (await register(starling.url, handle)).token]));
     return Object.fromEntries(people) as Record<Handle, string>;
@@ -70,8 +69,8 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await window.getByRole('button', { name: 'Post', exact: true }).click();
   }
 
-  describe('pictures', () => {
-    picturesOnSite(() => ({ site: proxy.url, gateway: starling.url, windows }));
+  describe('images', () => {
+    mediaTests(() => ({ site: proxy.url, gateway: starling.url, windows }));
   });
 
   test('a post is pinned to the profile, where others see it first, and unpinned', async () => {
@@ -93,7 +92,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     expect([...own.complaints, ...other.complaints]).toEqual([]);
   });
 
-  test('two people talk, whatever they write, and while the gateway is killed', async () => {
+  test('delivers posts and replies live, escapes HTML, and survives a killed gateway', async () => {
     const [alma, bob] = await Promise.all([signUp('alma', `Alma ${hostile}`.slice(0, 50)), signUp('bob', 'Bob')]);
 
     await bob.follow(`${proxy.url}/@alma`);
@@ -134,14 +133,14 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     }
   });
 
-  test('one logs in where one was, and again when the session ends while one writes, with the same text', async () => {
+  test('returns to the previous page after login, and keeps a draft when the session ends', async () => {
     const { token } = await register(starling.url, 'cora');
     const cora = await windows.open();
     await cora.goto(`${proxy.url}/everyone`);
-    await tell('registration', 'close');
+    await runCommand('registration', 'close');
     await cora.getByRole('link', { name: 'Sign up', exact: true }).click();
     await cora.getByText('Sign-ups are currently closed.').waitFor();
-    await tell('registration', 'open');
+    await runCommand('registration', 'open');
     await cora.getByRole('main').getByRole('link', { name: 'Log in' }).click();
     await cora.locator('[name=username]:focus').waitFor();
     await cora.keyboard.type('@Cora ');
@@ -164,7 +163,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     expect(cora.url()).toBe(`${proxy.url}/everyone`);
   });
 
-  test('what one types becomes text, and what is refused or left is neither lost nor read by others', async () => {
+  test('keeps focus while composing, preserves rejected posts, and discards drafts on logout', async () => {
     const [{ token }, { token: author }] = await Promise.all([register(starling.url, 'fritz'), register(starling.url, 'dana')]);
     const create = 'mutation { createPost(input: { text: "Soon gone" }) { post { id } position } }';
     const { post } = (await gql(starling.url, create, {}, author)).createPost;
@@ -174,7 +173,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     const text = fritz.getByLabel('What’s happening?');
     const button = (name: string) => fritz.getByRole('main').getByRole('button', { name, exact: true });
 
-    // Letters are shortcuts for those alone who do not write.
+    // Typing in the composer must not trigger keyboard shortcuts.
     await button('Content warning').click();
     await fritz.keyboard.type('health');
     await fritz.keyboard.press('Enter');
@@ -184,16 +183,16 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     expect(await fritz.getByRole('textbox', { name: 'Content warning' }).inputValue()).toBe('health');
     expect(await text.inputValue()).toBe('No joke');
 
-    // What was answered is gone: both answers are kept, beside the draft.
+    // The parent is deleted. Both rejected replies are kept, and so is the existing draft.
     await fritz.getByRole('link', { name: 'Everyone' }).click();
     await fritz.getByText('Soon gone').waitFor();
     await gql(starling.url, 'mutation ($id: ID!) { deletePost(input: { id: $id }) { position } }', { id: post.id }, author);
-    for (const answer of ['To nobody', 'To no one']) {
+    for (const reply of ['To nobody', 'To no one']) {
       await fritz.getByRole('article').filter({ hasText: 'Soon gone' }).getByRole('button', { name: 'Reply' }).click();
-      await fritz.getByRole('dialog').getByRole('textbox').fill(answer);
+      await fritz.getByRole('dialog').getByRole('textbox').fill(reply);
       await fritz.keyboard.press('Control+Enter');
       await fritz.getByRole('link', { name: 'Show' }).click();
-      await fritz.getByRole('article').filter({ hasText: answer }).getByText('Post not found.').waitFor();
+      await fritz.getByRole('article').filter({ hasText: reply }).getByText('Post not found.').waitFor();
       await fritz.goBack();
     }
     await fritz.reload();
@@ -207,7 +206,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     expect(await fritz.getByText('Post not found.').count()).toBe(0);
     expect(await text.inputValue()).toBe('No joke');
 
-    // One who blocks has not fallen silent.
+    // The profile of a user who blocks the viewer must not claim that they have never posted.
     await gql(starling.url, create, {}, author);
     await gql(starling.url, 'mutation { block(input: { handle: "fritz" }) { position } }', {}, author);
     await fritz.follow(`${proxy.url}/@dana`);
@@ -222,30 +221,30 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     expect(fritz.complaints).toEqual([]);
   });
 
-  test('a page whose scripts are those of another version loads itself again', async () => {
+  test('reloads a page whose scripts belong to another version', async () => {
     const window = await windows.open();
     await window.route('**/assets/*.js', (route) => route.fulfill({ status: 404 }), { times: 2 });
     await window.goto(`${proxy.url}/login`);
     await window.getByRole('heading', { name: 'Welcome back' }).waitFor();
   });
 
-  test('a post waits while it reaches a gateway that does not know all fields of the page', async () => {
+  test('retries a post that reaches a gateway with an older schema', async () => {
     const { token } = await register(starling.url, 'olga');
     const olga = await windows.open();
     await olga.logInWithToken(proxy.url, token);
     await olga.goto(`${proxy.url}/`);
-    let tries = 0;
+    let attempts = 0;
     await olga.route('**/graphql', (route) => {
       const body = route.request().postData()!;
-      const isOlder = body.includes('createPost') && ++tries === 1;
+      const isOlder = body.includes('createPost') && ++attempts === 1;
       return route.continue(isOlder ? { postData: body.replace('blurhash', 'notYetKnown') } : {});
     });
     await write(olga, 'Between two versions');
     await olga.getByRole('feed').getByText('Between two versions').waitFor();
-    expect(tries).toBe(2);
+    expect(attempts).toBe(2);
   });
 
-  test('no page is white: without scripts that run, and while nobody can say whose session it is', async () => {
+  test('never shows a blank page when scripts fail or the session cannot be loaded', async () => {
     const { token } = await register(starling.url, 'joris');
     const joris = await windows.open();
     await joris.route('**/assets/*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'too new for this browser' }));
@@ -260,7 +259,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await joris.getByRole('heading', { name: 'Home' }).waitFor();
   });
 
-  test('hundreds of line breaks are folded, and piles of accents do not cover what others wrote', async () => {
+  test('collapses hundreds of line breaks, and clips stacked combining marks', async () => {
     const [{ token }, { token: other }] = await Promise.all([register(starling.url, 'piler'), register(starling.url, 'quiet')]);
     const post = 'mutation ($text: String!) { createPost(input: { text: $text }) { post { id } } }';
     await gql(starling.url, post, { text: `Far${'\n'.repeat(300)}away` }, token);
@@ -281,12 +280,12 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     expect(await height()).toBeGreaterThan(5_000);
   });
 
-  test('of a long list, only what is near the window is in the page', async () => {
+  test('renders only the part of a long list that is near the viewport', async () => {
     const { token } = await register(starling.url, 'zoe');
     const posts = Array.from({ length: 10 }, (_, index) => `p${index}: createPost(input: { text: "${index}" }) { position }`).join(' ');
     await Promise.all(Array.from({ length: 8 }, () => gql(starling.url, `mutation { ${posts} }`, {}, token)));
     const window = await windows.open();
-    // Opened directly, with a slash too many.
+    // Open the profile directly, with a trailing slash.
     await window.goto(`${starling.url}/readyz`);
     await window.goto(`${proxy.url}/@zoe/`);
     await window.getByRole('feed').waitFor();
@@ -299,7 +298,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     expect(most).toBeGreaterThan(0);
     expect(most).toBeLessThan(80);
 
-    // Neither a reload nor a new post moves what one reads.
+    // Neither a reload nor a new post changes the reading position.
     const inView = `[...document.querySelectorAll('article')].map((post) => [post.getBoundingClientRect().top, post.textContent]).find(([top]) => top > 0)`;
     const before = await window.evaluate(inView);
     await gql(starling.url, 'mutation { createPost(input: { text: "new" }) { position } }', {}, token);
@@ -315,7 +314,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     const mia = await windows.open();
     await mia.logInWithToken(proxy.url, token);
     await mia.addInitScript({ content: `Object.defineProperty(navigator, 'clipboard', { value: undefined })` });
-    // A name is found among posts too.
+    // The post search also shows matching users.
     await mia.goto(`${proxy.url}/search`);
     await mia.getByLabel('Search').fill('zoe');
     await mia.getByRole('region', { name: 'People and hashtags' }).getByRole('link', { name: 'zoe @zoe' }).click();
@@ -347,7 +346,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     expect(mia.complaints).toEqual([]);
   });
 
-  test('one reads and acts on a page that a translator has changed', async () => {
+  test('keeps working after the browser translates the page', async () => {
     const { token } = await register(starling.url, 'nele');
     const nele = await windows.open();
     await nele.logInWithToken(proxy.url, token);
@@ -365,7 +364,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     const like = post.locator('.heart');
     await like.click();
     await expect.poll(() => like.innerText()).toBe('«1»');
-    // The number goes while it is pressed, and that is no click on the post.
+    // The count disappears during the click, which must not open the post.
     await like.getByText('1').click();
     await expect.poll(() => like.innerText()).toBe('');
     await nele.getByText('«Posts and replies»').click();
@@ -374,57 +373,57 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     expect(nele.complaints).toEqual([]);
   });
 
-  test('an insult recommends nobody, mutes and blocks hold at once, and answers stand as after a reload', async () => {
+  test('does not suggest thread participants, applies mutes and blocks immediately, and orders new replies as a reload does', async () => {
     const { ilse, rude, kind, lars } = await registerAll('ilse', 'rude', 'kind', 'lars');
     await publish(rude, 'A plain word');
     await publish(kind, 'Bread is ready');
     const { id, url } = await publish(lars, 'My first drawing');
     await publish(rude, 'Go away', id);
-    const answer = await publish(kind, 'I like it', id);
-    await publish(lars, 'Thank you', answer.id);
+    const reply = await publish(kind, 'I like it', id);
+    await publish(lars, 'Thank you', reply.id);
     const window = await windows.open({ viewport: { width: 1280, height: 800 } });
     await window.logInWithToken(proxy.url, ilse);
     await window.goto(`${proxy.url}/`);
 
-    // Where the button to follow the next one was, there is no post now.
-    const nobodyYet = window.getByRole('main').locator('.empty');
-    await nobodyYet.getByRole('button', { name: 'Follow lars' }).waitFor();
-    const place = await nobodyYet.getByRole('button', { name: 'Follow kind' }).boundingBox();
-    await nobodyYet.getByRole('button', { name: 'Follow lars' }).click();
+    // Following one user must not move the next Follow button.
+    const emptyState = window.getByRole('main').locator('.empty');
+    await emptyState.getByRole('button', { name: 'Follow lars' }).waitFor();
+    const box = await emptyState.getByRole('button', { name: 'Follow kind' }).boundingBox();
+    await emptyState.getByRole('button', { name: 'Follow lars' }).click();
     await window.getByRole('feed').getByText('My first drawing').waitFor();
-    expect(await nobodyYet.getByRole('button', { name: 'Follow kind' }).boundingBox()).toEqual(place);
+    expect(await emptyState.getByRole('button', { name: 'Follow kind' }).boundingBox()).toEqual(box);
 
     await window.goto(url);
-    const nearby = window.getByRole('complementary').getByRole('article');
+    const suggestions = window.getByRole('complementary').getByRole('article');
     await window.getByText('Thank you').waitFor();
-    await nearby.first().waitFor();
-    expect(await nearby.filter({ hasText: '@rude' }).count()).toBe(0);
-    const answers = window.getByRole('region', { name: 'Replies' }).getByRole('article');
-    const texts = () => answers.locator('.post-text').allTextContents();
+    await suggestions.first().waitFor();
+    expect(await suggestions.filter({ hasText: '@rude' }).count()).toBe(0);
+    const replies = window.getByRole('region', { name: 'Replies' }).getByRole('article');
+    const texts = () => replies.locator('.post-text').allTextContents();
     for (const text of ['One', 'Two', 'Three']) {
-      await answers.filter({ hasText: 'I like it' }).getByRole('button', { name: 'Reply' }).click();
+      await replies.filter({ hasText: 'I like it' }).getByRole('button', { name: 'Reply' }).click();
       await window.getByRole('dialog').getByRole('textbox').fill(text);
       await window.keyboard.press('Control+Enter');
-      await answers.filter({ hasText: text }).waitFor();
+      await replies.filter({ hasText: text }).waitFor();
     }
     const written = ['Go away', 'I like it', 'Thank you', 'One', 'Two', 'Three'];
     expect(await texts()).toEqual(written);
     await window.reload();
-    await answers.nth(5).waitFor();
+    await replies.nth(5).waitFor();
     expect(await texts()).toEqual(written);
 
-    await answers.filter({ hasText: 'Go away' }).getByRole('button', { name: 'More' }).click();
+    await replies.filter({ hasText: 'Go away' }).getByRole('button', { name: 'More' }).click();
     await window.getByRole('menuitem', { name: 'Block @rude' }).click();
-    await answers.filter({ hasText: 'I like it' }).getByRole('button', { name: 'More' }).click();
+    await replies.filter({ hasText: 'I like it' }).getByRole('button', { name: 'More' }).click();
     await window.getByRole('menuitem', { name: 'Mute @kind' }).click();
     await window.getByText('Unavailable post').waitFor();
     expect(await texts()).toEqual(written.slice(2));
     await window.getByText('You muted @kind. They will not be notified.').waitFor();
     await window.getByRole('link', { name: 'Everyone' }).click();
     await window.getByRole('heading', { name: 'Everyone' }).waitFor();
-    expect(await nearby.filter({ hasText: /@rude|@kind/ }).count()).toBe(0);
+    expect(await suggestions.filter({ hasText: /@rude|@kind/ }).count()).toBe(0);
 
-    // Their own page says so, and still has their posts.
+    // A muted user's profile shows the mute, and still lists their posts.
     await window.follow(`${proxy.url}/@kind`);
     await window.getByRole('feed').getByText('Bread is ready').waitFor();
     await window.getByRole('main').getByRole('button', { name: 'Unmute kind' }).waitFor();
@@ -440,7 +439,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     expect(window.complaints).toEqual([]);
   });
 
-  test('what was taken back leaves the badge and the list, and the birds come to rest', async () => {
+  test('removes an undone like from the badge and the notifications, and stops the animation automatically', async () => {
     const { levi, karl, otto } = await registerAll('levi', 'karl', 'otto');
     const { id } = await publish(levi, 'A song');
     const window = await windows.open({ viewport: { width: 1280, height: 800 }, reducedMotion: 'no-preference' });
@@ -463,7 +462,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     expect(window.complaints).toEqual([]);
   });
 
-  test('a handle that nobody has is no link, and a link ends where its address does', async () => {
+  test('does not link unknown handles, and ends a link where its URL ends', async () => {
     const { uma } = await registerAll('uma', 'silent');
     const { url } = await publish(uma, '@nobody_here and @Silent: 「https://example.org/a」を見て Www.example.com');
     const window = await windows.open();
@@ -473,7 +472,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await window.getByText('@nobody_here').waitFor();
   });
 
-  test('in Arabic text, names, hashtags and dates are not torn apart', async () => {
+  test('keeps the direction of mentions, hashtags and dates in Arabic text', async () => {
     const { kaya } = await registerAll('kaya', 'hedy');
     const { url } = await publish(kaya, 'مرحبا @hedy كيف حالك #birds');
     const window = await windows.open({ locale: 'ar' });

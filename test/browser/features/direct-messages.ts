@@ -16,7 +16,7 @@ export function messages(stage: () => Stage): void {
   let system: WholeSystem;
   let windows: Windows;
   let [heron, egret, stork] = [] as unknown as [UserClient, UserClient, UserClient];
-  let [desk, phone] = [] as unknown as [Window, Window];
+  let [desktop, phone] = [] as unknown as [Window, Window];
 
   async function open({ token }: UserClient, url: string, options: Parameters<Windows['open']>[0]): Promise<Window> {
     const window = await windows.open(options);
@@ -28,14 +28,14 @@ export function messages(stage: () => Stage): void {
   beforeAll(async () => {
     ({ system, windows } = stage());
     [heron, egret, stork] = await signUp(system.urls[0], 'heron', 'egret', 'stork');
-    desk = await open(heron, `${system.urls[0]}/@egret`, { viewport: { width: 1280, height: 800 } });
+    desktop = await open(heron, `${system.urls[0]}/@egret`, { viewport: { width: 1280, height: 800 } });
     phone = await open(egret, system.urls[1], { viewport: { width: 390, height: 800 }, isMobile: true, hasTouch: true });
   });
 
-  test('a request from a profile becomes a talk, with a picture, a read mark, a deletion and a report', async () => {
-    await desk.getByRole('link', { name: 'Message', exact: true }).press('Enter');
-    await desk.getByText('operators could read them').waitFor();
-    await desk.keyboard.type('Reeds at six?\n');
+  test('turns a message request into a conversation, with an image, a read receipt, a deletion and a report', async () => {
+    await desktop.getByRole('link', { name: 'Message', exact: true }).press('Enter');
+    await desktop.getByText('operators could read them').waitFor();
+    await desktop.keyboard.type('Reeds at six?\n');
     await phone.getByRole('link', { name: 'Messages 1 unread' }).tap();
     await button(phone, 'Requests 1 unread').tap();
     await phone.getByText('Reeds at six?').waitFor();
@@ -45,21 +45,21 @@ export function messages(stage: () => Stage): void {
     await phone.getByLabel('Alt text for image 1').fill('The reed bed');
     await button(phone, 'Send').tap();
     await eventually(
-      () => desk.evaluate(`document.querySelector('[role=log] img[alt="The reed bed"]')?.naturalWidth`),
-      'the picture',
+      () => desktop.evaluate(`document.querySelector('[role=log] img[alt="The reed bed"]')?.naturalWidth`),
+      'the image has loaded',
       30_000,
     );
     await shown(phone, 'Read').waitFor();
     expect(await axeViolations(phone, '[role=log]')).toEqual([]);
 
-    await desk.keyboard.type('Oops\n');
+    await desktop.keyboard.type('Oops\n');
     await shown(phone, 'Oops').tap();
     await button(phone, 'Report').last().tap();
     await phone.getByLabel('Why are you reporting this?').fill('Rude');
     await phone.getByRole('dialog').getByRole('button', { name: 'Report' }).tap();
     await phone.getByText('Thank you.').waitFor();
-    await button(desk, 'Delete message').last().press('Enter');
-    await button(desk, 'Delete').press('Enter');
+    await button(desktop, 'Delete message').last().press('Enter');
+    await button(desktop, 'Delete').press('Enter');
     await shown(phone, 'Oops').waitFor({ state: 'detached' });
   });
 
@@ -70,29 +70,29 @@ export function messages(stage: () => Stage): void {
     await phone.getByText('Sending…').waitFor();
     await phone.unrouteAll();
     await phone.reload();
-    await Promise.all([phone, desk].map((window) => shown(window, 'In a tunnel').waitFor()));
+    await Promise.all([phone, desktop].map((window) => shown(window, 'In a tunnel').waitFor()));
     expect(await phone.getByText('In a tunnel').count()).toBe(1);
   });
 
-  test('a group is chosen by keyboard, and a long talk opens at its end', async () => {
+  test('selects a group by keyboard, and opens a long conversation at its newest message', async () => {
     for (let at = 0; at < 42; at++) await stork.act('sendMessage', `to: ["heron", "egret"] text: "Line ${at}"`);
-    await desk.getByRole('link', { name: /^Messages/ }).press('Enter');
-    await button(desk, 'New message').press('Enter');
+    await desktop.getByRole('link', { name: /^Messages/ }).press('Enter');
+    await button(desktop, 'New message').press('Enter');
     for (const handle of ['egret', 'stork']) {
-      await desk.getByLabel('Recipients').fill(handle);
-      await button(desk, `${handle} @${handle}`).waitFor();
-      await desk.keyboard.press('Enter');
+      await desktop.getByLabel('Recipients').fill(handle);
+      await button(desktop, `${handle} @${handle}`).waitFor();
+      await desktop.keyboard.press('Enter');
     }
-    expect(await axeViolations(desk, 'dialog[open]')).toEqual([]);
-    await desk.keyboard.press('Enter');
-    expect((await shown(desk, 'Line 41').boundingBox())!.y).toBeLessThan(800);
-    await button(desk, 'Older messages').press('Enter');
-    const { y } = (await shown(desk, 'Line 0').boundingBox())!;
+    expect(await axeViolations(desktop, 'dialog[open]')).toEqual([]);
+    await desktop.keyboard.press('Enter');
+    expect((await shown(desktop, 'Line 41').boundingBox())!.y).toBeLessThan(800);
+    await button(desktop, 'Older messages').press('Enter');
+    const { y } = (await shown(desktop, 'Line 0').boundingBox())!;
     await egret.act('sendMessage', 'to: ["heron", "stork"] text: "I am in"');
-    await shown(desk, 'I am in').waitFor();
-    // Who reads further up is not moved, and has not read it.
-    expect(Math.abs((await shown(desk, 'Line 0').boundingBox())!.y - y)).toBeLessThan(2);
+    await shown(desktop, 'I am in').waitFor();
+    // While the user is scrolled up, a new message neither shifts the view nor counts as read.
+    expect(Math.abs((await shown(desktop, 'Line 0').boundingBox())!.y - y)).toBeLessThan(2);
     expect(await heron.ask('{ unreadConversations(requests: true) }')).toEqual({ unreadConversations: 1 });
-    expect([...desk.complaints, ...phone.complaints]).toEqual([]);
+    expect([...desktop.complaints, ...phone.complaints]).toEqual([]);
   });
 }

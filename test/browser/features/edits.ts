@@ -33,7 +33,7 @@ export function edits(stage: () => Stage): void {
     [linnet, siskin] = await Promise.all([open(author, 390), open(reader, 1280)]);
   });
 
-  test('a correction appears by itself in the post and in its quote, which can be revoked', async () => {
+  test('shows an edit live in the post and its quote, and lets the author revoke the quote', async () => {
     await choose(siskin, /frist/, 'Quote', 'Repost');
     await siskin.getByRole('dialog').getByLabel('What’s happening?').fill('Hear this');
     await siskin.keyboard.press('Control+Enter');
@@ -60,7 +60,7 @@ export function edits(stage: () => Stage): void {
     await siskin.getByText('The quoted post was removed by its author.').waitFor();
   });
 
-  test('a poll is asked, and answered by keyboard', async () => {
+  test('creates a poll and votes by keyboard', async () => {
     await siskin.getByLabel('What’s happening?').fill('@linnet When do we sing?');
     await press(siskin, 'Poll');
     for (const [at, text] of ['At dawn', 'At dusk', 'At dusk'].entries()) await siskin.getByLabel(`Option ${at + 1}`).fill(text);

@@ -11,7 +11,7 @@ export function filters(stage: () => Stage): void {
     await reader.post(`accounts/${author.id}/follow`);
     const status = await author.say('The finale was a dream');
     const keywords_attributes = [{ keyword: 'final', whole_word: false }, { keyword: 'ending' }];
-    const made = await reader.post('/api/v2/filters', { title: 'Spoilers', context: ['home'], expires_in: 3_600, keywords_attributes });
+    const created = await reader.post('/api/v2/filters', { title: 'Spoilers', context: ['home'], expires_in: 3_600, keywords_attributes });
     const window = await windows.open({ viewport: { width, height: 800 } });
     const section = window.locator('.filters');
     const press = (name: string) => section.getByRole('button', { name, exact: true }).click();
@@ -35,8 +35,8 @@ export function filters(stage: () => Stage): void {
     await section.getByLabel('Keyword 2').fill('twist');
     expect(await axeViolations(window, '.filters')).toEqual([]);
     await press('Save');
-    const keywords = [made.keywords[0], { keyword: 'twist' }];
-    expect(await saved()).toMatchObject([{ ...made, filter_action: 'hide', context: ['home', 'thread'], keywords }]);
+    const keywords = [created.keywords[0], { keyword: 'twist' }];
+    expect(await saved()).toMatchObject([{ ...created, filter_action: 'hide', context: ['home', 'thread'], keywords }]);
 
     await press('Edit Spoilers');
     await press('Delete filter');

@@ -11,7 +11,7 @@ async function expectUsable(window: Window, part: string): Promise<void> {
 }
 
 export function privateAccounts(stage: () => Stage): void {
-  test('two friends talk in private, and part', async () => {
+  test('shows followers-only posts after a follow request is accepted, until the follower is removed', async () => {
     const { system, windows } = stage();
     const [url] = system.urls;
     async function open({ token }: UserClient, width: number, path: string): Promise<Window> {
@@ -20,8 +20,8 @@ export function privateAccounts(stage: () => Stage): void {
       await window.goto(`${url}${path}`);
       return window;
     }
-    const people = await signUp(url, 'dunnock', 'thrush');
-    const dunnock = await open(people[0], 1280, '/settings');
+    const users = await signUp(url, 'dunnock', 'thrush');
+    const dunnock = await open(users[0], 1280, '/settings');
     await press(dunnock, 'Make account private');
     await dunnock.getByText('You keep your current followers.').waitFor();
     await expectUsable(dunnock, 'dialog[open]');
@@ -34,7 +34,7 @@ export function privateAccounts(stage: () => Stage): void {
     await dunnock.keyboard.press('Control+Enter');
     await dunnock.getByRole('article').getByText('Followers only').waitFor();
 
-    const thrush = await open(people[1], 390, '/@dunnock');
+    const thrush = await open(users[1], 390, '/@dunnock');
     await thrush.getByText('There are no posts to show here.').waitFor();
     await press(thrush, 'Request to follow dunnock');
     await thrush.getByText('Requested').waitFor();
@@ -51,7 +51,7 @@ export function privateAccounts(stage: () => Stage): void {
     await thrush.getByPlaceholder('Reply to dunnock').fill('I will not tell');
     await expectUsable(thrush, 'dialog[open]');
     await dunnock.follow(`${url}/@dunnock`);
-    // The server renders its page for nobody, and finds nothing.
+    // Server rendering is anonymous, so it does not find the post. The client must load it.
     await dunnock.goto(new URL((await dunnock.locator('.post-time').getAttribute('href'))!, url).href);
     await dunnock.getByRole('article', { name: 'Post by dunnock' }).waitFor();
     await thrush.keyboard.press('Control+Enter');

@@ -1,15 +1,15 @@
 // Runs in the page, before its own scripts.
 {
-  let asking = 0;
+  let inFlight = 0;
   const { fetch } = window;
   window.fetch = async (...request) => {
-    asking += 1;
+    inFlight += 1;
     try {
-      const answer = await fetch(...request);
-      await answer.clone().text();
-      return answer;
+      const response = await fetch(...request);
+      await response.clone().text();
+      return response;
     } finally {
-      asking -= 1;
+      inFlight -= 1;
     }
   };
 
@@ -18,8 +18,8 @@
   const kindOf = (element) => `${nameOf(element.parentElement)} > ${nameOf(element)}`;
   const controls = 'a[href], button, input, select, textarea, summary, [tabindex="0"]';
   const isBusy = () =>
-    asking > 0 || !document.querySelector('main') || all('.spinner').some((birds) => birds.getBoundingClientRect().top < innerHeight);
-  /** A group of choices is one stop. */
+    inFlight > 0 || !document.querySelector('main') || all('.spinner').some((spinner) => spinner.getBoundingClientRect().top < innerHeight);
+  /** A radio group is a single tab stop. */
   function isOtherChoice(control) {
     if (control.type !== 'radio') return false;
     const group = [...(control.form ?? document).querySelectorAll(`[name="${control.name}"]`)];
@@ -33,16 +33,16 @@
   let wanted;
 
   window.inspector = {
-    /** Effects run a frame after what was drawn, and may ask for more. */
+    /** Waits for several idle frames, because effects run a frame after rendering and may send more requests. */
     async settle() {
-      for (let calm = 0; calm < 3; calm = isBusy() ? 0 : calm + 1)
-        await new Promise((resolve) => (calm > 0 ? requestAnimationFrame(resolve) : setTimeout(resolve, 20)));
+      for (let idleFrames = 0; idleFrames < 3; idleFrames = isBusy() ? 0 : idleFrames + 1)
+        await new Promise((resolve) => (idleFrames > 0 ? requestAnimationFrame(resolve) : setTimeout(resolve, 20)));
       await document.fonts.ready;
     },
 
     overflow: () => document.documentElement.scrollWidth - innerWidth,
 
-    /** What is read or heard, but for posts, keys, addresses and names of machines. */
+    /** Returns visible and screen reader text that contains Latin letters, except posts, code and text marked as untranslatable. */
     texts() {
       const spoken = ['aria-label', 'alt', 'title', 'placeholder'];
       const elements = [...document.body.querySelectorAll('*')].filter(
@@ -55,8 +55,8 @@
       return [...new Set([document.title, ...texts])].filter((text) => text && /[a-z]{2}/i.test(text));
     },
 
-    /** What invites a click, and has nothing that takes the focus. */
-    forMouseAlone() {
+    /** Returns clickable elements that the keyboard cannot reach. */
+    mouseOnlyControls() {
       const isClickable = (element) => getComputedStyle(element).cursor === 'pointer';
       const outermost = all('main *').filter((each) => isClickable(each) && !isClickable(each.parentElement));
       return outermost
@@ -64,8 +64,8 @@
         .map(kindOf);
     },
 
-    /** Puts the focus before a kind of control that was not tried yet, if there is one. */
-    standBeforeNext() {
+    /** Focuses the tab stop before the next untested kind of control. Returns false if none is left. */
+    focusBeforeNext() {
       const order = stops();
       const at = order.findIndex((each, index) => index > 0 && !tried.has(kindOf(each)));
       if (at < 0) return false;
@@ -75,8 +75,8 @@
       return true;
     },
 
-    /** After the Tab key. */
-    faultsOfFocus() {
+    /** Call this after pressing Tab. */
+    focusProblems() {
       if (document.activeElement !== wanted) return [`Tab leads to ${kindOf(document.activeElement)}, not to ${kindOf(wanted)}`];
       const hasRing = [wanted, wanted.parentElement, wanted.nextElementSibling].some(
         (each) => each && [null, '::after'].some((part) => isRing(getComputedStyle(each, part))),

@@ -27,7 +27,7 @@ export function lists(stage: () => Stage): void {
     await window.logInWithToken(system.urls[0], me.token);
   });
 
-  test('a followed hashtag brings a stranger home', async () => {
+  test('shows posts with a followed hashtag in the home timeline', async () => {
     await gull.post('Low water at noon #ebb');
     await window.follow(`${system.urls[0]}/tags/Ebb`);
     await press('Follow #Ebb');
@@ -36,7 +36,7 @@ export function lists(stage: () => Stage): void {
     await window.getByRole('feed', { name: 'Home timeline' }).getByText('Low water').waitFor();
   });
 
-  test('a list is made, filled, read live, renamed and deleted', async () => {
+  test('creates a list, adds members, receives new posts, and renames and deletes it', async () => {
     for (const { handle } of [gull, tern]) await me.act('follow', `handle: "${handle}"`);
     await tern.post('Not listed');
     await window.follow(`${system.urls[0]}/lists`);
@@ -53,12 +53,12 @@ export function lists(stage: () => Stage): void {
     await window.getByText('High water').waitFor();
     expect(await window.getByText('Not listed').count()).toBe(0);
 
-    const address = window.url();
+    const listUrl = window.url();
     await window.follow(`${system.urls[0]}/@tern`);
     await choose('tern', 'Add to list');
     await press('Add Quay');
     await button('Remove Quay').waitFor();
-    await window.follow(address);
+    await window.follow(listUrl);
     await window.getByText('Not listed').waitFor();
     await choose('Quay', 'Rename list');
     await window.getByLabel('Name', { exact: true }).fill('Pier');

@@ -10,7 +10,7 @@ const phone = { viewport: { width: 390, height: 800 }, hasTouch: true, isMobile:
 const sample = (name: string) => readFile(new URL(`../../pictures/${name}`, import.meta.url));
 const button = (within: Window | Locator, name: string) => within.getByRole('button', { name, exact: true });
 
-export function picturesOnSite(stage: () => { site: string; gateway: string; windows: Windows }): void {
+export function mediaTests(stage: () => { site: string; gateway: string; windows: Windows }): void {
   let site: string, gateway: string, windows: Windows;
   const opened: Window[] = [];
   beforeAll(() => void ({ site, gateway, windows } = stage()));
@@ -24,27 +24,27 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     opened.push(window);
     return window;
   }
-  async function arrive(handle: string, path: string, options?: Parameters<Windows['open']>[0]) {
+  async function openAsNewUser(handle: string, path: string, options?: Parameters<Windows['open']>[0]) {
     const [{ token }, window] = await Promise.all([register(gateway, handle), open(options)]);
     await window.logInWithToken(site, token);
     await window.goto(site + path);
     return Object.assign(window, { token });
   }
-  /** Gives the address of the post. The pictures stand by their descriptions. */
-  async function publish(token: string, pictures: Record<string, Buffer>, rest: object = {}): Promise<string> {
+  /** Publishes a post with images keyed by their alt text, and returns its URL. */
+  async function publish(token: string, images: Record<string, Buffer>, rest: object = {}): Promise<string> {
     const media = [];
-    for (const [description, bytes] of Object.entries(pictures)) {
+    for (const [description, bytes] of Object.entries(images)) {
       const body = new FormData();
       body.append('file', new Blob([new Uint8Array(bytes)]), 'picture');
-      const answer = await fetch(`${gateway}/media`, { method: 'POST', headers: { authorization: `Bearer ${token}` }, body });
-      media.push({ id: ((await answer.json()) as { id: string }).id, description });
+      const response = await fetch(`${gateway}/media`, { method: 'POST', headers: { authorization: `Bearer ${token}` }, body });
+      media.push({ id: ((await response.json()) as { id: string }).id, description });
     }
     const create = 'mutation ($input: CreatePostInput!) { createPost(input: $input) { post { url } } }';
     return (await gql(gateway, create, { input: { text: '', media, ...rest } }, token)).createPost.post.url;
   }
 
   test('a photo beyond the limits of the server is scaled down in the browser, and stays upright', async () => {
-    const photographer = await arrive('photographer', '/');
+    const photographer = await openAsNewUser('photographer', '/');
     const photo = sharp({ create: { width: 10_000, height: 7_500, channels: 3, background: 'teal' } }).withMetadata({ orientation: 6 });
     const buffer = Buffer.concat([await photo.jpeg({ optimiseCoding: false }).toBuffer(), Buffer.alloc(16 * 1024 * 1024)]);
     const [chooser] = await Promise.all([photographer.waitForEvent('filechooser'), button(photographer, 'Add images').click()]);
@@ -55,44 +55,44 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     expect(await response.json()).toMatchObject({ width: 2_494, height: 3_325 });
   });
 
-  test('pictures are chosen, pasted, dropped and taken, described and put in order, and somebody else sees them', async () => {
-    const [alba, boris] = await Promise.all([arrive('alba', '/'), arrive('boris', '/everyone', phone)]);
+  test('attaches images by file picker, paste, drop and camera, and publishes them in order with alt text', async () => {
+    const [alba, boris] = await Promise.all([openAsNewUser('alba', '/'), openAsNewUser('boris', '/everyone', phone)]);
     await choose(alba, 'Add images', 'orientation-6.jpg', 'photo.heic');
-    await alba.getByText(/as JPEG/).waitFor();
+    await alba.getByText(/Use JPEG instead/).waitFor();
     expect(await button(alba, 'Post').isDisabled()).toBe(true);
-    await hand(alba.getByLabel('What’s happening?'), 'paste', 'transparent.png');
-    await hand(alba.getByRole('heading', { name: 'Home' }), 'drop', 'location.jpg');
+    await transferFile(alba.getByLabel('What’s happening?'), 'paste', 'transparent.png');
+    await transferFile(alba.getByRole('heading', { name: 'Home' }), 'drop', 'location.jpg');
     await choose(alba, 'Add images', 'photo.avif');
     await alba.getByText('You can attach up to 4 images.').waitFor();
     expect(await axeViolations(alba, '.composer')).toEqual([]);
     await button(alba, 'Remove image 2').click();
     await alba.getByLabel('Alt text for image 1').fill('Upright');
     await alba.getByLabel('Alt text for image 3').fill('x'.repeat(1_502));
-    await alba.getByText('too long by 2').waitFor();
+    await alba.getByText('2 characters too long').waitFor();
     await alba.getByLabel('Alt text for image 3').fill('Dropped');
     expect(await alba.getByText('No alt text').count()).toBe(1);
-    // The focus moves with the picture.
+    // Focus moves with the image.
     await button(alba, 'Move image 1 down').press('Enter');
     await alba.keyboard.press('Enter');
     await button(alba, 'Post').click();
 
     await boris.getByRole('button', { name: '1 new post' }).click();
-    const pictures = boris.getByRole('feed').getByRole('img');
-    await soon(() => loaded(pictures)).toEqual(['Image without alt text', 'Dropped', 'Upright']);
-    expect(await pictures.last().evaluate((image) => image.naturalHeight > image.naturalWidth)).toBe(true);
-    await soon(() => storedFiles(alba)).toBe(0);
+    const images = boris.getByRole('feed').getByRole('img');
+    await poll(() => loaded(images)).toEqual(['Image without alt text', 'Dropped', 'Upright']);
+    expect(await images.last().evaluate((image) => image.naturalHeight > image.naturalWidth)).toBe(true);
+    await poll(() => storedFiles(alba)).toBe(0);
 
     await boris.getByRole('button', { name: 'Reply' }).first().click();
-    // Giving up a choice leaves the dialog open.
+    // Canceling the file picker must not close the dialog.
     await boris.locator('input[capture]').dispatchEvent('cancel', { bubbles: true });
     await choose(boris, 'Take a photo', 'display-p3.jpg');
     await button(boris.getByRole('dialog'), 'Reply').click();
     await alba.getByRole('link', { name: 'Notifications 1 unread' }).click();
-    await soon(() => loaded(alba.getByRole('article', { name: 'boris: An image' }).getByRole('img'))).toHaveLength(1);
+    await poll(() => loaded(alba.getByRole('article', { name: 'boris: An image' }).getByRole('img'))).toHaveLength(1);
   });
 
-  test('what was chosen survives reloads, a lost connection and the end of its upload, and goes with a log-out', async () => {
-    const carla = await arrive('carla', '/');
+  test('keeps attachments across reloads, disconnections and expired uploads, and deletes them on logout', async () => {
+    const carla = await openAsNewUser('carla', '/');
     const feed = carla.getByRole('feed');
     const cut = gate();
     await carla.route('**/media', (route) => cut.passed.then(() => route.abort()));
@@ -102,7 +102,7 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     await carla.getByLabel('Alt text for image 1').fill('From a tunnel');
     await carla.getByText('Cannot connect').waitFor();
     await carla.reload();
-    await soon(() => loaded(carla.locator('.thumbnail img'))).toHaveLength(1);
+    await poll(() => loaded(carla.locator('.thumbnail img'))).toHaveLength(1);
     await button(carla, 'Post').click();
     await button(carla, 'Stop').click();
     await button(carla, 'Edit').click();
@@ -112,26 +112,26 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     await button(carla, 'Post').click();
     await feed.getByText('Text goes on').waitFor();
     await carla.unroute('**/media');
-    await soon(() => loaded(feed.getByRole('img'))).toEqual(['From a tunnel']);
+    await poll(() => loaded(feed.getByRole('img'))).toEqual(['From a tunnel']);
 
-    // As after a day: the server does not know the upload.
+    // Simulate an expired upload.
     await carla.route('**/media', (route) => route.fulfill({ json: { id: '0'.repeat(32) } }), { times: 1 });
     await choose(carla, 'Add images', 'location.jpg');
     await carla.getByLabel('Alt text for image 1').fill('From last week');
     await button(carla, 'Post').click();
-    await soon(() => loaded(feed.getByRole('img'))).toEqual(['From last week', 'From a tunnel']);
+    await poll(() => loaded(feed.getByRole('img'))).toEqual(['From last week', 'From a tunnel']);
 
-    await hand(carla.getByLabel('What’s happening?'), 'drop', 16 * 1024 * 1024 + 1);
+    await transferFile(carla.getByLabel('What’s happening?'), 'drop', 16 * 1024 * 1024 + 1);
     await carla.getByText('up to 16 MiB').waitFor();
     await choose(carla, 'Add images', 'location.jpg');
-    await soon(() => storedFiles(carla)).toBe(1);
+    await poll(() => storedFiles(carla)).toBe(1);
     await carla.getByRole('link', { name: 'Settings' }).click();
     await button(carla, 'Log out').click();
     await button(carla, 'Discard and log out').click();
-    await soon(() => storedFiles(carla)).toBe(0);
+    await poll(() => storedFiles(carla)).toBe(0);
   });
 
-  test('nothing jumps while pictures load, warnings hide them, and they move for those who want it', async () => {
+  test('loads images without layout shifts, hides them behind warnings, and plays animations on request', async () => {
     const { token } = await register(gateway, 'dora');
     const photo = await sample('orientation-6.jpg');
     await publish(token, { Spider: photo }, { contentWarning: 'Spiders' });
@@ -152,29 +152,29 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     const before = await heights();
     expect(Math.max(...before)).toBeLessThan(500);
     line.open();
-    const pictures = window.getByRole('feed').getByRole('img');
-    await soon(() => loaded(pictures)).toEqual(['Moving', 'Tall', 'a', 'b', 'c', 'd']);
+    const images = window.getByRole('feed').getByRole('img');
+    await poll(() => loaded(images)).toEqual(['Moving', 'Tall', 'a', 'b', 'c', 'd']);
     expect(requests).toBe(6);
     await button(window, 'Show image').first().click();
     await button(window, 'Show').click();
-    await soon(() => loaded(pictures)).toHaveLength(8);
+    await poll(() => loaded(images)).toHaveLength(8);
     expect(await heights()).toEqual(before);
 
-    const frames = async () => (await (await served(await pictures.first().getAttribute('src'))).metadata()).pages ?? 1;
+    const frames = async () => (await (await served(await images.first().getAttribute('src'))).metadata()).pages ?? 1;
     expect(await frames()).toBe(1);
     await button(window, 'Play').click();
     expect(await frames()).toBe(12);
   });
 
-  test('in full size there are keys, swipes and zoom, and going back closes it', async () => {
-    const emil = await arrive('emil', '/', phone);
+  test('supports keys, swipes and zoom in the image viewer, and closes it on Back', async () => {
+    const emil = await openAsNewUser('emil', '/', phone);
     const large = await blank(1_200, 900);
     await emil.getByText('Your timeline is empty').waitFor();
     const url = await publish(emil.token, { First: large, Second: large, Third: large });
     await emil.getByRole('feed').locator('time').click();
     await emil.locator('.focal').getByRole('link', { name: 'First' }).press('Enter');
     const full = emil.getByRole('dialog', { name: 'Image viewer' });
-    await soon(() => loaded(full.getByRole('img'))).toEqual(['First']);
+    await poll(() => loaded(full.getByRole('img'))).toEqual(['First']);
     expect(await axeViolations(emil, '[role=dialog], dialog[open]')).toEqual([]);
     await emil.keyboard.press('h');
     await emil.keyboard.press('ArrowRight');
@@ -183,7 +183,7 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     await screen.send('Input.synthesizeScrollGesture', { x: 350, y: 400, xDistance: -320, gestureSourceType: 'touch' });
     await full.getByText('Third').waitFor();
     await emil.keyboard.press('z');
-    await soon(async () => (await full.getByRole('img').boundingBox())!.width).toBeGreaterThan(1_000);
+    await poll(async () => (await full.getByRole('img').boundingBox())!.width).toBeGreaterThan(1_000);
     await emil.keyboard.press('Escape');
     await full.waitFor({ state: 'detached' });
     await emil.keyboard.press('Enter');
@@ -193,8 +193,8 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     await emil.waitForURL(url);
   });
 
-  test('a face and a header are cut as one chose, stand wherever one is shown, and give way to the bird again', async () => {
-    const [felix, gus] = await Promise.all([arrive('felix', '/settings', phone), arrive('gus', '/notifications')]);
+  test('crops and displays an avatar and header image, and restores the default avatar on removal', async () => {
+    const [felix, gus] = await Promise.all([openAsNewUser('felix', '/settings', phone), openAsNewUser('gus', '/notifications')]);
     await button(felix, 'Edit profile').click();
     await choose(felix, 'Choose avatar', 'not-a-picture.jpg');
     await button(felix, 'Save').click();
@@ -205,13 +205,13 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     expect(await axeViolations(felix, 'dialog[open]')).toEqual([]);
     await button(felix, 'Save').click();
     await felix.getByRole('dialog').waitFor({ state: 'detached' });
-    await soon(() => loaded(felix.locator('main img.avatar'))).toHaveLength(1);
+    await poll(() => loaded(felix.locator('main img.avatar'))).toHaveLength(1);
 
     await gql(gateway, 'mutation { follow(input: { handle: "gus" }) { position } }', {}, felix.token);
     await publish(felix.token, {}, { text: 'Hello @gus' });
-    await soon(() => loaded(gus.locator('main img.avatar'))).toHaveLength(2);
+    await poll(() => loaded(gus.locator('main img.avatar'))).toHaveLength(2);
     await gus.getByRole('link', { name: 'felix followed you' }).click();
-    await soon(() => loaded(gus.locator('.profile img'))).toHaveLength(2);
+    await poll(() => loaded(gus.locator('.profile img'))).toHaveLength(2);
     // The sample is red at the top left, and blue below.
     const header = await served(await gus.locator('.profile-banner img').getAttribute('src'));
     const [red, , blue] = await header
@@ -228,23 +228,23 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     await felix.getByRole('dialog').waitFor({ state: 'detached' });
     await gus.reload();
     await gus.locator('.profile svg.avatar').waitFor();
-    await soon(() => loaded(gus.locator('.profile img'))).toHaveLength(1);
+    await poll(() => loaded(gus.locator('.profile img'))).toHaveLength(1);
   });
 
-  test('previews of links and pages without scripts show pictures, but none that stands behind a warning', async () => {
+  test('shows images in link previews and server-rendered pages, unless they have a warning', async () => {
     const { token } = await register(gateway, 'otis');
     const photo = await sample('orientation-6.jpg');
     const window = await open({ javaScriptEnabled: false });
-    const told = (property: string) => window.locator(`meta[property="og:${property}"]`).getAttribute('content');
+    const openGraph = (property: string) => window.locator(`meta[property="og:${property}"]`).getAttribute('content');
     const description = '"><b>A harbour';
     await window.goto(await publish(token, { [description]: photo }));
     expect(await loaded(window.locator('img:visible'))).toEqual([description]);
-    expect(await (await served(await told('image'))).metadata()).toMatchObject({ width: 480, height: 640 });
-    expect([await told('image:alt'), await told('description')]).toEqual([description, description]);
+    expect(await (await served(await openGraph('image'))).metadata()).toMatchObject({ width: 480, height: 640 });
+    expect([await openGraph('image:alt'), await openGraph('description')]).toEqual([description, description]);
     for (const hidden of [{ contentWarning: 'Spiders' }, { sensitive: true }]) {
       await window.goto(await publish(token, { Tarantula: photo }, hidden));
-      expect(await told('image')).toBe(`${site}/preview.png`);
-      expect(await told('description')).not.toContain('Tarantula');
+      expect(await openGraph('image')).toBe(`${site}/preview.png`);
+      expect(await openGraph('description')).not.toContain('Tarantula');
       expect(await window.locator('img').isVisible()).toBe(false);
     }
   });
@@ -252,12 +252,12 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
 
 async function choose(window: Window, label: string, ...names: string[]): Promise<void> {
   const [chooser] = await Promise.all([window.waitForEvent('filechooser'), button(window, label).click()]);
-  // Phones call all of them JPEG.
+  // Phones report every image as JPEG.
   await chooser.setFiles(await Promise.all(names.map(async (name) => ({ name, mimeType: 'image/jpeg', buffer: await sample(name) }))));
 }
 
-/** `what`: the name of a sample, or a number of empty bytes. */
-async function hand(target: Locator, how: 'paste' | 'drop', what: string | number): Promise<void> {
+/** `what` is the name of a sample image, or the size of a zero-filled file. */
+async function transferFile(target: Locator, how: 'paste' | 'drop', what: string | number): Promise<void> {
   const bytes = typeof what === 'number' ? what : [...(await sample(what))];
   await target.evaluate(
     (element, given) => {
@@ -271,7 +271,7 @@ async function hand(target: Locator, how: 'paste' | 'drop', what: string | numbe
   );
 }
 
-/** The descriptions of those that the browser has decoded. */
+/** Returns the alt text of each image that has loaded. */
 function loaded(images: Locator): Promise<string[]> {
   return images.evaluateAll((all) => all.filter((image) => image.naturalWidth > 0).map((image) => image.alt));
 }
@@ -284,11 +284,11 @@ function storedFiles(window: Window): Promise<number> {
   })`);
 }
 
-function soon<T>(read: () => Promise<T>) {
+function poll<T>(read: () => Promise<T>) {
   return expect.poll(read, { timeout: 20_000 });
 }
 
-/** Shut until it is opened. */
+/** A promise that resolves when `open` is called. */
 function gate() {
   let open = () => {};
   const passed = new Promise<void>((resolve) => (open = resolve));

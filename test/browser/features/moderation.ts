@@ -47,7 +47,7 @@ export function moderation(stage: () => Stage): void {
     await window.keyboard.press('Enter');
   }
 
-  test('a report is handled on a phone; the suspended person appeals and comes back', async () => {
+  test('handles a report on a phone, and restores the suspended user after an appeal', async () => {
     await operator.getByRole('link', { name: 'Awaiting review: 5' }).click();
     const card = operator.getByRole('link', { name: 'Something rude that stays' });
     await card.waitFor();
@@ -84,7 +84,7 @@ export function moderation(stage: () => Stage): void {
     await jack.getByText('This page is for moderators').waitFor();
   });
 
-  test('an operator hands out a link and a role; the moderator, in Arabic, decides first; the suspended person leaves', async () => {
+  test('appoints a moderator, detects their concurrent decision, and lets the suspended user delete the account', async () => {
     await operator.follow(`${system.urls[0]}/moderation/people`);
     await operator.getByLabel('Username').fill('@Hiro');
     await operator.keyboard.press('Enter');
@@ -107,7 +107,7 @@ export function moderation(stage: () => Stage): void {
     await hiro.getByText(hostile).waitFor();
 
     await button(operator, 'Warn').click();
-    await operator.getByText('Somebody else has decided meanwhile').waitFor();
+    await operator.getByText('Another moderator has made a decision').waitFor();
     await operator.locator('form').getByText('By @hiro').waitFor();
     expect(await operator.getByLabel('Message to the user').inputValue()).toBe('Please stop.');
 

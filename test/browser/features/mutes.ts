@@ -5,7 +5,7 @@ import { axeViolations } from '../../support/windows.ts';
 import type { Window, Windows } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
-export function peace(stage: () => Stage): void {
+export function mutes(stage: () => Stage): void {
   let system: WholeSystem;
   let windows: Windows;
   let url: string;
@@ -31,7 +31,7 @@ export function peace(stage: () => Stage): void {
     crowd = await Promise.all(Array.from({ length: 22 }, (_, number) => join(`crow${number}`)));
   });
 
-  test('insulted by ten accounts, one has a quiet page after two presses', async () => {
+  test('filters abusive mentions from ten accounts in two clicks', async () => {
     const [pipit, serin] = await Promise.all([join('pipit'), join('serin')]);
     await act(pipit, 'follow', 'handle: "serin"');
     const song = await post(pipit, 'My first song');
@@ -54,7 +54,7 @@ export function peace(stage: () => Stage): void {
     await press(window, 'Filters');
     await window.getByLabel('Word or phrase').fill('/do+do/');
     await press(window, 'Mute');
-    await window.getByText('Regular expressions and wildcards do not work here.').waitFor();
+    await window.getByText('Regular expressions and wildcards are not supported.').waitFor();
     await window.getByLabel('Word or phrase').fill('DODO');
     await window.getByLabel('Duration').selectOption({ label: '1 week' });
     await press(window, 'Mute');
@@ -71,7 +71,7 @@ export function peace(stage: () => Stage): void {
     expect(window.complaints).toEqual([]);
   });
 
-  test('likes in one line, new ones marked, mentions alone, whom to follow, and a mute for a day', async () => {
+  test('groups likes, highlights new notifications, filters mentions, suggests users and mutes temporarily', async () => {
     const [lark, finch] = await Promise.all([join('lark'), join('finch'), join('swift')]);
     await act(lark, 'follow', 'handle: "finch"');
     await act(finch, 'follow', 'handle: "swift"');

@@ -5,20 +5,20 @@ import { axeViolations } from '../../support/windows.ts';
 import type { Window, Windows } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
-const patience = { timeout: 20_000 };
+const pollOptions = { timeout: 20_000 };
 
-export function writing(stage: () => Stage): void {
+export function composing(stage: () => Stage): void {
   let system: WholeSystem;
   let windows: Windows;
   let page: Window;
   let root: { id: string; url: string };
   const tokens: Record<string, string> = {};
 
-  const act = async (who: string, field: string, input: string, fields = 'position') =>
-    (await gql(system.urls[0], `mutation { ${field}(input: { ${input} }) { ${fields} } }`, {}, tokens[who]))[field];
+  const act = async (handle: string, field: string, input: string, fields = 'position') =>
+    (await gql(system.urls[0], `mutation { ${field}(input: { ${input} }) { ${fields} } }`, {}, tokens[handle]))[field];
   const button = (name: string) => page.getByRole('button', { name, exact: true });
-  const offered = async (...texts: string[]) =>
-    await expect.poll(() => page.locator('.completions bdi:first-of-type').allTextContents(), patience).toEqual(texts);
+  const expectCompletions = async (...texts: string[]) =>
+    await expect.poll(() => page.locator('.completions bdi:first-of-type').allTextContents(), pollOptions).toEqual(texts);
   async function press(...keys: string[]) {
     for (const key of keys) await page.keyboard.press(key);
   }
@@ -32,12 +32,12 @@ export function writing(stage: () => Stage): void {
     await page.logInWithToken(system.urls[0], tokens['wren']);
   });
 
-  test('mentions, hashtags and emoji are completed, but only when asked', async () => {
+  test('completes mentions, hashtags and emoji only when a suggestion is selected', async () => {
     await page.goto(root.url);
     await page.getByRole('article').getByRole('button', { name: 'Reply' }).click();
     const field = page.getByRole('dialog').getByRole('textbox');
     await field.fill('@wr');
-    await offered('@wr_talker', '@wr_friend', '@wr_any');
+    await expectCompletions('@wr_talker', '@wr_friend', '@wr_any');
     await press('ArrowDown', 'ArrowDown');
     expect(await axeViolations(page, 'dialog[open]')).toEqual([]);
     await field.dispatchEvent('keydown', { key: 'Enter', isComposing: true });
@@ -48,11 +48,11 @@ export function writing(stage: () => Stage): void {
     expect(await field.inputValue()).toBe('@wr');
 
     await field.fill('#rega');
-    await offered('#regatta');
+    await expectCompletions('#regatta');
     await press('Escape');
-    await offered();
+    await expectCompletions();
     await press('t');
-    await offered('#regatta');
+    await expectCompletions('#regatta');
     await press('Enter');
     const hasEmoji = () => page.evaluate(`performance.getEntriesByType('resource').some(({ name }) => name.includes('emoji'))`);
     expect(await hasEmoji()).toBe(false);
@@ -62,7 +62,7 @@ export function writing(stage: () => Stage): void {
     await field.fill('');
   });
 
-  test('a long text becomes a thread, posted once and in order across a lost answer and a reload', async () => {
+  test('splits long text into a thread, and posts it once and in order despite a lost response and a reload', async () => {
     const [one, two] = ['Low tide. '.repeat(30).trim(), 'High tide. '.repeat(25).trim()];
     const long = `${one}\n\n${two}`;
     await page.goto(system.urls[0]);
@@ -97,7 +97,7 @@ export function writing(stage: () => Stage): void {
     ]);
   });
 
-  test('where a post of a thread is refused, it and the rest can be edited', async () => {
+  test('lets the author edit the rest of a thread after one of its posts is rejected', async () => {
     await page.getByRole('textbox', { name: 'What’s happening?' }).fill('First');
     // The composer sends nothing that is too long, so the text grows on its way to the server.
     await page.route('**/graphql', (route) =>
@@ -114,11 +114,11 @@ export function writing(stage: () => Stage): void {
     await press('Control+Enter');
     const query = '{ viewer { posts(replies: true, first: 1) { edges { node { text ancestors { text } } } } } }';
     await expect
-      .poll(async () => (await gql(system.urls[0], query, {}, tokens['wren'])).viewer.posts.edges[0].node, patience)
+      .poll(async () => (await gql(system.urls[0], query, {}, tokens['wren'])).viewer.posts.edges[0].node, pollOptions)
       .toEqual({ text: 'Third', ancestors: [{ text: 'First' }, { text: 'Second' }] });
   });
 
-  test('who liked and who reposted can be seen', async () => {
+  test('lists the users who liked and reposted a post', async () => {
     await act('wr_any', 'like', `id: "${root.id}"`);
     await act('wr_friend', 'repost', `id: "${root.id}"`, 'post { id }');
     await page.goto(root.url);

@@ -5,71 +5,71 @@ import { axeViolations } from '../../support/windows.ts';
 import type { Window, Windows } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
-const patience = { timeout: 20_000 };
+const pollOptions = { timeout: 20_000 };
 
 export function threads(stage: () => Stage): void {
   let system: WholeSystem;
   let windows: Windows;
-  type Person = Window & { readonly token: string };
-  let maria: Person, ama: Person, hiro: Person;
+  type UserWindow = Window & { readonly token: string };
+  let maria: UserWindow, ama: UserWindow, hiro: UserWindow;
 
   beforeAll(async () => {
     ({ system, windows } = stage());
-    [maria, ama, hiro] = await Promise.all([arrive('maria_t', 1280), arrive('ama_t', 390), arrive('hiro_t', 390)]);
+    [maria, ama, hiro] = await Promise.all([openAsNewUser('maria_t', 1280), openAsNewUser('ama_t', 390), openAsNewUser('hiro_t', 390)]);
   });
 
-  async function arrive(handle: string, width: number): Promise<Person> {
+  async function openAsNewUser(handle: string, width: number): Promise<UserWindow> {
     const { token } = await register(system.urls[0], handle);
     const window = await windows.open({ viewport: { width, height: 800 } });
     await window.logInWithToken(system.urls[0], token);
     return Object.assign(window, { token });
   }
-  const act = async ({ token }: Person, field: string, input: string, fields = 'position') =>
+  const act = async ({ token }: UserWindow, field: string, input: string, fields = 'position') =>
     (await gql(system.urls[0], `mutation { ${field}(input: { ${input} }) { ${fields} } }`, {}, token))[field];
-  const publish = async (who: Person, text: string, to?: { id: string }): Promise<{ id: string; url: string }> =>
-    (await act(who, 'createPost', `text: "${text}" ${to ? `inReplyTo: "${to.id}"` : ''}`, 'post { id url }')).post;
-  const button = (who: Person, name: string) => who.getByRole('button', { name, exact: true });
-  const row = (who: Person, text: string) => who.getByRole('main').getByRole('article').filter({ hasText: text });
-  const shows = async (who: Person, ...texts: string[]) =>
-    await expect.poll(() => who.locator('main [data-post] .post-text, .thread-gap > span').allTextContents(), patience).toEqual(texts);
+  const publish = async (user: UserWindow, text: string, to?: { id: string }): Promise<{ id: string; url: string }> =>
+    (await act(user, 'createPost', `text: "${text}" ${to ? `inReplyTo: "${to.id}"` : ''}`, 'post { id url }')).post;
+  const button = (user: UserWindow, name: string) => user.getByRole('button', { name, exact: true });
+  const row = (user: UserWindow, text: string) => user.getByRole('main').getByRole('article').filter({ hasText: text });
+  const shows = async (user: UserWindow, ...texts: string[]) =>
+    await expect.poll(() => user.locator('main [data-post] .post-text, .thread-gap > span').allTextContents(), pollOptions).toEqual(texts);
 
-  async function answer(who: Person, to: string, text: string, before?: () => Promise<void>) {
-    await row(who, to).getByRole('button', { name: 'Reply' }).click();
-    await who.getByRole('dialog').getByRole('textbox').fill(text);
+  async function reply(user: UserWindow, to: string, text: string, before?: () => Promise<void>) {
+    await row(user, to).getByRole('button', { name: 'Reply' }).click();
+    await user.getByRole('dialog').getByRole('textbox').fill(text);
     await before?.();
-    await who.keyboard.press('Control+Enter');
+    await user.keyboard.press('Control+Enter');
   }
 
-  test('one joins late, and none misses anything', async () => {
+  test('shows replies live and notifies participants, including one who joins late', async () => {
     for (const handle of ['ama_t', 'hiro_t']) await act(maria, 'follow', `handle: "${handle}"`);
     const { url } = await publish(maria, 'Picnic?');
     await Promise.all([maria.follow(url), ama.follow(url)]);
-    await answer(ama, 'Picnic?', 'At the pier');
-    await answer(maria, 'At the pier', 'At noon');
+    await reply(ama, 'Picnic?', 'At the pier');
+    await reply(maria, 'At the pier', 'At noon');
     await hiro.follow(url);
-    await answer(hiro, 'At noon', 'I bring tea', () => button(hiro, '@ama_t').waitFor());
-    await answer(ama, 'I bring tea', 'And a surprise', async () => {
+    await reply(hiro, 'At noon', 'I bring tea', () => button(hiro, '@ama_t').waitFor());
+    await reply(ama, 'I bring tea', 'And a surprise', async () => {
       await button(ama, '@maria_t').press('Space');
       expect(await axeViolations(ama, 'dialog[open]')).toEqual([]);
     });
-    const talk = ['Picnic?', 'At the pier', 'At noon', 'I bring tea', 'And a surprise'];
-    for (const who of [maria, ama, hiro]) await shows(who, ...talk);
+    const thread = ['Picnic?', 'At the pier', 'At noon', 'I bring tea', 'And a surprise'];
+    for (const user of [maria, ama, hiro]) await shows(user, ...thread);
     await button(hiro, 'Leave thread').click();
     await button(hiro, 'Rejoin thread').waitFor();
 
     await maria.getByRole('link', { name: 'Home', exact: true }).click();
     await maria.getByRole('feed').waitFor();
-    await shows(maria, ...talk);
-    await answer(ama, 'I bring tea', 'Green, please');
+    await shows(maria, ...thread);
+    await reply(ama, 'I bring tea', 'Green, please');
     await button(maria, '1 new post').click();
-    await shows(maria, ...talk, 'Green, please');
+    await shows(maria, ...thread, 'Green, please');
     await maria.getByRole('link', { name: 'Notifications' }).click();
     await shows(maria, 'Green, please', 'I bring tea', 'At the pier');
     await hiro.follow(`${system.urls[0]}/notifications`);
     await shows(hiro, 'And a surprise');
   });
 
-  test('lines stand for what is deleted or hidden, and nothing moves above the reader', async () => {
+  test('shows placeholders for deleted and hidden replies, and holds back replies that would shift the page', async () => {
     const root = await publish(maria, 'My boat');
     const gone = await publish(hiro, 'Oops', root);
     await publish(ama, 'Never mind', gone);
@@ -100,7 +100,7 @@ export function threads(stage: () => Stage): void {
     await shows(ama, ...start, 'It leaks', 'Plank', 'Nail', ...planks);
   });
 
-  test('a thread closes while one writes: the page says why, and nothing is lost', async () => {
+  test('explains that replies were turned off while the user was typing, and keeps the draft', async () => {
     await maria.getByRole('link', { name: 'Home', exact: true }).click();
     await maria.getByLabel('What’s happening?').fill('Ask me');
     await maria.getByLabel('Who can reply').selectOption('FOLLOWED');
@@ -114,13 +114,15 @@ export function threads(stage: () => Stage): void {
     await button(ama, 'Turn into a new post').click();
     expect(await ama.getByRole('dialog').getByRole('textbox').inputValue()).toBe('A long thought');
 
-    // Elsewhere one learns it by sending.
+    // Outside the thread page, the user finds out only on sending.
     const { id } = await publish(maria, 'Ask again');
     await ama.follow(`${system.urls[0]}/everyone`);
-    const asked = ama.waitForResponse((response) => response.request().postData()?.includes('viewerMayAnswer') ?? false);
-    await answer(ama, 'Ask again', 'Too late', () => asked.then(() => act(maria, 'setWhoMayAnswer', `id: "${id}" whoMayAnswer: NOBODY`)));
+    const participationLoaded = ama.waitForResponse((response) => response.request().postData()?.includes('viewerMayAnswer') ?? false);
+    await reply(ama, 'Ask again', 'Too late', () =>
+      participationLoaded.then(() => act(maria, 'setWhoMayAnswer', `id: "${id}" whoMayAnswer: NOBODY`)),
+    );
     await ama.getByRole('link', { name: 'Show', exact: true }).click();
-    await row(ama, 'Too late').getByText('has limited who may answer').waitFor();
+    await row(ama, 'Too late').getByText('has limited who can reply').waitFor();
     await button(ama, 'Edit').click();
     await button(ama, 'Turn into a new post').click();
     await ama.getByRole('dialog').getByRole('button', { name: 'Post', exact: true }).click();

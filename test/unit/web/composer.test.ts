@@ -13,13 +13,13 @@ test.each([
     text,
     undefined,
   ]),
-])('in "%s", what is completed is %s', (typed, replaced) => {
+])('in "%s", the token to complete is %s', (typed, replaced) => {
   const text = typed!.replace('|', '');
-  const begun = completionTokenAt(text, typed!.indexOf('|'));
-  expect(begun && text.slice(begun.from, begun.to)).toBe(replaced);
+  const token = completionTokenAt(text, typed!.indexOf('|'));
+  expect(token && text.slice(token.from, token.to)).toBe(replaced);
 });
 
-test('what is too long is counted as the server counts', () => {
+test('counts post length as the server does', () => {
   const full = ` ${'👩‍👧'.repeat(limits.postGraphemesMax)}`;
   expect([excessAt(`${full}\n`), graphemesLeft(full), excessAt(`${full}x`)]).toEqual([undefined, 0, full.length]);
 });

@@ -6,7 +6,7 @@ const ada = { handle: 'ada', name: 'Ada' };
 const bob = { handle: 'bob', name: 'Bob' };
 const entry = (cursor: string, postId: string, repostedBy: Entry['repostedBy'] = null): Entry => ({ cursor, postId, repostedBy });
 
-test('a post stands once, at its newest place, with all who reposted it', () => {
+test('shows a post once, at its newest position, with all its reposters', () => {
   const pages = [[entry('5', 'p', ada), entry('4', 'q')], [entry('3', 'p', bob), entry('2', 'p', ada)], [entry('1', 'p')]];
   expect(foldReposts(pages)).toEqual([
     [
@@ -18,7 +18,7 @@ test('a post stands once, at its newest place, with all who reposted it', () => 
   ]);
 });
 
-test('what a group has shown or left out does not come again on an older page', () => {
+test('does not repeat the shown or collapsed posts of a group on an older page', () => {
   const member = (id: string, ...foldedIds: string[]) => ({ id, parentId: id.slice(0, -1), foldedIds });
   const grouped = (postId: string, ...group: ReturnType<typeof member>[]) => ({ cursor: postId, postId, repostedBy: null, group });
   const newer = [grouped('abc', member('ab', 'a'), member('abc'))];

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { plumageOf } from '../../../web/ui/plumage.ts';
 
-test('people who meet have birds of their own', () => {
-  const people = Array.from({ length: 300 }, (_, index) => `user${index}`);
-  // Nobody tells birds apart by their speckles alone.
-  const looks = people.map((handle) => JSON.stringify({ ...plumageOf(handle), speckles: '' }));
-  expect(new Set(looks).size).toBe(people.length);
+test('generates distinct, stable avatars for 300 handles', () => {
+  const handles = Array.from({ length: 300 }, (_, index) => `user${index}`);
+  // Speckles are too small to distinguish avatars.
+  const looks = handles.map((handle) => JSON.stringify({ ...plumageOf(handle), speckles: '' }));
+  expect(new Set(looks).size).toBe(handles.length);
   expect(plumageOf('ada')).toEqual(plumageOf('ada'));
 });

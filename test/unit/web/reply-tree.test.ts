@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { withReply, withoutRedundant } from '../../../web/site/content/threads/reply-tree.ts';
 
-/** `a1` answers `a`. */
+/** `a1` is a reply to `a`. */
 const lineOf = (id: string) => ({ id, parentId: id.slice(0, -1) });
 const lines = (ids: string) => ids.split(' ').map(lineOf);
 
-test('a new answer stands behind the older ones to the same post, where a reload shows it', () => {
+test('inserts a reply after its older siblings and their descendants', () => {
   expect(withReply(lines('a a1 a1x a2 b'), lineOf('a3'))).toEqual(lines('a a1 a1x a2 a3 b'));
   expect(withReply(lines('a b'), lineOf('a1'))).toEqual(lines('a a1 b'));
   expect(withReply(lines('a a1'), lineOf('a1'))).toEqual(lines('a a1'));
   expect(withReply(lines('b'), lineOf('a1'))).toEqual(lines('b'));
 });
 
-test('a line stays for what hangs below it', () => {
+test('keeps a placeholder that has replies', () => {
   expect(withoutRedundant(lines('a a1 a2 a2x b b1'), ({ id }) => id !== 'a2x')).toEqual(lines('a a2 a2x'));
 });

@@ -67,11 +67,11 @@ test('plurals and numbers follow the language, and placeholders inside values ar
 
 test('pages contain no untranslated English', () => {
   const bad = `<p class="a b" title="One">Two {x ? 'Three' : t('Fine')} {x === 'fine' && \`Four \${x}\`}</p>; showToast('Five')`;
-  expect(bareIn(parseAst(bad, { lang: 'tsx' }))).toEqual(['One', 'Two', 'Three', 'Four', 'Five']);
-  const bare = filesIn('web').flatMap((file) =>
-    bareIn(parseAst(read(file), { lang: file.endsWith('x') ? 'tsx' : 'ts' })).map((text) => `${file}: ${text}`),
+  expect(untranslatedIn(parseAst(bad, { lang: 'tsx' }))).toEqual(['One', 'Two', 'Three', 'Four', 'Five']);
+  const untranslated = filesIn('web').flatMap((file) =>
+    untranslatedIn(parseAst(read(file), { lang: file.endsWith('x') ? 'tsx' : 'ts' })).map((text) => `${file}: ${text}`),
   );
-  expect(bare).toEqual([]);
+  expect(untranslated).toEqual([]);
 });
 
 interface Syntax {
@@ -81,20 +81,20 @@ interface Syntax {
   readonly callee?: { readonly name?: string };
 }
 
-const spoken = /^(aria-label|alt|title|placeholder|label|text|hint|submit|description|empty)$/;
+const textAttributes = /^(aria-label|alt|title|placeholder|label|text|hint|submit|description|empty)$/;
 const sameEverywhere = /^(Starling|API)$/;
 
-/** `isShown`: what this piece of syntax gives is read by people. */
-function bareIn(syntax: unknown, isShown = false): string[] {
+/** `isShown` is true if the value of this syntax node is displayed to users. */
+function untranslatedIn(syntax: unknown, isShown = false): string[] {
   if (typeof syntax !== 'object' || syntax === null) return [];
-  if (Array.isArray(syntax)) return syntax.flatMap((each) => bareIn(each, isShown));
+  if (Array.isArray(syntax)) return syntax.flatMap((each) => untranslatedIn(each, isShown));
   const { type, value, name, callee } = syntax as Syntax;
   const text = (typeof value === 'string' ? value : value?.cooked)?.trim();
   if (text !== undefined) return isShown && /[a-z]{2}/i.test(text) && !sameEverywhere.test(text) ? [text] : [];
   const shows = (key: string) =>
     key === 'children' ||
-    (type === 'JSXAttribute' && spoken.test(name?.name ?? '')) ||
+    (type === 'JSXAttribute' && textAttributes.test(name?.name ?? '')) ||
     /^(showToast|confirm|useTitle)$/.test(callee?.name ?? '') ||
     (isShown && type !== 'BinaryExpression' && /^(expression|consequent|alternate|right|quasis)$/.test(key));
-  return Object.entries(syntax).flatMap(([key, inner]) => bareIn(inner, shows(key)));
+  return Object.entries(syntax).flatMap(([key, inner]) => untranslatedIn(inner, shows(key)));
 }
