@@ -80,7 +80,7 @@ const handlers = {
       transport,
       node: { id: `bench${process.pid}`, roles: ['gateway'], startedAt: clock.now() },
       understands: { events: 1, messages: newestFormat(decider.formats) },
-      describe: () => ({ activeActors: 0, commandsCompleted: 0 }),
+      getActorStats: () => ({ activeActors: 0, commandsCompleted: 0 }),
     });
     // Capturing a stack trace for each request would cost more than the request.
     const bare = await connect({ servers: [...servers], noAsyncTraces: true });

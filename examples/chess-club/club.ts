@@ -1,6 +1,6 @@
-import { accept, deciderOf, parsed, reject } from '../../src/actors/decider.ts';
+import { accept, createDecider, parseString, reject } from '../../src/actors/decider.ts';
 import type { ActorState, CommandDefinition } from '../../src/actors/decider.ts';
-import { eventAbout, engineEvents } from '../../src/events/event-types.ts';
+import { defineIdEvent, engineEvents } from '../../src/events/event-types.ts';
 import { parseHandle, userIdOf } from '../../src/events/ids.ts';
 import { sendCommand } from '../../src/gateway/send-command.ts';
 import type { GatewayContext } from '../../src/gateway/context.ts';
@@ -23,7 +23,7 @@ declare module '../../src/platform/registered.ts' {
 const join: CommandDefinition<Join, Player, string> = {
   type: 'Join',
   format: 3,
-  parse: (body) => parsed(body['name'], (name) => ({ type: 'Join', name })),
+  parse: (body) => parseString(body['name'], (name) => ({ type: 'Join', name })),
   fingerprintFields: ({ name }) => [name],
   conflictKey: () => undefined,
   decide: ({ name }, player) => (player.isMember ? reject('already-a-member') : accept({ type: 'Joined', name })),
@@ -52,8 +52,8 @@ const Mutation = {
 };
 
 export const club: Application = {
-  eventTypes: { ...engineEvents, Joined: eventAbout<Joined>('Joined', 'name', 1) },
-  decider: deciderOf<Player>([{ initial: { isMember: false }, commands: [join], rejections: ['already-a-member'], changes }]),
+  eventTypes: { ...engineEvents, Joined: defineIdEvent<Joined>('Joined', 'name', 1) },
+  decider: createDecider<Player>([{ initial: { isMember: false }, commands: [join], rejections: ['already-a-member'], changes }]),
   projections: [projectionOf({ name: 'club', schema: 'club', version: 1, tables: [members] })],
   loadApi: async () => ({ api: { typeDefs, resolvers: [{ Query, Mutation }] } }),
 };

@@ -9,7 +9,7 @@ import type { Logger } from '../platform/logger.ts';
 import type { Message, Transport } from '../transport/transport.ts';
 import type { MembersView, Peer } from './cluster/members.ts';
 import { commandDriftMs } from './deadline.ts';
-import { commandMessage, formatOf, readReplyMessage } from './messages.ts';
+import { commandMessage, requiredFormat, readReplyMessage } from './messages.ts';
 
 /** A command with its id. See `CommandEnvelope` for `clientChose`. */
 export interface CommandRequest {
@@ -42,7 +42,7 @@ export type SendOnce = (userId: UserId, commands: NonEmpty<CommandRequest>, time
 export function createSendOnce(ports: AttemptPorts): SendOnce {
   const { membership, logger, decider } = ports;
   const request = createRequests(ports);
-  const isSupported = (commands: readonly CommandRequest[]) => formatOf(commands, decider) <= membership.supportedVersions().messages;
+  const isSupported = (commands: readonly CommandRequest[]) => requiredFormat(commands, decider) <= membership.supportedVersions().messages;
 
   return async function sendOnce(userId, commands, timeoutMs) {
     // During a rolling upgrade, hold back the commands that some node does not support. The others are retried without them.
@@ -87,7 +87,7 @@ function createRequests({ transport, space, clock, membership }: AttemptPorts) {
   membership.onChange(() => {
     for (const id of suspects.keys()) if (!membership.isReachable(id)) suspects.delete(id);
     for (const { nodeId, losses, fail } of waiting) {
-      if (membership.isReachable(nodeId) && membership.lossesOf(nodeId) === losses) continue;
+      if (membership.isReachable(nodeId) && membership.disconnectCount(nodeId) === losses) continue;
       fail(new RequestTimeout(`${nodeId} has left the cluster, is partitioned, or lost its connection`));
     }
   });
@@ -96,7 +96,7 @@ function createRequests({ transport, space, clock, membership }: AttemptPorts) {
     if ((suspects.get(nodeId) ?? -Infinity) > clock.monotonicMs()) throw new NoResponders(`${nodeId} did not respond a moment ago`);
     let end = () => {};
     const failed = new Promise<never>((_resolve, fail) => {
-      const entry = { nodeId, losses: membership.lossesOf(nodeId), fail };
+      const entry = { nodeId, losses: membership.disconnectCount(nodeId), fail };
       waiting.add(entry);
       end = () => waiting.delete(entry);
     });

@@ -25,7 +25,7 @@ export interface CommandClient {
     options?: { commandId?: CommandId; clientChose?: boolean; deadlineMs?: number },
   ): Promise<{ reply: CommandReply; commandId: CommandId }>;
   /** Like `send`, for several commands in order. They share one message and, if the log supports it, one append. */
-  sendAll(userId: UserId, request: NonEmpty<CommandRequest>): Promise<readonly CommandReply[]>;
+  sendAll(userId: UserId, requests: NonEmpty<CommandRequest>): Promise<readonly CommandReply[]>;
 }
 
 // A command is retried until it gets a final reply or its deadline passes. Retries are safe because they all use the same command id.
@@ -37,14 +37,14 @@ export interface CommandClient {
 export const attemptTimeoutMs = 5_000;
 
 /** The bounds of the exponential backoff between attempts. */
-export const commandBackOffMinMs = 10;
-export const commandBackOffMaxMs = 250;
+export const commandBackoffMsMin = 10;
+export const commandBackoffMsMax = 250;
 
 /**
  * How long to retry while the log is unavailable, this node is partitioned, or an upgrade is in progress. It is short so that the user gets
  * an error promptly. It exceeds `memberSilentMs` because a new node needs that long to learn which commands the cluster supports.
  */
-export const commandStuckMs = limits.memberSilentMs + 2 * commandBackOffMaxMs;
+export const commandStuckMs = limits.memberSilentMs + 2 * commandBackoffMsMax;
 
 interface Attempt {
   /** The start and the deadline of the attempt, on the monotonic clock. */
@@ -79,19 +79,19 @@ export function createCommandClient(ports: CommandClientPorts): CommandClient {
     );
   }
 
-  async function attemptAll(userId: UserId, request: NonEmpty<CommandRequest>, deadline: number): Promise<readonly Attempt[]> {
+  async function attemptAll(userId: UserId, requests: NonEmpty<CommandRequest>, deadline: number): Promise<readonly Attempt[]> {
     let unsent = checkCanSend(deadline);
     if (unsent instanceof Promise) unsent = await unsent;
     const startedAt = clock.monotonicMs();
     const timeoutMs = Math.max(1, Math.min(attemptTimeoutMs, deadline - startedAt));
     const change = membership.nextChange();
-    const outcomes = unsent === undefined ? await sendOnce(userId, request, timeoutMs) : request.map(() => unsent);
+    const outcomes = unsent === undefined ? await sendOnce(userId, requests, timeoutMs) : requests.map(() => unsent);
     return outcomes.map((outcome) => ({ startedAt, endsAt: startedAt + timeoutMs, change, outcome }));
   }
 
   /** Exponential backoff with 50–100% jitter, so that senders that failed together do not retry together. */
-  const backOffMs = (attempts: number, minMs: number) =>
-    Math.max(minMs, Math.min(commandBackOffMaxMs, commandBackOffMinMs * 2 ** attempts)) * (0.5 + random.float() / 2);
+  const backoffMs = (attempts: number, minMs: number) =>
+    Math.max(minMs, Math.min(commandBackoffMsMax, commandBackoffMsMin * 2 ** attempts)) * (0.5 + random.float() / 2);
 
   /** `first` is the first attempt, if the caller has already made it as part of a batch. */
   async function retryUntil(deadline: number, userId: UserId, request: CommandRequest, first?: Attempt): Promise<CommandReply> {
@@ -102,7 +102,7 @@ export function createCommandClient(ports: CommandClientPorts): CommandClient {
 
     for (let attempts = 0; ; attempts++) {
       // An attempt without enough time for a reply would only turn a definite outcome into an unknown one.
-      if (attempts > 0 && deadline - clock.monotonicMs() < commandBackOffMinMs) return mayHaveExecuted ? { outcome: 'unknown' } : last;
+      if (attempts > 0 && deadline - clock.monotonicMs() < commandBackoffMsMin) return mayHaveExecuted ? { outcome: 'unknown' } : last;
       const { startedAt, endsAt, change, outcome } = (attempts === 0 && first) || (await attemptAll(userId, [request], deadline))[0]!;
       let pauseMs = 0;
       stuckSince = isStuck(outcome) || membership.isPartitioned() ? (stuckSince ?? clock.monotonicMs()) : undefined;
@@ -123,7 +123,7 @@ export function createCommandClient(ports: CommandClientPorts): CommandClient {
         if (reply.outcome === 'overloaded') pauseMs = reply.retryAfterMs;
       }
 
-      const delayMs = backOffMs(attempts, 2 * pauseMs);
+      const delayMs = backoffMs(attempts, 2 * pauseMs);
       // A full disk, a partition or an upgrade rarely ends while a user is waiting, so return a definite failure early.
       const hasBeenStuck = stuckSince !== undefined && clock.monotonicMs() + delayMs - stuckSince > commandStuckMs;
       if (hasBeenStuck && !mayHaveExecuted) return last;
@@ -134,10 +134,10 @@ export function createCommandClient(ports: CommandClientPorts): CommandClient {
   }
 
   /** Makes the first attempt for all commands in one message. Returns no attempts if they do not fit in one. */
-  async function firstAttempts(userId: UserId, request: NonEmpty<CommandRequest>, deadline: number): Promise<readonly Attempt[]> {
-    if (request.length > limits.commandsTogetherMax) return [];
+  async function firstAttempts(userId: UserId, requests: NonEmpty<CommandRequest>, deadline: number): Promise<readonly Attempt[]> {
+    if (requests.length > limits.commandsTogetherMax) return [];
     try {
-      return await attemptAll(userId, request, deadline);
+      return await attemptAll(userId, requests, deadline);
     } catch (error) {
       if (error instanceof MessageTooLarge) return [];
       throw error;
@@ -152,13 +152,13 @@ export function createCommandClient(ports: CommandClientPorts): CommandClient {
       return { reply: await retryUntil(deadline, userId, { commandId, clientChose, command }), commandId };
     },
 
-    async sendAll(userId, request) {
+    async sendAll(userId, requests) {
       const deadline = clock.monotonicMs() + limits.commandDeadlineMs;
-      const attempts = await firstAttempts(userId, request, deadline);
+      const attempts = await firstAttempts(userId, requests, deadline);
       const accepted = attempts.map(acceptedReplyOf);
       // Fast path: all commands were accepted, so avoid creating a promise for each.
       if (accepted.length > 0 && accepted.every((reply) => reply !== undefined)) return accepted;
-      return Promise.all(request.map(async (each, index) => accepted[index] ?? retryUntil(deadline, userId, each, attempts[index])));
+      return Promise.all(requests.map(async (each, index) => accepted[index] ?? retryUntil(deadline, userId, each, attempts[index])));
     },
   };
 }

@@ -31,7 +31,6 @@ export function hasExpired(deadline: Deadline, clock: Clock): boolean {
   return clock.monotonicMs() > deadline.monotonicMs || clock.now() > deadline.wallMs;
 }
 
-/** Reads both clocks. */
-export function clocksOf(clock: Clock): Deadline {
+export function readClocks(clock: Clock): Deadline {
   return { monotonicMs: clock.monotonicMs(), wallMs: clock.now() };
 }

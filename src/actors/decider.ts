@@ -9,9 +9,12 @@ import type { UserId } from '../events/ids.ts';
 //   evolve(state, event)    applies an event to the state that later decisions depend on
 //
 // The engine has no rules of its own. An application supplies them as a list of concerns, each with its own commands, state fields and
-// event handlers, and `deciderOf` combines them. To add a command, add a `CommandDefinition` to a concern.
+// event handlers, and `createDecider` combines them. To add a command, add a `CommandDefinition` to a concern.
 
-/** A request to change the state of a user. */
+/**
+ * A request to change the state of a user. `RegisteredAs` yields the type that the application has registered under this key, so the engine
+ * does not have to import the application.
+ */
 export type Command = RegisteredAs<'command', { readonly type: string }>;
 
 const commonRejections = ['user-not-found', 'command-id-reused'] as const;
@@ -33,10 +36,13 @@ export type CommandFormats = Readonly<Record<string, number>>;
 export interface Decider<State extends ActorState = ActorState> {
   initial(userId: UserId): State;
   decide(command: Command, state: State): Decision<Rejection>;
-  /** Applies an event and returns the state. It mutates `state` in place, because a copy would cost more than all the other work. */
+  /**
+   * Applies an event and returns the state. It mutates `state` in place, because a copy would cost more than all the other work. Callers
+   * must not rely on the previous state afterwards.
+   */
   evolve(state: State, event: UserEvent): State;
   /** Keyed by command type. */
-  readonly entries: ReadonlyMap<string, AnyEntry>;
+  readonly definitions: ReadonlyMap<string, AnyCommandDefinition>;
   readonly formats: CommandFormats;
   readonly rejections: readonly Rejection[];
 }
@@ -44,12 +50,13 @@ export interface Decider<State extends ActorState = ActorState> {
 /** A group of related commands, together with the state that they need. */
 export interface Concern<State> {
   /**
-   * Initial values of this concern's state fields. A field that starts as undefined is a lazily created `IdSet`. All others must be JSON.
+   * Initial values of this concern's state fields. A field that starts as undefined is a lazily created `IdSet`. All others must be
+   * JSON-serializable.
    */
   readonly initial: Partial<State>;
-  readonly commands: readonly AnyEntry[];
+  readonly commands: readonly AnyCommandDefinition[];
   readonly rejections: readonly Rejection[];
-  readonly changes: EventHandlers<State>;
+  readonly handlers: EventHandlers<State>;
   /** Replaces the decider's default guard for this concern's commands. */
   readonly guard?: Guard<State>;
 }
@@ -57,15 +64,15 @@ export interface Concern<State> {
 /** A precondition that is checked before each command. If it returns a rejection, the command's `decide` is not called. */
 type Guard<State> = (command: Command, state: State) => Rejection | undefined;
 
-type AnyEntry = CommandDefinition<Command, unknown, Rejection>;
+type AnyCommandDefinition = CommandDefinition<Command, unknown, Rejection>;
 
-export function deciderOf<State extends ActorState>(concerns: readonly Concern<State>[], defaultGuard?: Guard<State>): Decider<State> {
-  const entries = new Map(concerns.flatMap(({ commands }) => commands.map((entry) => [entry.type, entry] as const)));
+export function createDecider<State extends ActorState>(concerns: readonly Concern<State>[], defaultGuard?: Guard<State>): Decider<State> {
+  const definitions = new Map(concerns.flatMap(({ commands }) => commands.map((definition) => [definition.type, definition] as const)));
   const guards = new Map(concerns.flatMap((concern) => concern.commands.map(({ type }) => [type, concern.guard ?? defaultGuard] as const)));
   // Several concerns may handle the same event.
-  const changes = new Map<string, ((state: State, event: never) => void)[]>();
-  for (const [type, change] of concerns.flatMap((concern) => Object.entries(concern.changes))) {
-    changes.set(type, [...(changes.get(type) ?? []), change]);
+  const handlers = new Map<string, ((state: State, event: never) => void)[]>();
+  for (const [type, handler] of concerns.flatMap((concern) => Object.entries(concern.handlers))) {
+    handlers.set(type, [...(handlers.get(type) ?? []), handler]);
   }
   // Each state is cloned from this template. If the properties were added one by one, V8 would store the object as a dictionary, which
   // takes 1.5 kB.
@@ -74,20 +81,20 @@ export function deciderOf<State extends ActorState>(concerns: readonly Concern<S
     initial: (userId) => ({ ...template, userId }),
     decide(command, state) {
       const rejection = guards.get(command.type)?.(command, state);
-      return rejection === undefined ? entries.get(command.type)!.decide(command, state) : reject(rejection);
+      return rejection === undefined ? definitions.get(command.type)!.decide(command, state) : reject(rejection);
     },
     evolve(state, event) {
-      for (const change of changes.get(event.type) ?? []) change(state, event as never);
+      for (const handler of handlers.get(event.type) ?? []) handler(state, event as never);
       return state;
     },
-    entries,
-    formats: Object.fromEntries([...entries].map(([type, { format }]) => [type, format])),
+    definitions,
+    formats: Object.fromEntries([...definitions].map(([type, { format }]) => [type, format])),
     rejections: [...concerns.flatMap(({ rejections }) => rejections), ...commonRejections],
   };
 }
 
-export function entryOf(command: Command, { entries }: Decider): AnyEntry {
-  return entries.get(command.type)!;
+export function definitionOf(command: Command, { definitions }: Decider): AnyCommandDefinition {
+  return definitions.get(command.type)!;
 }
 
 /** Either a rejection or the events to append. A command that changes nothing is accepted with no events. */
@@ -108,7 +115,7 @@ export interface CommandDefinition<Handled extends { readonly type: string }, St
    * Returns the format that this particular command requires if it uses fields that were added after `format`, which older nodes would
    * ignore.
    */
-  newerFormat?(command: Handled): number | undefined;
+  requiredFormat?(command: Handled): number | undefined;
   /**
    * Validates a command received from another node, and rebuilds it from the valid fields. Returns undefined if a field is missing or
    * malformed.
@@ -152,7 +159,7 @@ export function reject<Reason extends string>(rejection: Reason): Decision<Reaso
 
 /** Hashes the intent of a command. The result is the first 66 bits of a SHA-256 hash, as 11 base64url characters. */
 export function fingerprintOf(command: Command, decider: Decider): string {
-  const fingerprintFields = [command.type, ...entryOf(command, decider).fingerprintFields(command)];
+  const fingerprintFields = [command.type, ...definitionOf(command, decider).fingerprintFields(command)];
   return hash('sha256', JSON.stringify(fingerprintFields), 'base64url').slice(0, 11);
 }
 
@@ -170,6 +177,6 @@ export function storableText(text: string): string | undefined {
   return isStorable(text) ? text : undefined;
 }
 
-export function parsed<T>(value: unknown, parse: (text: string) => T | undefined): T | undefined {
+export function parseString<T>(value: unknown, parse: (text: string) => T | undefined): T | undefined {
   return typeof value === 'string' ? parse(value) : undefined;
 }

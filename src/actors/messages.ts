@@ -5,7 +5,7 @@ import type { NonEmpty } from '../events/event-log.ts';
 import { parseCommandId, parseUserId } from '../events/ids.ts';
 import { limits } from '../config/limits.ts';
 import type { Message } from '../transport/transport.ts';
-import { entryOf, parsed } from './decider.ts';
+import { definitionOf, parseString } from './decider.ts';
 import { isRecord } from '../platform/json.ts';
 import type { Deadline } from './deadline.ts';
 
@@ -51,10 +51,10 @@ export function newestFormat(formats: CommandFormats): number {
 }
 
 /** Returns the lowest format that supports all of these commands. */
-export function formatOf(commands: readonly Pick<CommandEnvelope, 'command'>[], decider: Decider): number {
+export function requiredFormat(commands: readonly Pick<CommandEnvelope, 'command'>[], decider: Decider): number {
   let format = oldestFormat;
   for (const { command } of commands)
-    format = Math.max(format, entryOf(command, decider).newerFormat?.(command) ?? decider.formats[command.type]!);
+    format = Math.max(format, definitionOf(command, decider).requiredFormat?.(command) ?? decider.formats[command.type]!);
   return format;
 }
 
@@ -69,7 +69,7 @@ const refusalFormat = 1;
 export function commandMessage(envelopes: NonEmpty<CommandEnvelope>, decider: Decider): Message {
   const { userId, deadline } = envelopes[0];
   const commands = envelopes.map(({ commandId, clientChose, command }) => ({ commandId, clientChose, command }));
-  return { type: 'Command', format: formatOf(envelopes, decider), body: { userId, deadline, commands } };
+  return { type: 'Command', format: requiredFormat(envelopes, decider), body: { userId, deadline, commands } };
 }
 
 /** `format` must be the format of the request. */
@@ -85,11 +85,11 @@ export function readCommandMessage(message: Message, decider: Decider): NonEmpty
   const { type, format, body } = message;
   if (type !== 'Command') return 'unknown-type';
   if (format > newestFormat(decider.formats)) return 'newer-format';
-  const to = parseAddress(body);
-  if (!to) return 'malformed';
-  const { commands } = to;
+  const parsedBody = parseMessageBody(body);
+  if (!parsedBody) return 'malformed';
+  const { commands } = parsedBody;
   if (!Array.isArray(commands) || commands.length > limits.commandsTogetherMax) return 'malformed';
-  return parseAll(commands, (each) => parseEnvelope(each, to, decider)) ?? 'malformed';
+  return parseAll(commands, (each) => parseEnvelope(each, parsedBody, decider)) ?? 'malformed';
 }
 
 /** Returns one reply per command, in order. */
@@ -99,29 +99,29 @@ export function readReplyMessage({ type, format, body }: Message, decider: Decid
   return (Array.isArray(body) && parseAll(body, (each) => parseReply(each, decider))) || 'malformed';
 }
 
-interface Address extends Pick<CommandEnvelope, 'userId' | 'deadline'> {
+interface CommandMessageBody extends Pick<CommandEnvelope, 'userId' | 'deadline'> {
   readonly commands: unknown;
 }
 
-function parseAddress(body: unknown): Address | undefined {
+function parseMessageBody(body: unknown): CommandMessageBody | undefined {
   if (!isRecord(body)) return undefined;
-  const userId = parsed(body['userId'], parseUserId);
+  const userId = parseString(body['userId'], parseUserId);
   const deadline = parseDeadline(body['deadline']);
   return userId && deadline && { userId, deadline, commands: body['commands'] };
 }
 
 /** Rebuilds the envelope from validated fields, which drops any unknown ones. */
-function parseEnvelope(body: unknown, { userId, deadline }: Address, decider: Decider): CommandEnvelope | undefined {
+function parseEnvelope(body: unknown, { userId, deadline }: CommandMessageBody, decider: Decider): CommandEnvelope | undefined {
   if (!isRecord(body)) return undefined;
-  const commandId = parsed(body['commandId'], parseCommandId);
+  const commandId = parseString(body['commandId'], parseCommandId);
   const command = parseCommand(body['command'], decider);
   const { clientChose } = body;
   if (!commandId || !command || typeof clientChose !== 'boolean') return undefined;
   return { userId, commandId, clientChose, deadline, command };
 }
 
-function parseCommand(body: unknown, { entries }: Decider): Command | undefined {
-  return isRecord(body) ? entries.get(body['type'] as string)?.parse(body) : undefined;
+function parseCommand(body: unknown, { definitions }: Decider): Command | undefined {
+  return isRecord(body) ? definitions.get(body['type'] as string)?.parse(body) : undefined;
 }
 
 function parseDeadline(body: unknown): Deadline | undefined {

@@ -13,7 +13,7 @@ export const envelopeVersion = 1;
 export type UnnumberedCommit = Omit<RecordedCommit, 'commit'>;
 
 /** Returns a new commit exactly as readers will see it. Properties that are not part of the storage format are dropped. */
-export function recordedCommitOf(
+export function toRecordedCommit(
   commit: number,
   stream: StreamName,
   after: StreamHead | undefined,
@@ -36,14 +36,14 @@ function normalize(event: DomainEvent, types: EventTypes): DomainEvent {
 
 /** Leaves `reserve` bytes before the JSON, for the adapter to fill. */
 export function encodeCommit(commit: UnnumberedCommit, types: EventTypes, reserve = 0): Buffer {
-  const json = JSON.stringify(envelopeOf(commit, types));
+  const json = JSON.stringify(toEnvelope(commit, types));
   const bytes = Buffer.allocUnsafe(reserve + Buffer.byteLength(json));
   bytes.write(json, reserve);
   return bytes;
 }
 
 /** Returns the array that `encodeCommit` serializes. */
-export function envelopeOf({ stream, firstVersion, predecessor, time, metadata, events }: UnnumberedCommit, types: EventTypes): unknown[] {
+export function toEnvelope({ stream, firstVersion, predecessor, time, metadata, events }: UnnumberedCommit, types: EventTypes): unknown[] {
   const command = metadata ? [metadata.commandId, metadata.fingerprint] : null;
   return [envelopeVersion, stream, firstVersion, predecessor, time, command, events.map((event) => encodeEvent(event, types))];
 }

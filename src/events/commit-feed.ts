@@ -43,7 +43,7 @@ export function createCommitFeed({ logId, readCommits, poll, ...options }: Commi
     for (const wake of waiting) wake();
   }
 
-  function published(signal: AbortSignal): Promise<void> {
+  function waitForCommit(signal: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
       const wake = () => {
         signal.removeEventListener('abort', wake);
@@ -60,7 +60,7 @@ export function createCommitFeed({ logId, readCommits, poll, ...options }: Commi
     let next = after === 'start' ? 1 : commitAfter(after, logId, last);
     while (!signal.aborted && !closing.signal.aborted) {
       if (next > last) {
-        await (poll?.wait(signal) ?? published(signal));
+        await (poll?.wait(signal) ?? waitForCommit(signal));
         if (poll && !closing.signal.aborted) last = poll.last();
         continue;
       }

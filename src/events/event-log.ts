@@ -4,11 +4,11 @@ import type { Position } from './position.ts';
 
 // The event log is the source of truth. Read models and actor state are derived from it, and can be rebuilt from it at any time.
 //
-//   event     an immutable record of something that happened; it is never deleted
+//   event     an immutable record of something that happened; it is never changed in place
 //   commit    the events of one command, appended atomically
-//   stream    the commits of one user; its events have the versions 0, 1, 2 and so on
+//   stream    the commits of one user or system process; its events have the versions 0, 1, 2 and so on
 //   head      the last event of a stream
-//   position  the place of an event in the total order across all streams
+//   position  the location of an event in the total order across all streams
 //
 // Appends use optimistic concurrency control. The writer passes the head that it expects, and the append fails if another writer has
 // appended since. Two concurrent writers therefore cannot corrupt a stream.
@@ -71,7 +71,10 @@ export interface EventLog {
    */
   subscribe(after: Position | 'start', signal: AbortSignal): AsyncIterable<readonly RecordedCommit[]>;
 
-  /** Explains to operators why the log currently rejects appends, such as a full disk. Returns undefined while the log is writable. */
+  /**
+   * Explains to operators why the log currently rejects appends, such as a full disk. Returns undefined while the log is writable.
+   * Only adapters that can detect this implement it.
+   */
   readOnlyReason?(): Promise<string | undefined>;
 
   /**
@@ -113,7 +116,10 @@ export interface RecordedCommit extends NewCommit {
   readonly commit: number;
   readonly stream: StreamName;
   readonly firstVersion: number;
-  /** The number of the stream's previous commit, or null for its first commit. Readers use it to detect missing commits. */
+  /**
+   * The number of the stream's previous commit, or null for its first commit. If it does not match, a commit is missing and the reader must
+   * stop.
+   */
   readonly predecessor: number | null;
 }
 

@@ -61,7 +61,7 @@ export function isId(value: unknown): boolean {
 }
 
 /** Defines an event whose only field is an id. */
-export function eventAbout<Event extends { readonly type: string }>(
+export function defineIdEvent<Event extends { readonly type: string }>(
   type: Event['type'],
   field: Exclude<keyof Event, 'type'> & string,
   generation: number,
@@ -86,7 +86,7 @@ export type RunEnded = { readonly type: 'RunEnded'; readonly runId: RunId; reado
 
 /** The events that the engine itself writes. */
 export const engineEvents = {
-  CommandNoted: bareEvent<CommandNoted>('CommandNoted', 1),
+  CommandNoted: defineEmptyEvent<CommandNoted>('CommandNoted', 1),
 
   RunStarted: defineEvent<RunStarted, [RunId, string]>({
     version: 1,
@@ -111,7 +111,7 @@ export const engineEvents = {
 export type CommandNoted = { readonly type: 'CommandNoted' };
 
 /** Defines an event without fields. */
-export function bareEvent<Event extends { readonly type: string }>(type: Event['type'], generation: number) {
+export function defineEmptyEvent<Event extends { readonly type: string }>(type: Event['type'], generation: number) {
   return defineEvent<Event, []>({
     version: 1,
     generation,

@@ -60,7 +60,7 @@ export function userStreamOf(userId: UserId): StreamName {
 }
 
 /** Returns the owner of a stream, or undefined for a system stream. */
-export function userOfStream(stream: StreamName): UserId | undefined {
+export function streamOwner(stream: StreamName): UserId | undefined {
   return userStream.exec(stream)?.[1] as UserId | undefined;
 }
 

@@ -2,7 +2,7 @@ import type { Random } from '../platform/random.ts';
 import { createCommitFeed } from './commit-feed.ts';
 import { elementsFrom, takeBatch } from './batches.ts';
 import type { SizedCommit } from './batches.ts';
-import { encodeCommit, recordedCommitOf } from './codec.ts';
+import { encodeCommit, toRecordedCommit } from './codec.ts';
 import { LogUnavailable, WrongExpectedVersion, assertSameLog } from './event-log.ts';
 import { assertSize, assertWellFormed, headAfter, headsOf, buildChain, isExpected } from './stream-chain.ts';
 import type { EventLog, ExpectedVersion, NewCommit, NonEmpty, StreamHead } from './event-log.ts';
@@ -35,14 +35,14 @@ export function createMemoryLog(options: MemoryLogOptions): EventLog {
     const before = heads.get(stream);
     if (!isExpected(expected, before)) throw new WrongExpectedVersion(stream);
     const chain = buildChain(before, commits, (commit, after, index) => {
-      const recorded = recordedCommitOf(all.length + 1 + index, stream, after, commit, eventTypes);
+      const recorded = toRecordedCommit(all.length + 1 + index, stream, after, commit, eventTypes);
       const bytes = encodeCommit(recorded, eventTypes).length;
       assertSize(stream, bytes);
       return { recorded, bytes, head: headAfter(id, recorded) };
     });
     all.push(...chain);
-    const commitsOfStream = streams.get(stream);
-    if (commitsOfStream) commitsOfStream.push(...chain);
+    const streamCommits = streams.get(stream);
+    if (streamCommits) streamCommits.push(...chain);
     else streams.set(stream, [...chain]);
     heads.set(stream, chain.at(-1)!.head);
     feed.publish(chain);

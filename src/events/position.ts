@@ -23,15 +23,18 @@ export function lastPositionOf(logId: LogId, commit: { readonly commit: number; 
 
 const placesPerCommit = BigInt(limits.eventsPerCommitMax);
 
-/** Packs a position into a "place": a single number that has the same order and fits a signed 64-bit integer. SQL tables store places. */
+/**
+ * Packs a position into a single number that has the same order and fits a signed 64-bit integer. SQL tables store it in columns named
+ * `place`.
+ */
 export function packPosition(position: Position): bigint {
   return BigInt(position.commit) * placesPerCommit + BigInt(position.index);
 }
 
 /** The inverse of `packPosition`. SQL drivers return 64-bit integers as text. */
 export function unpackPosition(logId: LogId, place: bigint | string): Position {
-  const whole = BigInt(place);
-  return { logId, commit: Number(whole / placesPerCommit), index: Number(whole % placesPerCommit) };
+  const packed = BigInt(place);
+  return { logId, commit: Number(packed / placesPerCommit), index: Number(packed % placesPerCommit) };
 }
 
 // version (1) | log id (16) | commit (8) | index (2) | CRC-32 of the preceding bytes (4); big-endian
@@ -69,19 +72,19 @@ export function parsePosition(text: string): Position | undefined {
   return { logId, commit, index };
 }
 
-const numberOfStart = 10n ** 17n;
+const numericIdOffset = 10n ** 17n;
 
 /**
  * Derives a numeric id from a position, for URLs and for clients that support only numeric ids. It always has 18 digits, so numeric and
  * string order agree. It is a string because a JavaScript number would lose the last digits.
  */
 export function toNumericId(position: Position): string {
-  return (numberOfStart + packPosition(position)).toString();
+  return (numericIdOffset + packPosition(position)).toString();
 }
 
 /** The inverse of `toNumericId`. Returns undefined for invalid input. */
 export function parseNumericId(logId: LogId, text: string): Position | undefined {
-  return /^[1-9]\d{17}$/.test(text) ? unpackPosition(logId, BigInt(text) - numberOfStart) : undefined;
+  return /^[1-9]\d{17}$/.test(text) ? unpackPosition(logId, BigInt(text) - numericIdOffset) : undefined;
 }
 
 /** Like `packPosition`, but avoids BigInt for bulk processing. Exact below 8 * 10^12 commits. */
@@ -89,7 +92,7 @@ export function packEventPosition(commit: number, index: number): number {
   return commit * limits.eventsPerCommitMax + index;
 }
 
-/** Returns a position's place as an SQL parameter. */
+/** Packs a position for use as an SQL parameter. */
 export function positionParameter(position: Position): string {
   return packPosition(position).toString();
 }
@@ -98,7 +101,7 @@ export function positionOrNull(logId: LogId, place: string | null): Position | n
   return place === null ? null : unpackPosition(logId, place);
 }
 
-/** Returns the commit number of a place. */
-export function commitOfPlace(place: string): number {
+/** Returns the commit number of a packed position. */
+export function unpackCommitNumber(place: string): number {
   return Number(BigInt(place) / BigInt(limits.eventsPerCommitMax));
 }

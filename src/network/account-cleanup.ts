@@ -68,7 +68,7 @@ function toUndoEvent({ type, about, author_id: authorId }: UndoRow): UserEvent {
 export function accountCleanup(tables: readonly Table[]): CleanUp {
   const pendingDeletions = `from schema.absences where state = 'leaving'`;
   return {
-    after: 'AccountDeleted',
+    trigger: 'AccountDeleted',
 
     isNeeded: async (session, schema) => (await session.query({ text: inSchema(`select ${pendingDeletions} limit 1`, schema) })).length > 0,
 

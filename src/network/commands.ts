@@ -1,7 +1,7 @@
 import { checkAccountStatus } from './identity/accounts/commands.ts';
 import { enforceRateLimits } from './instance/rate-limits/commands.ts';
 import type { ActorState } from '../actors/decider.ts';
-import { deciderOf } from '../actors/decider.ts';
+import { createDecider } from '../actors/decider.ts';
 import { features } from './registry.ts';
 import type { DeclaredConcern } from './model/feature.ts';
 
@@ -11,4 +11,4 @@ const concerns = features.flatMap(({ commands = [] }) => commands);
 export type UserState = ActorState & UnionToIntersection<DeclaredConcern['initial']>;
 type UnionToIntersection<Union> = (Union extends unknown ? (each: Union) => void : never) extends (all: infer All) => void ? All : never;
 
-export const decider = deciderOf<UserState>(concerns.map(enforceRateLimits), checkAccountStatus);
+export const decider = createDecider<UserState>(concerns.map(enforceRateLimits), checkAccountStatus);

@@ -30,7 +30,8 @@ export async function startMetrics({ host, metricsPort: port }: Config, node: Me
 async function declareSeries({ metrics, roles, decider, projections }: MeasuredNode): Promise<void> {
   const { commands, graphqlErrors, logInAttempts, projectedEvents } = metrics;
   if (roles.includes('actors')) {
-    for (const type of decider.entries.keys()) for (const outcome of ['accepted', 'rejected']) commands.inc({ command: type, outcome }, 0);
+    for (const type of decider.definitions.keys())
+      for (const outcome of ['accepted', 'rejected']) commands.inc({ command: type, outcome }, 0);
   }
   if (roles.includes('projections')) for (const { name: projection } of projections) projectedEvents.inc({ projection }, 0);
   if (!roles.includes('gateway')) return;

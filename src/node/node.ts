@@ -125,7 +125,15 @@ export async function startNode(application: Application, config: Config, option
   const describe = () => actors ?? { activeActors: 0, commandsCompleted: 0 };
   const membership = await joinCluster(
     application,
-    { node: { id, name: config.name, pid: process.pid, roles, startedAt }, transport, space, clock, logger, metrics, describe },
+    {
+      node: { id, name: config.name, pid: process.pid, roles, startedAt },
+      transport,
+      space,
+      clock,
+      logger,
+      metrics,
+      getActorStats: describe,
+    },
     stack,
   );
   const ports = {

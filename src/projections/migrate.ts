@@ -42,7 +42,7 @@ const sessionApps: StateTableSql = {
 export async function migrate(database: Database, stateMigrations: readonly StateTableSql[] = []): Promise<void> {
   const migrations = await readMigrations();
   // Disable timeouts, because indexing a large table can take a long time.
-  await database.transaction({ unlimited: true }, async (db) => {
+  await database.transaction({ noTimeout: true }, async (db) => {
     await db.query({ text: 'select pg_advisory_xact_lock($1)', values: [advisoryLock] });
     await db.query({ text: 'create schema if not exists starling' });
     await db.query({

@@ -49,7 +49,7 @@ export async function assertOwnsSchemas(db: Queryable, live: SchemaName): Promis
 }
 
 export interface MissingPrivilege {
-  /** As SCHEMA.TABLE. */
+  /** The qualified name, as `schema.table`. */
   readonly table: string;
   readonly owner: string;
   readonly role: string;

@@ -11,9 +11,9 @@ import type { SchemaName } from './projection.ts';
 
 /** Defines which entries belong to a list. */
 export interface List {
-  /** Names its prepared statements. */
+  /** The name prefix of the list's prepared statements. */
   readonly name: string;
-  /** The live schema of its projection. */
+  /** The live schema of the projection that the list reads from. */
   readonly schema: SchemaName;
   /** Returns the SQL for the entries that match a condition on `place`. The condition may end with ORDER BY and LIMIT. */
   readonly entries: (condition: string) => string;
@@ -75,13 +75,13 @@ export async function readPage<Found extends object, Row>(
   const found = await db.query<Found & PageColumns>({
     name: `${list.name} ${sql.variant}`,
     text: `
-      with ${list.with ?? ''} page as materialized (${entriesOfPage(list, sql)})
+      with ${list.with ?? ''} page as materialized (${pageEntriesSql(list, sql)})
       select ${pageColumns(list, range)}, rows.*
       from (values (1)) as always left join (select ${rows.columns} from page ${rows.from}) rows on true
       order by rows.place ${sql.order}`,
     values: [...sql.bounds, ...values],
   });
-  return pageOf(logId, rows, range, found);
+  return toPage(logId, rows, range, found);
 }
 
 /**
@@ -105,16 +105,16 @@ export async function readPages<Found extends object, Row>(
     text: `
       select owner.number, ${pageColumns(list, range)}, rows.*
       from unnest($3::uuid[]) with ordinality as owner (id, number)
-      left join lateral (select ${rows.columns} from (${entriesOfPage(list, sql)}) ${rows.from}) rows on true
+      left join lateral (select ${rows.columns} from (${pageEntriesSql(list, sql)}) ${rows.from}) rows on true
       order by owner.number, rows.place ${sql.order}`,
     values: [...sql.bounds, plainArray(owners), ...values],
   });
   const byOwner = owners.map((): (Found & PageColumns)[] => []);
   for (const columns of found) byOwner[Number(columns.number) - 1]!.push(columns);
-  return byOwner.map((columns) => pageOf(logId, rows, range, columns));
+  return byOwner.map((columns) => toPage(logId, rows, range, columns));
 }
 
-function entriesOfPage(list: List, sql: RangeSql): string {
+function pageEntriesSql(list: List, sql: RangeSql): string {
   return list.page?.(sql) ?? list.entries(sql.condition);
 }
 
@@ -133,7 +133,7 @@ function pageColumns({ schema, entries }: List, { take, after, before }: PageRan
     ${beyond ? `exists (${entries(beyond)})` : 'false'} as outside`;
 }
 
-function pageOf<Found extends object, Row>(
+function toPage<Found extends object, Row>(
   logId: LogId,
   { toRow }: Rows<Found, Row>,
   { take, count }: PageRange,

@@ -2,7 +2,7 @@ import type { RecordedCommit } from '../events/event-log.ts';
 import type { EventType } from '../events/event-types.ts';
 import type { Queryable } from './postgres/database.ts';
 
-/** The schema that a projection writes to: the live one, the shadow that a replay builds, or the one kept for a roll-back. */
+/** The schema that a projection writes to: the live one, the shadow that a replay builds, or the one kept for a rollback. */
 export type SchemaName = string;
 export type ProjectionName = string;
 
@@ -17,10 +17,10 @@ export interface Projection {
   /** The schemas of earlier versions. They are dropped once every node in the cluster runs this version. */
   readonly formerSchemas?: readonly SchemaName[];
   /**
-   * The pause after each batch. The default is too short for users to notice. `unawaited` applies while no request is waiting for this
+   * The pause after each batch. The default is too short for users to notice. `withoutWaiters` applies while no request is waiting for this
    * projection.
    */
-  readonly pauseMs?: { readonly min: number; readonly max: number; readonly unawaited?: number };
+  readonly pauseMs?: { readonly min: number; readonly max: number; readonly withoutWaiters?: number };
   /** Increment this whenever the tables or their meaning change. Tables of a different version are neither compared nor written. */
   readonly version: number;
   readonly tables: readonly TableSql[];
@@ -33,7 +33,7 @@ export interface Projection {
 
 /** Long-running work triggered by an event. It runs in small steps between batches. */
 export interface CleanUp {
-  readonly after: EventType;
+  readonly trigger: EventType;
   isNeeded(db: Queryable, schema: SchemaName): Promise<boolean>;
   /** Returns false when there was nothing to do. */
   step(db: Queryable, schema: SchemaName): Promise<boolean>;

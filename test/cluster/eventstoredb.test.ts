@@ -18,7 +18,7 @@ import { watchLeaks } from '../support/leaks.ts';
 import { createManualClock } from '../support/manual-clock.ts';
 import { eventually } from '../support/wait-for.ts';
 import { responseTimeoutMs, concurrentAppendsMax, idleMs } from '../../src/events/eventstoredb/client.ts';
-import { backOffMinMs } from '../../src/events/eventstoredb/subscription.ts';
+import { backoffMsMin } from '../../src/events/eventstoredb/subscription.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { expectTiming } from '../support/timing.ts';
 
@@ -287,7 +287,7 @@ describe('a subscription to EventStoreDB', () => {
     await triggerWatchdog(clock);
     await eventually(() => double.openReads === 0, 'the stalled subscription is closed');
     double.silentSubscriptions = false;
-    await clock.advance(backOffMinMs);
+    await clock.advance(backoffMsMin);
     await eventually(() => seen.length === 2, 'the new subscription delivers the commit');
     expect(subscriptions()).toBe(2);
   });

@@ -22,7 +22,7 @@ import { forgeLog } from '../support/forged-log.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { createWriter, postIdOf } from '../integration/projections/writer.ts';
-import type { CopiedLog } from '../../src/events/copy/log-import.ts';
+import type { SourceLog } from '../../src/events/copy/log-import.ts';
 import { eventTypes } from '../../src/network/events.ts';
 
 const ports = { random: systemRandom, logger: silentLogger };
@@ -441,7 +441,7 @@ describe('a comparison of two logs', () => {
   });
 });
 
-function identityOf({ id, namespace }: EventLog): Omit<CopiedLog, 'dense'> {
+function identityOf({ id, namespace }: EventLog): Omit<SourceLog, 'dense'> {
   return { id, namespace };
 }
 

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { Command, CommandFormats } from '../../src/actors/decider.ts';
-import { clocksOf } from '../../src/actors/deadline.ts';
+import { readClocks } from '../../src/actors/deadline.ts';
 import { commandMessage, newestFormat } from '../../src/actors/messages.ts';
 import { startActorHost } from '../../src/actors/runtime/host.ts';
 import type { ActorHost } from '../../src/actors/runtime/host.ts';
@@ -67,7 +67,7 @@ async function startCluster() {
       transport,
       node: { id, roles: ['gateway', 'actors'], startedAt: systemClock.now() },
       understands,
-      describe: () => host ?? { activeActors: 0, commandsCompleted: 0 },
+      getActorStats: () => host ?? { activeActors: 0, commandsCompleted: 0 },
     });
     const actors = await startActorHost({ ...ports, transport, membership, log, snapshots: createMemorySnapshots() });
     host = actors;
@@ -181,7 +181,7 @@ test('a node rejects and counts unsupported messages, and keeps working', async 
   const { start, userOf, registerCommand, nameOn } = await startCluster();
   const node = await start('a');
   const name = nameOn(node);
-  const { monotonicMs, wallMs } = clocksOf(systemClock);
+  const { monotonicMs, wallMs } = readClocks(systemClock);
   const envelope = {
     userId: userOf(name),
     commandId: newCommandId(systemRandom),

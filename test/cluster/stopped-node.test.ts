@@ -40,7 +40,7 @@ async function startNodes() {
     transport,
     node: { id: 'test', roles: ['gateway'], startedAt: systemClock.now() },
     understands: { events: newestGeneration(eventTypes), messages: newestFormat(decider.formats) },
-    describe: () => ({ activeActors: 0, commandsCompleted: 0 }),
+    getActorStats: () => ({ activeActors: 0, commandsCompleted: 0 }),
   });
   onTestFinished(() => membership.stop());
   const nodes = await Promise.all(

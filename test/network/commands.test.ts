@@ -1,6 +1,6 @@
 import { fc } from '../support/fast-check.ts';
 import { describe, expect, test } from 'vitest';
-import { entryOf } from '../../src/actors/decider.ts';
+import { definitionOf } from '../../src/actors/decider.ts';
 import type { Command } from '../../src/actors/decider.ts';
 import type { UserState } from '../../src/network/commands.ts';
 import type { UserEvent } from '../../src/events/event-types.ts';
@@ -56,7 +56,7 @@ describe('properties of the decider', () => {
   test('commands with different conflict keys do not affect each other', () => {
     fc.assert(
       fc.property(commands, command, command, (history, one, other) => {
-        const keys = [one, other].map((each) => entryOf(each, decider).conflictKey(each));
+        const keys = [one, other].map((each) => definitionOf(each, decider).conflictKey(each));
         fc.pre(keys[0] !== keys[1] && !keys.includes(undefined));
         let state = decider.initial(ann);
         for (const earlier of history) ({ state } = execute(state, earlier));

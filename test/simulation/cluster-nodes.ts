@@ -52,7 +52,7 @@ export function createNodes(ports: {
       ...shared,
       node: { id, roles: [role], startedAt: machine.clock.now() },
       understands: { events: newestGeneration(eventTypes), messages: newestFormat(decider.formats) },
-      describe: () => load() ?? { activeActors: 0, commandsCompleted: 0 },
+      getActorStats: () => load() ?? { activeActors: 0, commandsCompleted: 0 },
     });
     return { machine, id, shared, membership };
   }

@@ -1,4 +1,4 @@
-import { clocksOf } from '../../src/actors/deadline.ts';
+import { readClocks } from '../../src/actors/deadline.ts';
 import { newestFormat } from '../../src/actors/messages.ts';
 import type { Membership } from '../../src/actors/cluster/members.ts';
 import type { Clock } from '../../src/platform/clock.ts';
@@ -14,19 +14,19 @@ export function fixedMembership(clock: Clock, nodeId = 'only'): Membership {
     nodeId,
     members: () => [],
     ownerOf() {
-      const { monotonicMs, wallMs } = clocksOf(clock);
+      const { monotonicMs, wallMs } = readClocks(clock);
       return serves ? { id: nodeId, clockOffset: { monotonicMs: 0, wallMs: wallMs - monotonicMs } } : undefined;
     },
     owns: () => serves,
     isPartitioned: () => false,
     isReachable: () => true,
-    lossesOf: () => 0,
+    disconnectCount: () => 0,
     supportedVersions: () => ({ events: newestGeneration(eventTypes), messages: newestFormat(decider.formats) }),
     onChange: () => () => {},
     nextChange: () => never,
     settled: () => Promise.resolve(),
     serve() {},
-    joinRun() {},
+    setRun() {},
     leave() {
       serves = false;
     },

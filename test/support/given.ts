@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import type { Command, Rejection } from '../../src/actors/decider.ts';
 import type { Deadline } from '../../src/actors/deadline.ts';
-import { clocksOf } from '../../src/actors/deadline.ts';
+import { readClocks } from '../../src/actors/deadline.ts';
 import type { Clock } from '../../src/platform/clock.ts';
 import type { UserEvent } from '../../src/events/event-types.ts';
 import type { Handle } from '../../src/platform/handle.ts';
@@ -20,7 +20,7 @@ export const registerAnn: Command = { type: 'RegisterUser', handle: 'ann' as Han
 
 /** Returns a deadline `ms` from now on the given clock. */
 export function deadlineIn(clock: Clock, ms: number): Deadline {
-  const { monotonicMs, wallMs } = clocksOf(clock);
+  const { monotonicMs, wallMs } = readClocks(clock);
   return { monotonicMs: monotonicMs + ms, wallMs: wallMs + ms };
 }
 

@@ -1,7 +1,7 @@
 import { connect, headers } from 'nats';
 import { natsStreamOf, subjectOf } from '../../src/events/jetstream/message.ts';
 import type { StreamName } from '../../src/events/ids.ts';
-import { neverLast } from '../../src/events/jetstream/fence.ts';
+import { impossibleLastSequence } from '../../src/events/jetstream/fence.ts';
 import { eventually } from './wait-for.ts';
 
 /**
@@ -28,7 +28,7 @@ export async function startLeaderProbe(servers: readonly string[], space: string
   const connection = await connect({ servers: [...servers], maxReconnectAttempts: -1, reconnectTimeWait: 100, ...timeouts });
   const manager = await connection.jetstreamManager();
   const fence = headers();
-  fence.set('Nats-Expected-Last-Subject-Sequence', String(neverLast));
+  fence.set('Nats-Expected-Last-Subject-Sequence', String(impossibleLastSequence));
   const subject = subjectOf(space, 'nobody' as StreamName);
   let stopping = false;
   let longest = 0;

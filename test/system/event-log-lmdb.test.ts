@@ -18,7 +18,7 @@ import { systemRandom } from '../../src/platform/random.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { mainThreadCommitsMin } from '../../src/events/lmdb/journal/write-thread.ts';
-import { streamHeadsHeldMax } from '../../src/events/lmdb/stream-heads.ts';
+import { bufferedHeadsMax } from '../../src/events/lmdb/stream-heads.ts';
 import { eventTypes } from '../../src/network/events.ts';
 
 const run = promisify(execFile);
@@ -138,7 +138,7 @@ describe('durability of the LMDB log', () => {
     const copy = await tempDir('log');
     const log = await openAt(directory);
     // Exceed the in-memory limit, so that some stream heads are on disk, some are being written, and some are only in memory.
-    const names = Array.from({ length: streamHeadsHeldMax + 3_000 }, (_, number) => `stream-${number}` as StreamName);
+    const names = Array.from({ length: bufferedHeadsMax + 3_000 }, (_, number) => `stream-${number}` as StreamName);
     const heads = await Promise.all(names.map((name) => log.append(name, 'no-stream', commitOf('x'))));
     // A copy of the running log simulates a crash.
     await log.backup(join(copy, logFileName));

@@ -18,7 +18,7 @@ export async function joinRun(ports: Ports): Promise<{ stop(): Promise<void> }> 
   const stopping = new AbortController();
   let run = await tryToBegin(ports);
 
-  async function beginLater(): Promise<void> {
+  async function retryBegin(): Promise<void> {
     while (run === undefined) {
       await clock.sleep(runRetryMs, stopping.signal);
       if (stopping.signal.aborted) return;
@@ -26,7 +26,7 @@ export async function joinRun(ports: Ports): Promise<{ stop(): Promise<void> }> 
     }
   }
 
-  const beginning = beginLater().catch((error: unknown) =>
+  const beginning = retryBegin().catch((error: unknown) =>
     logger.error({ err: error }, 'cannot start a run; events will count toward the previous run'),
   );
   return {

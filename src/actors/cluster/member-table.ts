@@ -58,7 +58,7 @@ export class MemberTable {
   }
 
   /** Distributes the shards across the nodes that accept commands. */
-  place(selfAcceptsCommands: boolean): void {
+  assignShards(selfAcceptsCommands: boolean): void {
     const serving = [...this.#others.values()].filter(({ heartbeat }) => acceptsCommands(heartbeat)).map(({ id }) => id);
     if (selfAcceptsCommands) serving.push(this.#self.id);
     const placedOn = serving.toSorted().join(' ');
@@ -68,14 +68,14 @@ export class MemberTable {
   }
 
   /** Describes a node for display. `lastSeenAt` is in milliseconds since the epoch, on this node's clock. */
-  memberOf({ seq: _seq, clocks: _clocks, ...rest }: Heartbeat, lastSeenAt: number): Member {
+  toMember({ seq: _seq, clocks: _clocks, ...rest }: Heartbeat, lastSeenAt: number): Member {
     return { ...rest, lastSeenAt, shards: this.#owners.flatMap((owner, shard) => (owner?.id === rest.id ? [shard] : [])) };
   }
 
   /** Describes all other nodes, given this node's current clock readings. */
   others(now: Deadline): readonly Member[] {
     return [...this.#others.values()].map(({ heartbeat, receivedAt }) =>
-      this.memberOf(heartbeat, now.wallMs - Math.round(now.monotonicMs - receivedAt)),
+      this.toMember(heartbeat, now.wallMs - Math.round(now.monotonicMs - receivedAt)),
     );
   }
 

@@ -33,7 +33,7 @@ export interface Membership {
    * Returns another node's last reported disconnect count. When it increases, earlier requests to that node will get no reply.
    * It is always 0 for this node, whose transport fails its own pending requests on a disconnect.
    */
-  lossesOf(nodeId: string): number;
+  disconnectCount(nodeId: string): number;
   /**
    * Returns the newest versions that every node supports. While this node's view may be incomplete, returns the oldest released versions.
    */
@@ -46,8 +46,8 @@ export interface Membership {
   settled(): Promise<void>;
   /** Starts accepting commands for this node's shards. */
   serve(): void;
-  /** Sets the run that this node belongs to, and broadcasts it immediately. */
-  joinRun(run: RunId | null): void;
+  /** Sets the run that this node belongs to, or null for none, and broadcasts it immediately. */
+  setRun(run: RunId | null): void;
   /** Announces that this node no longer accepts commands. */
   leave(): void;
   /** Sends a final heartbeat and leaves the cluster. */

@@ -6,7 +6,7 @@ import type { Metrics } from '../../platform/metrics.ts';
 import { createLogLimiter } from '../../platform/log-limiter.ts';
 import { membersSubject } from '../../transport/subjects.ts';
 import type { Message, Transport } from '../../transport/transport.ts';
-import { clocksOf } from '../deadline.ts';
+import { readClocks } from '../deadline.ts';
 import { oldestFormat } from '../messages.ts';
 import type { Deadline } from '../deadline.ts';
 import { heartbeatMessage, parseHeartbeat, acceptsCommands } from './heartbeat.ts';
@@ -65,12 +65,12 @@ export async function startMembership(ports: MembershipPorts): Promise<Membershi
   let stopping: Promise<void> | undefined;
   return {
     nodeId: node.id,
-    members: () => [table.memberOf(own.heartbeat(), clock.now()), ...table.others(clocksOf(clock))],
+    members: () => [table.toMember(own.heartbeat(), clock.now()), ...table.others(readClocks(clock))],
     ownerOf: (shard) => table.ownerOf(shard),
     owns: (shard) => table.ownerOf(shard) === cluster.self && !own.isEchoOverdue,
     isPartitioned: () => own.isEchoOverdue,
     isReachable: (id) => id === node.id || table.get(id)?.deaf === false,
-    lossesOf: (id) => table.get(id)?.losses ?? 0,
+    disconnectCount: (id) => table.get(id)?.losses ?? 0,
     // With the local transport, there are no other nodes to miss.
     supportedVersions: () => (transport.name !== 'local' && cluster.mayMissNodes() ? oldest : table.supportedVersions(ports.understands)),
     onChange(listener) {
@@ -80,7 +80,7 @@ export async function startMembership(ports: MembershipPorts): Promise<Membershi
     nextChange: () => cluster.change.signal,
     settled: () => clock.sleep(membersSettleMs),
     serve: () => cluster.enter('serving'),
-    joinRun(run) {
+    setRun(run) {
       own.run = run;
       cluster.broadcast();
     },
@@ -115,7 +115,7 @@ class Cluster {
   constructor(ports: MembershipPorts) {
     this.#ports = ports;
     this.#limitLog = createLogLimiter(ports.clock);
-    this.self = { id: ports.node.id, clockOffset: this.#clockOffsetOf(clocksOf(ports.clock)) };
+    this.self = { id: ports.node.id, clockOffset: this.#clockOffsetOf(readClocks(ports.clock)) };
     this.own = new OwnState(ports);
     this.table = new MemberTable(this.self);
   }
@@ -133,7 +133,7 @@ class Cluster {
   broadcast(): void {
     const { clock, transport, space } = this.#ports;
     this.lastBroadcastAt = clock.monotonicMs();
-    this.self.clockOffset = this.#clockOffsetOf(clocksOf(clock));
+    this.self.clockOffset = this.#clockOffsetOf(readClocks(clock));
     transport.publish(membersSubject(space), heartbeatMessage(this.own.nextHeartbeat()));
   }
 
@@ -197,7 +197,7 @@ class Cluster {
 
   #changed(): void {
     const { roles } = this.#ports.node;
-    this.table.place(acceptsCommands({ roles, phase: this.own.phase, deaf: this.own.isDeaf }));
+    this.table.assignShards(acceptsCommands({ roles, phase: this.own.phase, deaf: this.own.isDeaf }));
     const before = this.change;
     this.change = newChange();
     before.abort();

@@ -1,7 +1,7 @@
 import type { Clock } from '../../platform/clock.ts';
 import type { RunId } from '../../events/ids.ts';
 import { limits } from '../../config/limits.ts';
-import { clocksOf } from '../deadline.ts';
+import { readClocks } from '../deadline.ts';
 import type { Generations, Heartbeat, Phase } from './heartbeat.ts';
 import type { Load } from './members.ts';
 
@@ -17,7 +17,7 @@ export interface OwnStatePorts {
   readonly understands: Generations;
   readonly clock: Clock;
   readonly transport: { losses(): number };
-  describe(): Load;
+  getActorStats(): Load;
 }
 
 /** The minimum window for measuring the command rate. */
@@ -51,7 +51,7 @@ export class OwnState {
 
   heartbeat(): Heartbeat {
     const { node, clock, transport, understands } = this.#ports;
-    const { activeActors, commandsCompleted } = this.#ports.describe();
+    const { activeActors, commandsCompleted } = this.#ports.getActorStats();
     const now = clock.monotonicMs();
     if (now - this.#load.at >= rateWindowMs) {
       const perSecond = ((commandsCompleted - this.#load.completed) * 1000) / (now - this.#load.at);
@@ -59,7 +59,7 @@ export class OwnState {
     }
     const load = { activeActors, commandsPerSecond: this.#load.perSecond };
     const { phase, run, isDeaf: deaf } = this;
-    return { ...node, seq: this.#seq, phase, deaf, losses: transport.losses(), clocks: clocksOf(clock), understands, run, ...load };
+    return { ...node, seq: this.#seq, phase, deaf, losses: transport.losses(), clocks: readClocks(clock), understands, run, ...load };
   }
 
   nextHeartbeat(): Heartbeat {

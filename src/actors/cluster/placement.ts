@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { shardCount } from '../../transport/subjects.ts';
 
-const bytesOfWeight = 4;
+const weightBytes = 4;
 
 /**
  * Returns the owner of each shard, or an empty array if there are no nodes.
@@ -27,8 +27,8 @@ export function placeShards(nodeIds: readonly string[]): readonly string[] {
 
 /** Returns a deterministic pseudorandom weight for each shard. */
 function weightsOf(nodeId: string): Uint32Array {
-  const bytes = createHash('shake256', { outputLength: shardCount * bytesOfWeight })
+  const bytes = createHash('shake256', { outputLength: shardCount * weightBytes })
     .update(nodeId)
     .digest();
-  return Uint32Array.from({ length: shardCount }, (_, shard) => bytes.readUInt32LE(shard * bytesOfWeight));
+  return Uint32Array.from({ length: shardCount }, (_, shard) => bytes.readUInt32LE(shard * weightBytes));
 }

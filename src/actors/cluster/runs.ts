@@ -13,7 +13,7 @@ const attemptsMax = 5;
 export interface Run {
   readonly id: RunId;
   /** False if this node joined a run that another node started. */
-  readonly begun: boolean;
+  readonly startedByThisNode: boolean;
 }
 
 interface RunsState {
@@ -36,35 +36,36 @@ export async function beginRun(ports: {
   const { membership } = ports;
   const id = newRunId(ports.clock, ports.random);
   // Announce the run before appending it, so that a node that finds it in the log does not consider it abandoned.
-  membership.joinRun(id);
+  membership.setRun(id);
   const run = await begin(id, ports);
-  if (!run.begun) membership.joinRun(run.id);
+  if (!run.startedByThisNode) membership.setRun(run.id);
   return run;
 }
 
 async function begin(id: RunId, ports: Parameters<typeof beginRun>[0]): Promise<Run> {
   const { log, clock, label, membership } = ports;
   const started: RunEvent = { type: 'RunStarted', runId: id, label };
-  let before: RunId | undefined;
+  let previousRunId: RunId | undefined;
 
   for (let attempts = 0; attempts < attemptsMax; attempts++) {
     const current = await readRunsState(log);
-    if (current.open?.id === id) return { id, begun: true };
+    if (current.open?.id === id) return { id, startedByThisNode: true };
     // A run that was opened since the previous attempt belongs to the node that won the race.
-    const lostRace = attempts > 0 && current.open?.id !== before;
-    if (current.open && (lostRace || hasOtherMembers(current.open.id, membership))) return { id: current.open.id, begun: false };
-    before = current.open?.id;
+    const lostRace = attempts > 0 && current.open?.id !== previousRunId;
+    if (current.open && (lostRace || hasOtherMembers(current.open.id, membership)))
+      return { id: current.open.id, startedByThisNode: false };
+    previousRunId = current.open?.id;
     const time = clock.now();
     if (current.open === undefined) {
-      if (await tryAppend(log, current, { time, events: [started] })) return { id, begun: true };
+      if (await tryAppend(log, current, { time, events: [started] })) return { id, startedByThisNode: true };
     } else {
       // A fast clock may have given the last event, or the start of the run, a time in the future.
       const endedAt = Math.min(time, Math.max(current.open.startedAt, (await log.tail())?.time ?? 0));
       const end: RunEvent = { type: 'RunEnded', runId: current.open.id, endedAt };
-      if (await tryAppend(log, current, { time, events: [end, started] })) return { id, begun: true };
+      if (await tryAppend(log, current, { time, events: [end, started] })) return { id, startedByThisNode: true };
     }
   }
-  throw new AppendOutcomeUnknown('cannot start the run: other writers appended first on every attempt');
+  throw new AppendOutcomeUnknown('cannot start the run: every append conflicted or had an unknown outcome');
 }
 
 /** Ends a run, unless other nodes still belong to it or it has already ended. */
@@ -75,7 +76,7 @@ export async function endRun(ports: {
   membership: Pick<Membership, 'nodeId' | 'members' | 'joinRun'>;
 }): Promise<void> {
   const { log, clock, run, membership } = ports;
-  membership.joinRun(null);
+  membership.setRun(null);
   if (hasOtherMembers(run, membership)) return;
   for (let attempts = 0; attempts < attemptsMax; attempts++) {
     const current = await readRunsState(log);
@@ -83,7 +84,7 @@ export async function endRun(ports: {
     const time = clock.now();
     if (await tryAppend(log, current, { time, events: [{ type: 'RunEnded', runId: run, endedAt: time }] })) return;
   }
-  throw new AppendOutcomeUnknown('cannot end the run: other writers appended first on every attempt');
+  throw new AppendOutcomeUnknown('cannot end the run: every append conflicted or had an unknown outcome');
 }
 
 function hasOtherMembers(run: RunId, membership: Pick<Membership, 'nodeId' | 'members'>): boolean {

@@ -2,7 +2,7 @@ import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
 import { membersSubject } from '../../transport/subjects.ts';
 import type { Transport } from '../../transport/transport.ts';
-import { clocksOf } from '../deadline.ts';
+import { readClocks } from '../deadline.ts';
 import { parseHeartbeat } from './heartbeat.ts';
 import { MemberTable } from './member-table.ts';
 import type { Member } from './members.ts';
@@ -12,13 +12,13 @@ export async function watchMembers(
   { transport, space, clock }: { readonly transport: Transport; readonly space: string; readonly clock: Clock },
   signal: AbortSignal,
 ): Promise<readonly Member[]> {
-  const table = new MemberTable({ id: 'only listens', clockOffset: clocksOf(clock) });
+  const table = new MemberTable({ id: 'only listens', clockOffset: readClocks(clock) });
   const stop = await transport.subscribe(membersSubject(space), (message) => {
     const heartbeat = parseHeartbeat(message);
     if (heartbeat !== undefined) table.receive(heartbeat, heartbeat.clocks, clock.monotonicMs());
   });
   await clock.sleep(limits.memberSilentMs, signal);
   await stop();
-  table.place(false);
-  return table.others(clocksOf(clock)).toSorted((a, b) => a.startedAt - b.startedAt);
+  table.assignShards(false);
+  return table.others(readClocks(clock)).toSorted((a, b) => a.startedAt - b.startedAt);
 }

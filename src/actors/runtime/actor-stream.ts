@@ -6,7 +6,7 @@ import type { StreamName, UserId } from '../../events/ids.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { userStreamOf } from '../../events/ids.ts';
 import type { Decider } from '../decider.ts';
-import { versionOf, apply } from './cached-stream.ts';
+import { versionOf, applyCommit } from './cached-stream.ts';
 import type { CachedStream } from './cached-stream.ts';
 
 export interface ActorStreamPorts {
@@ -16,7 +16,7 @@ export interface ActorStreamPorts {
   /** Loads a user's state from the log. If `known` is given, reads only the commits after it. */
   readonly recover: (userId: UserId, known?: CachedStream) => Promise<CachedStream>;
   /** Called after every append and recovery. */
-  readonly saveSnapshotIfDue: (memory: CachedStream) => void;
+  readonly saveSnapshotIfDue: (cached: CachedStream) => void;
   readonly observeAppend: (seconds: number) => void;
 }
 
@@ -24,7 +24,7 @@ export interface ActorStreamPorts {
 export class ActorStream {
   readonly #userId: UserId;
   readonly #ports: ActorStreamPorts;
-  #memory: CachedStream | undefined;
+  #cached: CachedStream | undefined;
   /** `stale`: the stream may have newer commits. `refreshed`: they have been read, but the log has not yet confirmed the new head. */
   #freshness: 'current' | 'stale' | 'refreshed' = 'current';
 
@@ -39,13 +39,13 @@ export class ActorStream {
 
   /** Returns the cached state, after loading or refreshing it if necessary. */
   async load(): Promise<CachedStream> {
-    const known = this.#memory;
+    const known = this.#cached;
     if (known !== undefined && this.#freshness !== 'stale') return known;
-    const memory = await this.#ports.recover(this.#userId, known);
-    this.#memory = memory;
+    const cached = await this.#ports.recover(this.#userId, known);
+    this.#cached = cached;
     this.#freshness = known === undefined ? 'current' : 'refreshed';
-    this.#ports.saveSnapshotIfDue(memory);
-    return memory;
+    this.#ports.saveSnapshotIfDue(cached);
+    return cached;
   }
 
   /**
@@ -59,37 +59,37 @@ export class ActorStream {
   }
 
   clear(): void {
-    this.#memory = undefined;
+    this.#cached = undefined;
     this.#freshness = 'current';
   }
 
   /** Appends the commits atomically and applies them to the cached state. Log errors propagate to the caller. */
-  async append(memory: CachedStream, commits: NonEmpty<CommandCommit>): Promise<NonEmpty<StreamHead>> {
+  async append(cached: CachedStream, commits: NonEmpty<CommandCommit>): Promise<NonEmpty<StreamHead>> {
     const { log, decider, clock, observeAppend, saveSnapshotIfDue } = this.#ports;
     const [first, ...others] = commits;
     const startedAt = clock.monotonicMs();
     const heads: NonEmpty<StreamHead> =
       others.length === 0 || log.appendAll === undefined
-        ? [await log.append(this.name, memory.head, first.commit)]
-        : await log.appendAll(this.name, memory.head, [first.commit, ...others.map(({ commit }) => commit)]);
+        ? [await log.append(this.name, cached.head, first.commit)]
+        : await log.appendAll(this.name, cached.head, [first.commit, ...others.map(({ commit }) => commit)]);
     observeAppend((clock.monotonicMs() - startedAt) / 1000);
     for (const [index, { commit, idHash }] of commits.entries()) {
       const head = heads[index];
       assert(
-        head?.version === versionOf(memory.head) + commit.events.length,
+        head?.version === versionOf(cached.head) + commit.events.length,
         `${this.name}: the log returned the unexpected version ${head?.version}`,
       );
-      apply(memory, commit, head, idHash, decider);
+      applyCommit(cached, commit, head, idHash, decider);
     }
     this.#freshness = 'current';
-    saveSnapshotIfDue(memory);
+    saveSnapshotIfDue(cached);
     return heads;
   }
 
   /** Confirms that the cached state is current. @throws {WrongExpectedVersion} if the stream has newer commits. Log errors propagate. */
-  async confirmHead(memory: CachedStream): Promise<void> {
+  async confirmHead(cached: CachedStream): Promise<void> {
     const head = await this.#ports.log.head(this.name);
-    if (!isExpected(memory.head, head === 'no-stream' ? undefined : head)) throw new WrongExpectedVersion(this.name);
+    if (!isExpected(cached.head, head === 'no-stream' ? undefined : head)) throw new WrongExpectedVersion(this.name);
     this.#freshness = 'current';
   }
 }

@@ -8,7 +8,7 @@ import { Actor } from './actor.ts';
 /** How many actors to check between yields to the event loop after shards have moved. A hundred take a fraction of a millisecond. */
 const movedActorsPerSlice = 500;
 
-export interface ActorTableBounds {
+export interface ActorTableLimits {
   readonly activeActorsMax: number;
   readonly passivateAfterMs: number;
   readonly passivationScanMax: number;
@@ -17,15 +17,15 @@ export interface ActorTableBounds {
 /** An LRU cache of this node's actors. */
 export class ActorTable {
   readonly #actorPorts: ActorPorts;
-  readonly #bounds: ActorTableBounds;
+  readonly #limits: ActorTableLimits;
   readonly #metrics: Pick<Metrics, 'activeActors'>;
   readonly #clock: Clock;
   /** Ordered from least to most recently used. */
   readonly #actors = new Map<UserId, Actor>();
 
-  constructor(ports: Omit<ActorPorts, 'onStopped'> & { readonly metrics: Pick<Metrics, 'activeActors'> }, bounds: ActorTableBounds) {
+  constructor(ports: Omit<ActorPorts, 'onStopped'> & { readonly metrics: Pick<Metrics, 'activeActors'> }, limits: ActorTableLimits) {
     this.#actorPorts = { ...ports, onStopped: (actor) => this.#actors.get(actor.userId) === actor && this.#remove(actor) };
-    this.#bounds = bounds;
+    this.#limits = limits;
     this.#metrics = ports.metrics;
     this.#clock = ports.clock;
   }
@@ -39,7 +39,7 @@ export class ActorTable {
     let actor = this.#actors.get(userId);
     const isNew = actor === undefined;
     if (!isNew) this.#actors.delete(userId);
-    else if (this.size >= this.#bounds.activeActorsMax && !this.#evictOldest()) return undefined;
+    else if (this.size >= this.#limits.activeActorsMax && !this.#evictOldest()) return undefined;
     actor ??= new Actor(userId, this.#actorPorts);
     actor.lastUsedAt = this.#clock.monotonicMs();
     this.#actors.set(userId, actor);
@@ -55,9 +55,9 @@ export class ActorTable {
   }
 
   evictIdle(): void {
-    const before = this.#clock.monotonicMs() - this.#bounds.passivateAfterMs;
+    const idleCutoff = this.#clock.monotonicMs() - this.#limits.passivateAfterMs;
     for (const actor of this.#actors.values()) {
-      if (actor.lastUsedAt > before) break;
+      if (actor.lastUsedAt > idleCutoff) break;
       this.evict(actor);
     }
   }
@@ -82,7 +82,7 @@ export class ActorTable {
     let scanned = 0;
     for (const actor of this.#actors.values()) {
       if (this.evict(actor)) return true;
-      if (++scanned >= this.#bounds.passivationScanMax) return false;
+      if (++scanned >= this.#limits.passivationScanMax) return false;
     }
     return false;
   }

@@ -10,7 +10,7 @@ import { ActorStream } from './actor-stream.ts';
 import { hashCommandId } from './recent-commands.ts';
 import type { ActorStreamPorts } from './actor-stream.ts';
 import { Mailbox } from './mailbox.ts';
-import { acceptedAt, commitOf, decideCommand, findOriginalReply } from './decide.ts';
+import { acceptedReply, createCommit, decideCommand, findOriginalReply } from './decide.ts';
 import { decideBatch, takeBatch } from './command-batch.ts';
 import { pendingCommands } from './pending-command.ts';
 import type { DecidedBatch } from './command-batch.ts';
@@ -38,22 +38,22 @@ import type { PendingCommand } from './pending-command.ts';
 export interface ActorPorts extends ActorStreamPorts {
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly bounds: ActorBounds;
+  readonly limits: ActorLimits;
   /** Returns whether every node in the cluster can read these events. This may be false during a rolling upgrade. */
   readonly canWrite: (events: NonEmpty<UserEvent>) => boolean;
   readonly retryAfterMs: () => number;
-  /** Called when a command fails because the log is unavailable or corrupt. The sender receives its own reply. */
+  /** Called when a command fails because the log is unavailable or corrupt. The sender is notified separately. */
   readonly onLogError: (actor: Actor, error: Error) => void;
   /** Called when the actor stops after an unexpected error. It must not be used again. */
   readonly onStopped: (actor: Actor) => void;
 }
 
-export interface ActorBounds {
+export interface ActorLimits {
   readonly mailboxSizeMax: number;
   readonly decideAttemptsMax: number;
 }
 
-const unknown: CommandReply = { outcome: 'unknown' };
+const outcomeUnknown: CommandReply = { outcome: 'unknown' };
 const stopping: CommandReply = { outcome: 'unavailable', reason: 'stopping' };
 const deadlinePassed: CommandReply = { outcome: 'unavailable', reason: 'deadline-passed' };
 const upgradeInProgress: CommandReply = { outcome: 'unavailable', reason: 'upgrade-in-progress' };
@@ -62,7 +62,8 @@ const logUnavailable: CommandReply = { outcome: 'unavailable', reason: 'log-unav
 export class Actor {
   readonly userId: UserId;
   /**
-   * Uses the monotonic clock. If the wall clock were set back, it would delay the eviction of this actor and of all actors used after it.
+   * When this actor last received a command, on the monotonic clock. A wall clock that was set back would delay the eviction of this actor
+   * and of all actors used after it.
    */
   lastUsedAt = 0;
   readonly #ports: ActorPorts;
@@ -97,7 +98,7 @@ export class Actor {
 
   #enqueue(pending: PendingCommand): void {
     // All but the first command of the current batch still count as queued, so batching does not raise the mailbox limit.
-    const capacity = this.#ports.bounds.mailboxSizeMax - Math.max(0, this.#inFlight - 1);
+    const capacity = this.#ports.limits.mailboxSizeMax - Math.max(0, this.#inFlight - 1);
     if (this.#isStopped) pending.reply(stopping);
     else if (!this.#mailbox.offer(pending, capacity)) pending.reply(this.#overloaded());
   }
@@ -127,9 +128,9 @@ export class Actor {
 
   /** Executes one command. Retries a limited number of times after a version conflict or an append with an unknown outcome. */
   async #execute(pending: PendingCommand): Promise<CommandReply> {
-    const { bounds, clock, onLogError } = this.#ports;
+    const { limits, clock, onLogError } = this.#ports;
     const { deadline } = pending.envelope;
-    for (let attempts = 0; attempts < bounds.decideAttemptsMax && !hasExpired(deadline, clock); attempts++) {
+    for (let attempts = 0; attempts < limits.decideAttemptsMax && !hasExpired(deadline, clock); attempts++) {
       try {
         return await this.#decideAndAppend(pending);
       } catch (error) {
@@ -138,29 +139,29 @@ export class Actor {
         else if (!isDefiniteFailure(error)) throw error;
         else if (!(error instanceof WrongExpectedVersion)) {
           onLogError(this, error);
-          return pending.isOutcomeUnknown ? unknown : logUnavailable;
+          return pending.isOutcomeUnknown ? outcomeUnknown : logUnavailable;
         }
       }
     }
-    if (pending.isOutcomeUnknown) return unknown;
+    if (pending.isOutcomeUnknown) return outcomeUnknown;
     return hasExpired(deadline, clock) ? deadlinePassed : this.#overloaded();
   }
 
   async #decideAndAppend({ envelope, isOutcomeUnknown }: PendingCommand): Promise<CommandReply> {
     const { clock, log, decider, canWrite } = this.#ports;
-    const memory = await this.#stream.load();
+    const cached = await this.#stream.load();
     const idHash = hashCommandId(envelope.commandId, log.namespace);
-    const originalReply = findOriginalReply(envelope, idHash, memory, log, decider);
-    const decision = (originalReply && (await originalReply)) ?? decideCommand(envelope, memory, decider);
+    const originalReply = findOriginalReply(envelope, idHash, cached, log, decider);
+    const decision = (originalReply && (await originalReply)) ?? decideCommand(envelope, cached, decider);
     if ('outcome' in decision) {
-      await this.#stream.confirmHead(memory);
+      await this.#stream.confirmHead(cached);
       return decision;
     }
-    if (!canWrite(decision)) return isOutcomeUnknown ? unknown : upgradeInProgress;
+    if (!canWrite(decision)) return isOutcomeUnknown ? outcomeUnknown : upgradeInProgress;
     // Check the deadline immediately before appending: a sender that has timed out may rely on the command not starting later.
-    if (hasExpired(envelope.deadline, clock)) return isOutcomeUnknown ? unknown : deadlinePassed;
-    const [head] = await this.#stream.append(memory, [{ commit: commitOf(envelope, decision, clock.now(), decider), idHash }]);
-    return acceptedAt(head.position, envelope.command, decider);
+    if (hasExpired(envelope.deadline, clock)) return isOutcomeUnknown ? outcomeUnknown : deadlinePassed;
+    const [head] = await this.#stream.append(cached, [{ commit: createCommit(envelope, decision, clock.now(), decider), idHash }]);
+    return acceptedReply(head.position, envelope.command, decider);
   }
 
   /**
@@ -170,16 +171,16 @@ export class Actor {
   async #executeBatch(batch: readonly PendingCommand[]): Promise<readonly PendingCommand[]> {
     let attempted: DecidedBatch['toAppend'] = [];
     try {
-      const memory = await this.#stream.load();
-      const { toAppend, withoutAppend, individual } = decideBatch(batch, memory, this.#ports);
+      const cached = await this.#stream.load();
+      const { toAppend, withoutAppend, individual } = decideBatch(batch, cached, this.#ports);
       attempted = toAppend;
       const [first, ...others] = toAppend;
-      if (first === undefined) await this.#stream.confirmHead(memory);
+      if (first === undefined) await this.#stream.confirmHead(cached);
       else {
         // A successful append confirms the head, so it also satisfies rule 2 for the commands that append nothing.
-        const heads = await this.#stream.append(memory, [first, ...others]);
+        const heads = await this.#stream.append(cached, [first, ...others]);
         for (const [index, { pending }] of toAppend.entries())
-          pending.reply(acceptedAt(heads[index]!.position, pending.envelope.command, this.#ports.decider));
+          pending.reply(acceptedReply(heads[index]!.position, pending.envelope.command, this.#ports.decider));
       }
       for (const { pending, reply } of withoutAppend) pending.reply(reply);
       return individual;
@@ -198,7 +199,7 @@ export class Actor {
     this.#stream.clear();
     this.#ports.onStopped(this);
     // This has no effect on commands that already have a reply.
-    for (const pending of batch) pending.reply(unknown);
+    for (const pending of batch) pending.reply(outcomeUnknown);
     for (let next = this.#mailbox.take(); next !== undefined; next = this.#mailbox.take()) next.reply(stopping);
   }
 

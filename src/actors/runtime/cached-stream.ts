@@ -9,7 +9,7 @@ import { RecentCommands, hashCommandId } from './recent-commands.ts';
 /** Everything that an actor caches about its stream, up to and including `head`. It is derived only from the stream. */
 export interface CachedStream {
   state: ActorState;
-  readonly remembered: RecentCommands;
+  readonly recentCommands: RecentCommands;
   head: ExpectedVersion;
   /** The time of the last commit, in milliseconds since the epoch. Used to check that a snapshot matches the log. */
   time: number;
@@ -22,8 +22,8 @@ export interface LogIdentity {
   readonly namespace: string;
 }
 
-export function emptyMemory(userId: UserId, decider: Decider): CachedStream {
-  return { state: decider.initial(userId), remembered: new RecentCommands(), head: 'no-stream', time: 0, snapshotVersion: -1 };
+export function emptyCachedStream(userId: UserId, decider: Decider): CachedStream {
+  return { state: decider.initial(userId), recentCommands: new RecentCommands(), head: 'no-stream', time: 0, snapshotVersion: -1 };
 }
 
 export function versionOf(head: ExpectedVersion): number {
@@ -31,21 +31,21 @@ export function versionOf(head: ExpectedVersion): number {
 }
 
 /** Applies a commit. `head` is the stream's head after it, and `idHash` is the hash of its command id, if it has one. */
-export function apply(memory: CachedStream, commit: NewCommit, head: StreamHead, idHash: number | undefined, decider: Decider): void {
-  for (const event of commit.events) memory.state = decider.evolve(memory.state, asUserEvent(event));
-  if (idHash !== undefined) memory.remembered.remember(idHash, head.position.commit, commit.time);
-  memory.head = head;
-  memory.time = commit.time;
+export function applyCommit(cached: CachedStream, commit: NewCommit, head: StreamHead, idHash: number | undefined, decider: Decider): void {
+  for (const event of commit.events) cached.state = decider.evolve(cached.state, asUserEvent(event));
+  if (idHash !== undefined) cached.recentCommands.add(idHash, head.position.commit, commit.time);
+  cached.head = head;
+  cached.time = commit.time;
 }
 
 /** Applies a commit that was read from the stream. @throws {LogCorrupt} if it is out of sequence. */
-export function applyRecorded(memory: CachedStream, commit: RecordedCommit, log: LogIdentity, decider: Decider): void {
-  const predecessor = memory.head === 'no-stream' ? null : memory.head.position.commit;
-  if (commit.predecessor !== predecessor || commit.firstVersion !== versionOf(memory.head) + 1) {
+export function applyRecorded(cached: CachedStream, commit: RecordedCommit, log: LogIdentity, decider: Decider): void {
+  const predecessor = cached.head === 'no-stream' ? null : cached.head.position.commit;
+  if (commit.predecessor !== predecessor || commit.firstVersion !== versionOf(cached.head) + 1) {
     throw new LogCorrupt(`${commit.stream}: commit ${commit.commit} does not follow commit ${predecessor}`);
   }
   const idHash = commit.metadata && hashCommandId(commit.metadata.commandId, log.namespace);
-  apply(memory, commit, headAfter(log.id, commit), idHash, decider);
+  applyCommit(cached, commit, headAfter(log.id, commit), idHash, decider);
 }
 
 function asUserEvent(event: DomainEvent): UserEvent {

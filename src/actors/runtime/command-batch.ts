@@ -2,7 +2,7 @@ import type { EventLog, NonEmpty } from '../../events/event-log.ts';
 import type { UserEvent } from '../../events/event-types.ts';
 import type { CommandReply } from '../messages.ts';
 import type { Decider } from '../decider.ts';
-import { entryOf } from '../decider.ts';
+import { definitionOf } from '../decider.ts';
 import type { CachedStream } from './cached-stream.ts';
 import type { CommandCommit } from './actor-stream.ts';
 import type { Clock } from '../../platform/clock.ts';
@@ -10,7 +10,7 @@ import { hasExpired } from '../deadline.ts';
 import { hashCommandId } from './recent-commands.ts';
 import type { Mailbox } from './mailbox.ts';
 import type { PendingCommand } from './pending-command.ts';
-import { decideCommand, commitOf } from './decide.ts';
+import { decideCommand, createCommit } from './decide.ts';
 
 // Queued commands can share one append if they have different conflict keys and different ids. None of them can then affect another's
 // decision, so each gets the same decision as it would get alone on that state, on any node. The guarantees for a single command (see
@@ -32,7 +32,7 @@ export function takeBatch(mailbox: Mailbox<PendingCommand>, decider: Decider): r
     const taken = new Set<string>();
     for (let next = mailbox.next; next !== undefined; next = mailbox.next) {
       const { command, commandId } = next.envelope;
-      const conflictKey = entryOf(command, decider).conflictKey(command);
+      const conflictKey = definitionOf(command, decider).conflictKey(command);
       if (conflictKey === undefined || taken.has(conflictKey) || taken.has(commandId)) break;
       taken.add(conflictKey).add(commandId);
       batch.push(next);
@@ -45,7 +45,7 @@ export function takeBatch(mailbox: Mailbox<PendingCommand>, decider: Decider): r
 
 export function decideBatch(
   batch: readonly PendingCommand[],
-  memory: CachedStream,
+  cached: CachedStream,
   ports: {
     readonly log: EventLog;
     readonly decider: Decider;
@@ -61,11 +61,11 @@ export function decideBatch(
   for (const pending of batch) {
     const { envelope } = pending;
     const idHash = hashCommandId(envelope.commandId, log.namespace);
-    const isNew = memory.remembered.commitsOf(idHash).length === 0 && !hasExpired(envelope.deadline, clock);
-    const decision = isNew ? decideCommand(envelope, memory, decider) : undefined;
+    const isNew = cached.recentCommands.findCommits(idHash).length === 0 && !hasExpired(envelope.deadline, clock);
+    const decision = isNew ? decideCommand(envelope, cached, decider) : undefined;
     if (decision === undefined) individual.push(pending);
     else if ('outcome' in decision) withoutAppend.push({ pending, reply: decision });
-    else if (canWrite(decision)) toAppend.push({ pending, idHash, commit: commitOf(envelope, decision, now, decider) });
+    else if (canWrite(decision)) toAppend.push({ pending, idHash, commit: createCommit(envelope, decision, now, decider) });
     else individual.push(pending);
   }
   return { toAppend, withoutAppend, individual };

@@ -9,7 +9,7 @@ import { createLogLimiter } from '../../platform/log-limiter.ts';
 import type { CommandReply, CommandEnvelope, Refusal } from '../messages.ts';
 import { replyMessage, readCommandMessage, refusalMessage } from '../messages.ts';
 import type { Decider } from '../decider.ts';
-import { entryOf } from '../decider.ts';
+import { definitionOf } from '../decider.ts';
 import type { ActorTable } from './actor-table.ts';
 
 export interface CommandServicePorts {
@@ -63,7 +63,7 @@ export function createCommandService(ports: CommandServicePorts): CommandService
     const envelopes = readCommandMessage(message, ports.decider);
     if (typeof envelopes === 'string') return envelopes;
     const hasWrongOwner = envelopes.some(
-      ({ command, userId }) => (entryOf(command, ports.decider).ownerOf?.(command, ports.namespace) ?? userId) !== userId,
+      ({ command, userId }) => (definitionOf(command, ports.decider).ownerOf?.(command, ports.namespace) ?? userId) !== userId,
     );
     return hasWrongOwner ? 'malformed' : envelopes;
   }
@@ -83,7 +83,7 @@ export function createCommandService(ports: CommandServicePorts): CommandService
   function recordMetrics(envelopes: NonEmpty<CommandEnvelope>, replies: readonly CommandReply[]): void {
     completed += replies.length;
     ports.meters?.count('commandsAnswered', replies.length);
-    // Consecutive commands usually have the same labels, so increment the counter once per run.
+    // Consecutive commands usually have the same labels, so increment the counter once for each such sequence.
     for (let from = 0, to = 0; from < replies.length; from = to) {
       const { type } = envelopes[from]!.command;
       const { outcome } = replies[from]!;

@@ -4,7 +4,7 @@ import type { DomainEvent, UserEvent } from '../../events/event-types.ts';
 import type { Position } from '../../events/position.ts';
 import type { CommandReply, CommandEnvelope } from '../messages.ts';
 import type { Command, Decider } from '../decider.ts';
-import { entryOf, fingerprintOf } from '../decider.ts';
+import { definitionOf, fingerprintOf } from '../decider.ts';
 import type { CachedStream } from './cached-stream.ts';
 import { LogUnavailable } from '../../events/event-log.ts';
 import { userStreamOf } from '../../events/ids.ts';
@@ -13,33 +13,45 @@ import { lastPositionOf } from '../../events/position.ts';
 /** Returns the events to append for a command, or its reply if there is nothing to append. */
 export function decideCommand(
   { command, clientChose }: CommandEnvelope,
-  memory: CachedStream,
+  cached: CachedStream,
   decider: Decider,
 ): CommandReply | NonEmpty<UserEvent> {
-  const decision = decider.decide(command, memory.state);
+  const decision = decider.decide(command, cached.state);
   if (!decision.accepted) return { outcome: 'rejected', rejection: decision.rejection };
   const [first, ...others] = decision.events;
   if (first !== undefined) return [first, ...others];
   if (clientChose) return [{ type: 'CommandNoted' }];
-  assert(memory.head !== 'no-stream', 'a command that is accepted for a user without a stream must produce an event');
-  return acceptedAt(memory.head.position, command, decider, []);
+  assert(cached.head !== 'no-stream', 'a command that is accepted for a user without a stream must produce an event');
+  return acceptedReply(cached.head.position, command, decider, []);
 }
 
 /**
  * `time` is this node's current time, even if the stream's last event is later. That event may have come from a fast clock, and new events
  * should have the right time as soon as the clock is corrected.
  */
-export function commitOf({ command, commandId }: CommandEnvelope, events: NonEmpty<UserEvent>, time: number, decider: Decider): NewCommit {
+export function createCommit(
+  { command, commandId }: CommandEnvelope,
+  events: NonEmpty<UserEvent>,
+  time: number,
+  decider: Decider,
+): NewCommit {
   return { events, time, metadata: { commandId, fingerprint: fingerprintOf(command, decider) } };
 }
 
-/** Builds an `accepted` reply. If nothing was appended, pass the events of the original execution (or an empty array) as `before`. */
-export function acceptedAt(position: Position, command: Command, decider: Decider, before?: readonly DomainEvent[]): CommandReply {
+/**
+ * Builds an `accepted` reply. If nothing was appended, pass the events of the original execution (or an empty array) as `originalEvents`.
+ */
+export function acceptedReply(
+  position: Position,
+  command: Command,
+  decider: Decider,
+  originalEvents?: readonly DomainEvent[],
+): CommandReply {
   return {
     outcome: 'accepted',
     position,
-    repeated: before !== undefined,
-    ...entryOf(command, decider).replyFields?.(command, before ?? []),
+    repeated: originalEvents !== undefined,
+    ...definitionOf(command, decider).replyFields?.(command, originalEvents ?? []),
   };
 }
 
@@ -51,11 +63,11 @@ export function acceptedAt(position: Position, command: Command, decider: Decide
 export function findOriginalReply(
   envelope: CommandEnvelope,
   idHash: number,
-  memory: CachedStream,
+  cached: CachedStream,
   log: EventLog,
   decider: Decider,
 ): Promise<CommandReply | undefined> | undefined {
-  const commits = memory.remembered.commitsOf(idHash);
+  const commits = cached.recentCommands.findCommits(idHash);
   // Nearly every command is new, so avoid creating a promise in that case.
   return commits.length === 0 ? undefined : readOriginalReply(envelope, commits, log, decider);
 }
@@ -74,7 +86,7 @@ async function readOriginalReply(
     if (commit.metadata?.commandId !== envelope.commandId || commit.stream !== stream) continue;
     if (commit.metadata.fingerprint !== fingerprintOf(envelope.command, decider))
       return { outcome: 'rejected', rejection: 'command-id-reused' };
-    return acceptedAt(lastPositionOf(log.id, commit), envelope.command, decider, commit.events);
+    return acceptedReply(lastPositionOf(log.id, commit), envelope.command, decider, commit.events);
   }
   return undefined;
 }

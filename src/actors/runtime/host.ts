@@ -14,7 +14,7 @@ import type { Transport } from '../../transport/transport.ts';
 import type { Membership } from '../cluster/members.ts';
 import type { SnapshotStore } from '../snapshots/snapshots.ts';
 import { createLogLimiter } from '../../platform/log-limiter.ts';
-import type { ActorBounds, ActorPorts } from './actor.ts';
+import type { ActorLimits, ActorPorts } from './actor.ts';
 import { recover } from './recovery.ts';
 import { createInFlight } from '../../platform/in-flight.ts';
 import { versionOf } from './cached-stream.ts';
@@ -22,7 +22,7 @@ import type { CachedStream } from './cached-stream.ts';
 import { encodeSnapshot } from './snapshot-format.ts';
 import type { Decider } from '../decider.ts';
 import { ActorTable } from './actor-table.ts';
-import type { ActorTableBounds } from './actor-table.ts';
+import type { ActorTableLimits } from './actor-table.ts';
 import { createCommandService } from './command-service.ts';
 
 /** The retry delay suggested in an `overloaded` reply. A full mailbox drains in about this time. */
@@ -40,7 +40,7 @@ const snapshotEveryEvents = 1_000;
 /** How long a stopping node keeps draining its mailboxes. After that, the senders have timed out anyway. */
 const leaveMs = 5_000;
 
-export interface ActorHostBounds extends ActorBounds, ActorTableBounds {
+export interface ActorHostLimits extends ActorLimits, ActorTableLimits {
   readonly commandsPerNodeMax: number;
   readonly leaveMs: number;
   readonly overloadedRetryMs: number;
@@ -48,7 +48,7 @@ export interface ActorHostBounds extends ActorBounds, ActorTableBounds {
   readonly snapshotEveryEvents: number;
 }
 
-const defaultBounds: ActorHostBounds = {
+const defaultLimits: ActorHostLimits = {
   mailboxSizeMax: limits.mailboxSizeMax,
   activeActorsMax: limits.activeActorsMax,
   commandsPerNodeMax: limits.commandsPerNodeMax,
@@ -62,7 +62,7 @@ const defaultBounds: ActorHostBounds = {
 };
 
 export interface ActorHost {
-  /** Actors in memory now. */
+  /** The number of actors that are currently in memory. */
   readonly activeActors: number;
   /** The number of commands completed since startup. */
   readonly commandsCompleted: number;
@@ -86,18 +86,21 @@ export interface ActorHostPorts {
   readonly metrics: Metrics;
   /** Counts completed commands for this node's throughput reports. */
   readonly meters?: Pick<Meters, 'count'>;
-  readonly limits?: Partial<ActorHostBounds>;
+  readonly limits?: Partial<ActorHostLimits>;
 }
 
 /** Executes the commands of the users that this node owns. Actors are loaded on demand, and evicted when idle or least recently used. */
 export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> {
   const { log, transport, membership, clock, random, logger, decider, metrics, meters } = ports;
-  const bounds: ActorHostBounds = { ...defaultBounds, ...ports.limits };
-  const snapshots = createSnapshotWriter({ store: ports.snapshots, everyEvents: bounds.snapshotEveryEvents, decider, logger });
+  const hostLimits: ActorHostLimits = { ...defaultLimits, ...ports.limits };
+  const snapshots = createSnapshotWriter({ store: ports.snapshots, everyEvents: hostLimits.snapshotEveryEvents, decider, logger });
   // Add jitter, so that senders that failed together do not retry together.
-  const retryAfterMs = () => Math.round(bounds.overloadedRetryMs * (1 + random.float()));
-  const actors = new ActorTable({ ...actorPortsOf(ports, bounds), saveSnapshotIfDue: snapshots.saveIfDue, retryAfterMs, metrics }, bounds);
-  const { commandsPerNodeMax } = bounds;
+  const retryAfterMs = () => Math.round(hostLimits.overloadedRetryMs * (1 + random.float()));
+  const actors = new ActorTable(
+    { ...createActorPorts(ports, hostLimits), saveSnapshotIfDue: snapshots.saveIfDue, retryAfterMs, metrics },
+    hostLimits,
+  );
+  const { commandsPerNodeMax } = hostLimits;
   const shared = { membership, clock, logger, decider, metrics, meters };
   const service = createCommandService({ ...shared, actors, namespace: log.namespace, commandsPerNodeMax, retryAfterMs });
 
@@ -112,7 +115,7 @@ export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> 
 
   async function passivate(): Promise<void> {
     while (!stopped.signal.aborted) {
-      await clock.sleep(bounds.passivateAfterMs / 4, stopped.signal);
+      await clock.sleep(hostLimits.passivateAfterMs / 4, stopped.signal);
       actors.evictIdle();
     }
   }
@@ -121,7 +124,7 @@ export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> 
     membership.leave();
     const finished = new AbortController();
     const finishing = stopResponding().then(() => finished.abort());
-    await Promise.race([finishing, clock.sleep(bounds.leaveMs, finished.signal)]);
+    await Promise.race([finishing, clock.sleep(hostLimits.leaveMs, finished.signal)]);
     if (service.waiting > 0) logger.warn({ commands: service.waiting }, 'stopping with unfinished commands: the event log is too slow');
     stopped.abort();
     stopWatching();
@@ -142,24 +145,24 @@ export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> 
   };
 }
 
-function actorPortsOf(
+function createActorPorts(
   ports: ActorHostPorts,
-  bounds: ActorHostBounds,
+  hostLimits: ActorHostLimits,
 ): Omit<ActorPorts, 'saveSnapshotIfDue' | 'onStopped' | 'retryAfterMs'> {
   const { log, snapshots, membership, clock, logger, metrics, decider, eventTypes: types } = ports;
 
-  const recoveries = new Semaphore(bounds.recoveriesMax);
+  const recoveries = new Semaphore(hostLimits.recoveriesMax);
   const limitLog = createLogLimiter(clock);
   return {
     log,
     decider,
     clock,
     logger,
-    bounds,
+    limits: hostLimits,
     recover: (userId, known) =>
       recoveries.run(() => {
         if (known === undefined) metrics.recoveries.inc();
-        return recover(userId, { log, decider, logger, snapshots, snapshotEveryEvents: bounds.snapshotEveryEvents }, known);
+        return recover(userId, { log, decider, logger, snapshots, snapshotEveryEvents: hostLimits.snapshotEveryEvents }, known);
       }),
     // Every node supports generation 1, so there is no need to consult the membership for it.
     canWrite: (events) =>
@@ -178,12 +181,12 @@ function actorPortsOf(
 export function createSnapshotWriter(ports: { store: SnapshotStore; everyEvents: number; decider: Decider; logger: Logger }) {
   const saving = createInFlight();
 
-  function saveIfDue(memory: CachedStream): void {
-    const version = versionOf(memory.head);
-    if (version - memory.snapshotVersion < ports.everyEvents) return;
-    const stream = userStreamOf(memory.state.userId);
-    memory.snapshotVersion = version;
-    const saved = ports.store.save(stream, version, encodeSnapshot(memory, ports.decider));
+  function saveIfDue(cached: CachedStream): void {
+    const version = versionOf(cached.head);
+    if (version - cached.snapshotVersion < ports.everyEvents) return;
+    const stream = userStreamOf(cached.state.userId);
+    cached.snapshotVersion = version;
+    const saved = ports.store.save(stream, version, encodeSnapshot(cached, ports.decider));
     void saving.add(saved.catch((error: unknown) => ports.logger.warn({ stream, err: error }, 'a snapshot could not be saved')));
   }
 

@@ -11,7 +11,7 @@ const capacityMin = 4;
 const entriesWithoutIndex = 512;
 const none: readonly number[] = [];
 
-export interface RememberedCommandsBounds {
+export interface RecentCommandsLimits {
   readonly rememberedCommandsMin: number;
   readonly rememberedCommandsMax: number;
   readonly rememberedCommandsMs: number;
@@ -27,9 +27,9 @@ export class RecentCommands {
   #first = 0;
   #end = 0;
   #index: ChainIndex | undefined;
-  readonly #bounds: RememberedCommandsBounds;
+  readonly #bounds: RecentCommandsLimits;
 
-  constructor(packed?: Uint32Array, bounds: RememberedCommandsBounds = limits) {
+  constructor(packed?: Uint32Array, bounds: RecentCommandsLimits = limits) {
     this.#entries = packed ?? new Uint32Array(capacityMin * entryWords);
     this.#end = packed === undefined ? 0 : packed.length / entryWords;
     this.#bounds = bounds;
@@ -46,7 +46,7 @@ export class RecentCommands {
   }
 
   /** `time` is the commit time, in milliseconds since the epoch. */
-  remember(idHash: number, commit: number, time: number): void {
+  add(idHash: number, commit: number, time: number): void {
     if (this.#end * entryWords === this.#entries.length) this.#makeRoom();
     const seconds = Math.floor(time / 1000);
     this.#correctTimes(seconds);
@@ -61,7 +61,7 @@ export class RecentCommands {
   }
 
   /** Returns the numbers of the commits whose command id has this hash, newest first. There is usually none, and rarely more than one. */
-  commitsOf(idHash: number): readonly number[] {
+  findCommits(idHash: number): readonly number[] {
     let found: number[] | undefined;
     const check = (entry: number) => {
       const at = entry * entryWords;

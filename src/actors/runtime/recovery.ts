@@ -5,7 +5,7 @@ import { userStreamOf } from '../../events/ids.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { SnapshotStore } from '../snapshots/snapshots.ts';
-import { applyRecorded, emptyMemory, versionOf } from './cached-stream.ts';
+import { applyRecorded, emptyCachedStream, versionOf } from './cached-stream.ts';
 import type { CachedStream } from './cached-stream.ts';
 import { decodeSnapshot } from './snapshot-format.ts';
 import type { Decider } from '../decider.ts';
@@ -26,15 +26,16 @@ export interface RecoveryPorts {
 export async function recover(userId: UserId, ports: RecoveryPorts, known?: CachedStream): Promise<CachedStream> {
   const stream = userStreamOf(userId);
   const head = await ports.log.head(stream, { allowStale: true });
-  if (head === 'no-stream') return known ?? emptyMemory(userId, ports.decider);
-  const hasSnapshot = head.version + 1 >= ports.snapshotEveryEvents;
-  const memory = known ?? (hasSnapshot ? await loadValidSnapshot(userId, stream, ports) : undefined) ?? emptyMemory(userId, ports.decider);
-  for await (const batch of ports.log.read(stream, versionOf(memory.head) + 1)) {
-    for (const commit of batch) applyRecorded(memory, commit, ports.log, ports.decider);
+  if (head === 'no-stream') return known ?? emptyCachedStream(userId, ports.decider);
+  const mayHaveSnapshot = head.version + 1 >= ports.snapshotEveryEvents;
+  const cached =
+    known ?? (mayHaveSnapshot ? await loadValidSnapshot(userId, stream, ports) : undefined) ?? emptyCachedStream(userId, ports.decider);
+  for await (const batch of ports.log.read(stream, versionOf(cached.head) + 1)) {
+    for (const commit of batch) applyRecorded(cached, commit, ports.log, ports.decider);
   }
   // The read was served by a stale replica.
-  if (versionOf(memory.head) < head.version) throw new LogUnavailable(`${stream}: the read ended before the head of the stream`);
-  return memory;
+  if (versionOf(cached.head) < head.version) throw new LogUnavailable(`${stream}: the read ended before the head of the stream`);
+  return cached;
 }
 
 /** Returns the snapshot if it is intact and the log still contains its last commit, which may not be the case after a restore. */
@@ -42,8 +43,8 @@ async function loadValidSnapshot(userId: UserId, stream: StreamName, ports: Reco
   try {
     const bytes = await ports.snapshots.load(stream);
     if (bytes === undefined) return undefined;
-    const memory = decodeSnapshot(bytes, userId, ports.log, ports.decider);
-    if (memory !== undefined && (await isInLog(memory, stream, ports.log))) return memory;
+    const cached = decodeSnapshot(bytes, userId, ports.log, ports.decider);
+    if (cached !== undefined && (await isInLog(cached, stream, ports.log))) return cached;
     ports.logger.warn({ stream }, 'ignored a snapshot that does not match the log');
   } catch (error) {
     if (error instanceof LogUnavailable) throw error;
@@ -52,16 +53,16 @@ async function loadValidSnapshot(userId: UserId, stream: StreamName, ports: Reco
   return undefined;
 }
 
-async function isInLog(memory: CachedStream, stream: StreamName, log: EventLog): Promise<boolean> {
-  for await (const batch of log.read(stream, versionOf(memory.head))) {
+async function isInLog(cached: CachedStream, stream: StreamName, log: EventLog): Promise<boolean> {
+  for await (const batch of log.read(stream, versionOf(cached.head))) {
     const last = batch[0];
     if (last === undefined) continue;
     const head = headAfter(log.id, last);
     return (
-      head.version === versionOf(memory.head) &&
-      memory.head !== 'no-stream' &&
-      head.position.commit === memory.head.position.commit &&
-      last.time === memory.time
+      head.version === versionOf(cached.head) &&
+      cached.head !== 'no-stream' &&
+      head.position.commit === cached.head.position.commit &&
+      last.time === cached.time
     );
   }
   return false;

@@ -23,14 +23,14 @@ interface Header {
   readonly index: number;
   /** The names of the sets. Features can be added in any order, so a set cannot be identified by its position. */
   readonly sets: readonly string[];
-  /** The length in bytes of each part that follows: the remembered commands, then the sets. */
+  /** The length in bytes of each part that follows: the recent commands, then the sets. */
   readonly parts: readonly number[];
 }
 
 const checksumBytes = 4;
 const lengthBytes = 4;
 
-function fieldsOf(initial: ActorState) {
+function classifyFields(initial: ActorState) {
   const fields = Object.entries(initial).filter(([name]) => name !== 'userId');
   return {
     plainFields: fields.flatMap(([name, value]) => (value === undefined ? [] : [name])),
@@ -39,22 +39,22 @@ function fieldsOf(initial: ActorState) {
 }
 
 /** @throws {TypeError} if the stream is empty. */
-export function encodeSnapshot(memory: CachedStream, decider: Decider): Uint8Array {
-  if (memory.head === 'no-stream') throw new TypeError('an empty stream has no snapshot');
-  const { plainFields, setFields } = fieldsOf(decider.initial(memory.state.userId));
-  const state = memory.state as unknown as Readonly<Record<string, IdSet | undefined>>;
-  const remembered = memory.remembered.packed();
+export function encodeSnapshot(cached: CachedStream, decider: Decider): Uint8Array {
+  if (cached.head === 'no-stream') throw new TypeError('an empty stream has no snapshot');
+  const { plainFields, setFields } = classifyFields(decider.initial(cached.state.userId));
+  const state = cached.state as unknown as Readonly<Record<string, IdSet | undefined>>;
+  const recentCommands = cached.recentCommands.packed();
   const parts = [
-    new Uint8Array(remembered.buffer, 0, remembered.byteLength),
+    new Uint8Array(recentCommands.buffer, 0, recentCommands.byteLength),
     ...setFields.map((name) => state[name]?.packed() ?? new Uint8Array()),
   ];
-  const { version, position } = memory.head;
+  const { version, position } = cached.head;
   const header: Header = {
     format: currentFormat,
     logId: position.logId,
-    userId: memory.state.userId,
+    userId: cached.state.userId,
     ...Object.fromEntries(plainFields.map((name) => [name, state[name]])),
-    time: memory.time,
+    time: cached.time,
     version,
     commit: position.commit,
     index: position.index,
@@ -77,12 +77,12 @@ export function decodeSnapshot(bytes: Uint8Array, userId: UserId, log: LogIdenti
   const header = JSON.parse(buffer.toString('utf8', checksumBytes + lengthBytes, partsAt)) as Header & Readonly<Record<string, unknown>>;
   if (header.format !== currentFormat || header.logId !== log.id || header.userId !== userId) return undefined;
   const initial = decider.initial(userId);
-  const { plainFields, setFields } = fieldsOf(initial);
+  const { plainFields, setFields } = classifyFields(initial);
   if (setFields.some((name) => !header.sets.includes(name)) || plainFields.some((name) => header[name] === undefined)) return undefined;
 
   let at = partsAt;
   // Copy each part, so that it is aligned and does not retain the whole snapshot buffer.
-  const [remembered, ...parts] = header.parts.map((length) => Uint8Array.from(buffer.subarray(at, (at += length))));
+  const [recentCommands, ...parts] = header.parts.map((length) => Uint8Array.from(buffer.subarray(at, (at += length))));
   const plain = plainFields.map((name) => [name, header[name]]);
   const sets = setFields.map((name) => {
     const part = parts[header.sets.indexOf(name)]!;
@@ -90,7 +90,7 @@ export function decodeSnapshot(bytes: Uint8Array, userId: UserId, log: LogIdenti
   });
   return {
     state: Object.assign(initial, Object.fromEntries([...plain, ...sets])),
-    remembered: new RecentCommands(new Uint32Array(remembered!.buffer)),
+    recentCommands: new RecentCommands(new Uint32Array(recentCommands!.buffer)),
     head: { version: header.version, position: { logId: header.logId, commit: header.commit, index: header.index } },
     time: header.time,
     snapshotVersion: header.version,

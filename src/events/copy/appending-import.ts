@@ -7,7 +7,7 @@ import type { LogImport } from './log-import.ts';
 
 export interface AppendingImportOptions {
   /** Sets or clears the log's "unfinished copy" flag. */
-  readonly mark: (unfinished: boolean) => Promise<void>;
+  readonly setUnfinished: (unfinished: boolean) => Promise<void>;
   /** True if both logs number their commits consecutively, so that each commit keeps its number. */
   readonly keepsPositions: boolean;
 }
@@ -17,18 +17,18 @@ export interface AppendingImportOptions {
  * resume.
  * @throws {LogCorrupt} @throws {LogUnavailable}
  */
-export async function openAppendingImport(log: EventLog, { mark, keepsPositions }: AppendingImportOptions): Promise<LogImport> {
+export async function openAppendingImport(log: EventLog, { setUnfinished, keepsPositions }: AppendingImportOptions): Promise<LogImport> {
   const existing = await scanLog(log);
   const { heads } = existing;
   let { count } = existing;
 
   async function append(commit: RecordedCommit): Promise<void> {
     const { stream, time, metadata, events } = commit;
-    const before = heads.get(stream);
-    assertVersionFollows(commit, before);
+    const previousHead = heads.get(stream);
+    assertVersionFollows(commit, previousHead);
     if (keepsPositions && commit.commit !== count + 1)
       throw new LogCorrupt(`commit ${count + 1} is missing from the log: found commit ${commit.commit} instead`);
-    const head = await log.append(stream, before ?? 'no-stream', { time, events, ...(metadata && { metadata }) });
+    const head = await log.append(stream, previousHead ?? 'no-stream', { time, events, ...(metadata && { metadata }) });
     const version = commit.firstVersion + events.length - 1;
     if (head.version !== version) throw new LogCorrupt(`${stream}: version ${version} became ${head.version} in the copy`);
     if (keepsPositions && head.position.commit !== commit.commit)
@@ -44,11 +44,11 @@ export async function openAppendingImport(log: EventLog, { mark, keepsPositions 
     keepsPositions,
     count: () => count,
     last: async () => existing.last,
-    begin: () => mark(true),
+    begin: () => setUnfinished(true),
     async append(commits) {
       for (const commit of commits) await append(commit);
     },
-    finish: () => mark(false),
+    finish: () => setUnfinished(false),
     close: () => log.close(),
   };
 }

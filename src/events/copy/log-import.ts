@@ -4,7 +4,7 @@ import type { LogId } from '../ids.ts';
 import type { LogDescriptor } from '../log-descriptor.ts';
 
 /** The source log of a copy. */
-export interface CopiedLog {
+export interface SourceLog {
   readonly id: LogId;
   readonly namespace: string;
   /** True if its commits are numbered consecutively. Only then can the copy preserve the positions, and therefore the log id. */
@@ -36,7 +36,7 @@ export interface LogImport {
 }
 
 /** @throws {LogUnavailable} if the target contains a log that is not a copy of the source. */
-export function assertCopyOf(source: CopiedLog, target: LogDescriptor, keepsPositions: boolean, location: string): void {
+export function assertCopyOf(source: SourceLog, target: LogDescriptor, keepsPositions: boolean, location: string): void {
   const same = keepsPositions ? target.id === source.id : target.copyOf === source.id;
   if (same && target.namespace === source.namespace) return;
   throw new LogUnavailable(

@@ -16,7 +16,7 @@ export interface ChunkOptions {
  * Repeatedly yields all objects that a stream has buffered, so a slow reader gets large chunks and a fast reader gets small ones.
  * Returns when the stream ends or the signal aborts. If the stream fails, yields the objects received so far and then throws.
  */
-export async function* chunksOf<Item>(source: Readable, options: ChunkOptions): AsyncGenerator<Item[]> {
+export async function* readChunks<Item>(source: Readable, options: ChunkOptions): AsyncGenerator<Item[]> {
   const { signal } = options;
   let failure: { readonly error: unknown } | undefined;
   let ended = false;
@@ -64,12 +64,12 @@ export async function* chunksOf<Item>(source: Readable, options: ChunkOptions): 
 
 /** Uses one timer for all waits, since most are short. The stream is idle if two consecutive checks see the same wait. */
 async function watchIdle(wait: () => object | undefined, { clock, idleMs, onIdle }: ChunkOptions, finished: AbortSignal) {
-  let before: object | undefined;
+  let previous: object | undefined;
   while (!finished.aborted) {
     await clock.sleep(idleMs, finished);
-    const now = wait();
-    if (now !== undefined && now === before && !finished.aborted) await onIdle();
-    before = now;
+    const current = wait();
+    if (current !== undefined && current === previous && !finished.aborted) await onIdle();
+    previous = current;
   }
 }
 
@@ -84,7 +84,7 @@ function takeReady<Item>(source: Readable): Item[] {
 }
 
 /** Returns the last item, or undefined if there is none. */
-export async function lastOf<Item>(chunks: AsyncIterable<readonly Item[]>): Promise<Item | undefined> {
+export async function readLast<Item>(chunks: AsyncIterable<readonly Item[]>): Promise<Item | undefined> {
   let last: Item | undefined;
   for await (const chunk of chunks) last = chunk.at(-1) ?? last;
   return last;

@@ -16,10 +16,13 @@ import type { Clock } from '../../platform/clock.ts';
 import { Semaphore } from '../../platform/semaphore.ts';
 import { AppendOutcomeUnknown, LogUnavailable } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
-import { chunksOf, eventsBufferedMax } from './chunks.ts';
-import { appendFailure, readFailure } from './failures.ts';
+import { readChunks, eventsBufferedMax } from './chunks.ts';
+import { toAppendError, toReadError } from './failures.ts';
 
-/** How many non-matching events the server skips before it sends a checkpoint, in pages of 32. */
+/**
+ * While the server skips events that do not match a subscription's filter, it reports its progress every 32 pages of 32 events.
+ * EventStoreDB calls these reports checkpoints. They are unrelated to projection checkpoints.
+ */
 const checkpointPages = 32;
 
 /** A subscription that is idle for this long is compared with the end of the log, and recreated if it is behind. */
@@ -73,7 +76,11 @@ export interface EsdbClient {
    * Appends events atomically, and returns the revision and position of the last one.
    * @throws {WrongExpectedVersion} @throws {AppendOutcomeUnknown} @throws {LogUnavailable}
    */
-  append(stream: string, after: number | 'no-stream', events: readonly NewEsdbEvent[]): Promise<{ revision: number; position: number }>;
+  append(
+    stream: string,
+    expectedRevision: number | 'no-stream',
+    events: readonly NewEsdbEvent[],
+  ): Promise<{ revision: number; position: number }>;
   /** Reads a stream, where `from` is a revision. A stream that does not exist is empty. @throws {LogUnavailable} */
   readStream(stream: string, options: ReadOptions): AsyncGenerator<EsdbEvent[]>;
   /** Reads all streams on the server, including those of other applications. `from` is a position. @throws {LogUnavailable} */
@@ -83,7 +90,7 @@ export interface EsdbClient {
    * subscription.
    * `onIdle` may throw to end it.
    */
-  follow(after: number | undefined, prefix: string, signal: AbortSignal, onIdle: () => Promise<void>): AsyncGenerator<EsdbEvent[]>;
+  subscribeToAll(after: number | undefined, prefix: string, signal: AbortSignal, onIdle: () => Promise<void>): AsyncGenerator<EsdbEvent[]>;
   close(): Promise<void>;
 }
 
@@ -111,18 +118,18 @@ export function openEsdbClient(url: string, clock: Clock): EsdbClient {
   // append calls have none of these problems.
   internals.supports = async () => false;
 
-  async function* eventsOf(source: unknown, signal: AbortSignal | undefined, ms: number, onIdle: () => Promise<void>) {
+  async function* readEvents(source: unknown, signal: AbortSignal | undefined, ms: number, onIdle: () => Promise<void>) {
     const options = { clock, signal, idleMs: ms, onIdle };
-    for await (const chunk of chunksOf<ResolvedEvent | AllStreamResolvedEvent>(source as Readable, options))
-      yield chunk.flatMap(({ event }) => (event === undefined ? [] : [eventOf(event)]));
+    for await (const chunk of readChunks<ResolvedEvent | AllStreamResolvedEvent>(source as Readable, options))
+      yield chunk.flatMap(({ event }) => (event === undefined ? [] : [toEsdbEvent(event)]));
   }
 
   async function* read(source: CancelableStream): AsyncGenerator<EsdbEvent[]> {
     const failOnTimeout = () => Promise.reject(new LogUnavailable(`EventStoreDB did not respond within ${responseTimeoutMs} ms`));
     try {
-      yield* eventsOf(source, undefined, responseTimeoutMs, failOnTimeout);
+      yield* readEvents(source, undefined, responseTimeoutMs, failOnTimeout);
     } catch (error) {
-      if (!(error instanceof StreamNotFoundError)) throw readFailure(error);
+      if (!(error instanceof StreamNotFoundError)) throw toReadError(error);
     } finally {
       // If the reader exits early, the call would otherwise keep running on the server.
       void source.cancel().catch(() => {});
@@ -142,7 +149,7 @@ export function openEsdbClient(url: string, clock: Clock): EsdbClient {
       if (position === undefined) throw new AppendOutcomeUnknown('EventStoreDB did not return the position of the append');
       return { revision: Number(nextExpectedRevision), position: safePosition(position.commit) };
     } catch (error) {
-      throw appendFailure(error, stream as StreamName);
+      throw toAppendError(error, stream as StreamName);
     }
   }
 
@@ -158,29 +165,29 @@ export function openEsdbClient(url: string, clock: Clock): EsdbClient {
     },
     readStream(stream, { from, backwards, count }) {
       const fromRevision = from !== undefined ? BigInt(from) : backwards ? END : START;
-      return read(client.readStream(stream, { fromRevision, ...rangeOf(backwards, count) }, buffered) as unknown as CancelableStream);
+      return read(client.readStream(stream, { fromRevision, ...toReadOptions(backwards, count) }, buffered) as unknown as CancelableStream);
     },
     readAll({ from, backwards, count }) {
-      const fromPosition = from !== undefined ? positionAt(from) : backwards ? END : START;
-      return read(client.readAll({ fromPosition, ...rangeOf(backwards, count) }, buffered) as unknown as CancelableStream);
+      const fromPosition = from !== undefined ? toEsdbPosition(from) : backwards ? END : START;
+      return read(client.readAll({ fromPosition, ...toReadOptions(backwards, count) }, buffered) as unknown as CancelableStream);
     },
-    async *follow(after, prefix, signal, onIdle) {
+    async *subscribeToAll(after, prefix, signal, onIdle) {
       // While the server skips other applications' events, checkpoints are the only sign that the subscription is alive. It is not safe to
       // resume from one, because a checkpoint can arrive before the events that precede it.
       let checkpoints = 0;
       let checkpointsBefore = 0;
       const checkpointReached = () => void (checkpoints += 1);
       const filter = streamNameFilter({ prefixes: [prefix], checkpointInterval: checkpointPages, checkpointReached });
-      const fromPosition = after === undefined ? START : positionAt(after);
+      const fromPosition = after === undefined ? START : toEsdbPosition(after);
       const subscription = client.subscribeToAll({ fromPosition, filter, ...toLeader }, buffered);
       const onNoEvents = async () => {
         if (checkpoints === checkpointsBefore) await onIdle();
         checkpointsBefore = checkpoints;
       };
       try {
-        yield* eventsOf(subscription, signal, idleMs, onNoEvents);
+        yield* readEvents(subscription, signal, idleMs, onNoEvents);
       } catch (error) {
-        throw readFailure(error);
+        throw toReadError(error);
       } finally {
         // If the reader exits early, the subscription would otherwise stay open on the server.
         void subscription.unsubscribe().catch(() => {});
@@ -229,17 +236,17 @@ function withTimeouts(url: string): string {
   return query === '' ? url : `${url.trim().replace(/\/+$/, '')}${url.includes('?') ? '&' : '?'}${query}`;
 }
 
-function rangeOf(backwards = false, count?: number) {
+function toReadOptions(backwards = false, count?: number) {
   const direction: Direction = backwards ? BACKWARDS : FORWARDS;
   return { direction, ...(count !== undefined && { maxCount: count }), ...toLeader };
 }
 
-function eventOf(event: NonNullable<(ResolvedEvent | AllStreamResolvedEvent)['event']>): EsdbEvent {
+function toEsdbEvent(event: NonNullable<(ResolvedEvent | AllStreamResolvedEvent)['event']>): EsdbEvent {
   const { streamId, revision, position, data, metadata } = event;
   return { stream: streamId, revision: Number(revision), position: safePosition(position?.commit ?? unknownPosition), data, metadata };
 }
 
-function positionAt(position: number): { commit: bigint; prepare: bigint } {
+function toEsdbPosition(position: number): { commit: bigint; prepare: bigint } {
   return { commit: BigInt(position), prepare: BigInt(position) };
 }
 

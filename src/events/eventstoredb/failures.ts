@@ -10,10 +10,10 @@ import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable, WrongExpectedVersion 
 import type { StreamName } from '../ids.ts';
 
 /** Translates a failed append into an `EventLog` error. */
-export function appendFailure(error: unknown, stream: StreamName): Error {
+export function toAppendError(error: unknown, stream: StreamName): Error {
   if (error instanceof WrongExpectedVersionError) return new WrongExpectedVersion(stream, { cause: error });
   if (error instanceof AppendOutcomeUnknown || error instanceof LogUnavailable) return error;
-  const definite = definiteFailureOf(error);
+  const definite = toDefiniteError(error);
   if (definite !== undefined) return definite;
   return new AppendOutcomeUnknown(`the connection to EventStoreDB failed during an append: ${messageOf(error)}`, {
     cause: error,
@@ -21,16 +21,16 @@ export function appendFailure(error: unknown, stream: StreamName): Error {
 }
 
 /** Translates a failed read or subscription into an `EventLog` error. */
-export function readFailure(error: unknown): Error {
+export function toReadError(error: unknown): Error {
   if (error instanceof LogUnavailable || error instanceof LogCorrupt) return error;
-  return definiteFailureOf(error) ?? new LogUnavailable(`the connection to EventStoreDB failed: ${messageOf(error)}`, { cause: error });
+  return toDefiniteError(error) ?? new LogUnavailable(`the connection to EventStoreDB failed: ${messageOf(error)}`, { cause: error });
 }
 
 /**
  * Translates the errors that guarantee that nothing was written. Those without a class are matched by their text in the server's
  * RpcExceptions.cs.
  */
-function definiteFailureOf(error: unknown): LogUnavailable | LogCorrupt | undefined {
+function toDefiniteError(error: unknown): LogUnavailable | LogCorrupt | undefined {
   const message = messageOf(error);
   const unavailable = (text: string) => new LogUnavailable(text, { cause: error });
   if (error instanceof StreamDeletedError) return new LogCorrupt(`${error.streamName}: was deleted in EventStoreDB`, { cause: error });

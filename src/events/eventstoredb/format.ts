@@ -28,7 +28,7 @@ interface Metadata {
  * derived from the stream and version would therefore let two writers succeed at the same version. Ids derived from the command would let
  * two nodes succeed although they decided it differently.
  */
-export function eventsOf(commit: Omit<RecordedCommit, 'commit'>, types: EventTypes, random: Random): NewEsdbEvent[] {
+export function toEsdbEvents(commit: Omit<RecordedCommit, 'commit'>, types: EventTypes, random: Random): NewEsdbEvent[] {
   const { predecessor, time, metadata, events } = commit;
   return events.map((event, index) => ({
     id: newEventId(random),
@@ -47,12 +47,12 @@ export function eventsOf(commit: Omit<RecordedCommit, 'commit'>, types: EventTyp
 
 /** Returns the event's index in its commit, and the commit's event count. @throws {LogCorrupt} */
 export function indexInCommit(event: EsdbEvent): { readonly index: number; readonly count: number } {
-  return metadataOf(event);
+  return parseMetadata(event);
 }
 
 /** Time of the commit that the event belongs to. @throws {LogCorrupt} */
 export function timeOf(event: EsdbEvent): number {
-  const { time } = metadataOf(event);
+  const { time } = parseMetadata(event);
   return Number.isSafeInteger(time) ? (time as number) : fail(event, 'has no time');
 }
 
@@ -68,18 +68,18 @@ export function createCommitAssembler(prefix: string, types: EventTypes): Commit
   let bytes = 0;
   return {
     add(event) {
-      const { index, count } = metadataOf(event);
+      const { index, count } = parseMetadata(event);
       if (index === 0) {
         if (first !== undefined) fail(event, `comes before commit ${first.position} is complete`);
         first = event;
       }
       if (first === undefined || index !== rows.length || event.stream !== first.stream || event.revision !== first.revision + index)
         return fail(event, 'does not continue the commit before it');
-      if (count !== metadataOf(first).count) return fail(event, 'has a different event count than the rest of its commit');
+      if (count !== parseMetadata(first).count) return fail(event, 'has a different event count than the rest of its commit');
       rows.push(event.data);
-      bytes += sizeOf(event.data);
+      bytes += estimateSize(event.data);
       if (rows.length < count) return undefined;
-      const { envelope, predecessor, time, command } = metadataOf(first);
+      const { envelope, predecessor, time, command } = parseMetadata(first);
       const stream = first.stream.slice(prefix.length);
       const recorded = decodeEnvelope([envelope, stream, first.revision, predecessor, time, command ?? null, rows], event.position, types);
       const complete = { recorded, bytes };
@@ -90,32 +90,32 @@ export function createCommitAssembler(prefix: string, types: EventTypes): Commit
 }
 
 /** Yields the complete commits in bounded batches. If a commit is damaged, yields the ones before it and then throws `LogCorrupt`. */
-export function* batchesOf(events: readonly EsdbEvent[], assembler: CommitAssembler): Generator<RecordedCommit[]> {
+export function* assembleBatches(events: readonly EsdbEvent[], assembler: CommitAssembler): Generator<RecordedCommit[]> {
   const commits: SizedCommit[] = [];
-  let damage: unknown;
+  let decodeError: unknown;
   try {
     for (const event of events) {
       const commit = assembler.add(event);
       if (commit) commits.push(commit);
     }
   } catch (error) {
-    damage = error;
+    decodeError = error;
   }
   for (let at = 0; at < commits.length;) {
     const batch = takeBatch(elementsFrom(commits, at));
     at += batch.length;
     yield batch;
   }
-  if (damage) throw damage;
+  if (decodeError) throw decodeError;
 }
 
 /** Estimates the JSON size of an event that the client has already parsed. An estimate is enough to bound a batch. */
-function sizeOf(row: unknown): number {
+function estimateSize(row: unknown): number {
   if (!Array.isArray(row)) return 0;
   return row.reduce<number>((sum, field) => sum + (typeof field === 'string' ? field.length : 0) + 4, 64);
 }
 
-function metadataOf(event: EsdbEvent): Metadata {
+function parseMetadata(event: EsdbEvent): Metadata {
   const metadata = event.metadata as Partial<Metadata> | null | undefined;
   const { index, count } = metadata ?? {};
   if (!Number.isSafeInteger(index) || !Number.isSafeInteger(count) || (index as number) < 0 || (index as number) >= (count as number))

@@ -3,7 +3,7 @@ import { LogUnavailable } from '../event-log.ts';
 import { isExpected } from '../stream-chain.ts';
 import type { ExpectedVersion, StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
-import { lastOf } from './chunks.ts';
+import { readLast } from './chunks.ts';
 import type { EsdbClient } from './client.ts';
 import { indexInCommit } from './format.ts';
 
@@ -24,7 +24,7 @@ export function createStreamHeads(client: EsdbClient, logId: LogId, prefix: stri
    * @throws {LogUnavailable}
    */
   async function find(stream: StreamName): Promise<ExpectedVersion> {
-    const last = await lastOf(client.readStream(prefix + stream, { backwards: true, count: 1 }));
+    const last = await readLast(client.readStream(prefix + stream, { backwards: true, count: 1 }));
     if (last === undefined) return 'no-stream';
     const { index, count } = indexInCommit(last);
     if (index !== count - 1) throw new LogUnavailable(`${stream}: its last commit is not complete yet`);

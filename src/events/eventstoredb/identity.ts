@@ -11,7 +11,7 @@ const attemptsMax = 3;
 export interface Identity {
   readonly descriptor: LogDescriptor;
   /** Replaces the descriptor. The id and namespace must not change. @throws {LogUnavailable} @throws {AppendOutcomeUnknown} */
-  describe(descriptor: LogDescriptor): Promise<void>;
+  writeDescriptor(descriptor: LogDescriptor): Promise<void>;
 }
 
 /**
@@ -25,11 +25,11 @@ export async function openIdentity(
   random: Random,
   describeNew: (() => LogDescriptor) | undefined,
 ): Promise<Identity> {
-  const write = (after: number | 'no-stream', descriptor: LogDescriptor) =>
-    client.append(stream, after, [
+  const write = (expectedRevision: number | 'no-stream', descriptor: LogDescriptor) =>
+    client.append(stream, expectedRevision, [
       {
         id: newEventId(random),
-        type: after === 'no-stream' ? 'LogBegun' : 'LogDescribed',
+        type: expectedRevision === 'no-stream' ? 'LogBegun' : 'LogDescribed',
         data: serializeDescriptor(descriptor),
         metadata: {},
       },
@@ -40,7 +40,7 @@ export async function openIdentity(
       let { revision } = event;
       return {
         descriptor: parseDescriptor(event.data, `the stream ${stream} of EventStoreDB`),
-        async describe(descriptor) {
+        async writeDescriptor(descriptor) {
           ({ revision } = await write(revision, descriptor));
         },
       };

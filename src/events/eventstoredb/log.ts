@@ -1,11 +1,11 @@
 import { openAppendingImport } from '../copy/appending-import.ts';
 import { assertCopyOf } from '../copy/log-import.ts';
-import type { CopiedLog, LogImport } from '../copy/log-import.ts';
+import type { SourceLog, LogImport } from '../copy/log-import.ts';
 import { LogUnavailable } from '../event-log.ts';
 import type { EventLog } from '../event-log.ts';
 import { newLogId, newNamespace } from '../ids.ts';
 import { rejectUnfinishedCopy } from '../log-descriptor.ts';
-import { lastOf } from './chunks.ts';
+import { readLast } from './chunks.ts';
 import { openEsdbClient } from './client.ts';
 import type { EsdbClient } from './client.ts';
 import { openIdentity } from './identity.ts';
@@ -26,7 +26,7 @@ export async function openEventStoreDbLog(options: EventStoreDbLogOptions): Prom
   const describeNew = () => ({ id: newLogId(random), namespace: newNamespace(random) });
   return withClient(options, async (client) => {
     const { descriptor } = await openIdentity(client, identityStream(space), random, existing ? undefined : describeNew);
-    rejectUnfinishedCopy(descriptor, nameOf(space));
+    rejectUnfinishedCopy(descriptor, describeLocation(space));
     logger.info({ logId: descriptor.id, space }, 'event log open in EventStoreDB');
     return createStoredLog(client, descriptor, options);
   });
@@ -37,15 +37,16 @@ export async function openEventStoreDbLog(options: EventStoreDbLogOptions): Prom
  * copy gets a new log id.
  * @throws {LogUnavailable} if the space contains a different log. @throws {LogCorrupt}
  */
-export async function openEventStoreDbImport(options: EventStoreDbLogOptions & { readonly source: CopiedLog }): Promise<LogImport> {
+export async function openEventStoreDbImport(options: EventStoreDbLogOptions & { readonly source: SourceLog }): Promise<LogImport> {
   const { space, random, source } = options;
   const describeNew = () => ({ id: newLogId(random), namespace: source.namespace, copyOf: source.id, copyUnfinished: true });
   return withClient(options, async (client) => {
-    const { descriptor, describe } = await openIdentity(client, identityStream(space), random, describeNew);
-    assertCopyOf(source, descriptor, false, nameOf(space));
+    const { descriptor, writeDescriptor } = await openIdentity(client, identityStream(space), random, describeNew);
+    assertCopyOf(source, descriptor, false, describeLocation(space));
     const { id, namespace } = descriptor;
-    const mark = (copyUnfinished: boolean) => describe({ id, namespace, copyOf: source.id, ...(copyUnfinished && { copyUnfinished }) });
-    return openAppendingImport(createStoredLog(client, descriptor, options), { mark, keepsPositions: false });
+    const setUnfinished = (copyUnfinished: boolean) =>
+      writeDescriptor({ id, namespace, copyOf: source.id, ...(copyUnfinished && { copyUnfinished }) });
+    return openAppendingImport(createStoredLog(client, descriptor, options), { setUnfinished, keepsPositions: false });
   });
 }
 
@@ -57,7 +58,7 @@ async function withClient<T>({ url, space, clock }: EventStoreDbLogOptions, open
   const client = openEsdbClient(url, clock);
   try {
     // Fail now if the user cannot read $all. Otherwise appends would work while the projections stall.
-    await lastOf(client.readAll({ backwards: true, count: 1 }));
+    await readLast(client.readAll({ backwards: true, count: 1 }));
     return await open(client);
   } catch (error) {
     await client.close();
@@ -70,6 +71,6 @@ function identityStream(space: string): string {
 }
 
 /** Describes the log's location in error messages. */
-function nameOf(space: string): string {
+function describeLocation(space: string): string {
   return `"${space}" in EventStoreDB`;
 }

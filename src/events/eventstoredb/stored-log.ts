@@ -1,17 +1,17 @@
 import { limits } from '../../config/limits.ts';
 import { createInFlight } from '../../platform/in-flight.ts';
-import { encodeCommit, recordedCommitOf } from '../codec.ts';
+import { encodeCommit, toRecordedCommit } from '../codec.ts';
 import { LogCorrupt, LogUnavailable, WrongExpectedVersion, assertSameLog } from '../event-log.ts';
 import { assertSize, assertWellFormed, createChainCheck } from '../stream-chain.ts';
 import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit, StreamHead } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
-import { lastOf } from './chunks.ts';
+import { readLast } from './chunks.ts';
 import type { EsdbClient, EsdbEvent } from './client.ts';
-import { batchesOf, createCommitAssembler, eventsOf, indexInCommit } from './format.ts';
+import { assembleBatches, createCommitAssembler, toEsdbEvents, indexInCommit } from './format.ts';
 import { createStreamHeads } from './heads.ts';
 import type { EventStoreDbLogOptions } from './options.ts';
-import { followCommits } from './subscription.ts';
-import { createTail } from './tail.ts';
+import { subscribeToCommits } from './subscription.ts';
+import { createLogEndFinder } from './tail.ts';
 
 /** Implements `EventLog` on EventStoreDB. */
 export function createStoredLog(
@@ -23,16 +23,16 @@ export function createStoredLog(
   const closing = new AbortController();
   const appends = createInFlight();
   const heads = createStreamHeads(client, id, prefix);
-  const tail = createTail({ client, clock }, id, prefix);
+  const tail = createLogEndFinder({ client, clock }, id, prefix);
 
   async function append(stream: StreamName, expected: ExpectedVersion, commit: NewCommit): Promise<StreamHead> {
     const before = expected === 'no-stream' ? undefined : expected;
-    const recorded = recordedCommitOf(0, stream, before, commit, eventTypes);
+    const recorded = toRecordedCommit(0, stream, before, commit, eventTypes);
     assertSize(stream, encodeCommit(recorded, eventTypes).length);
     // The server checks only the version, so check the expected position here.
     if (before !== undefined && !(await heads.isHead(stream, before))) throw new WrongExpectedVersion(stream);
     const startedAt = clock.monotonicMs();
-    const written = await client.append(prefix + stream, before?.version ?? 'no-stream', eventsOf(recorded, eventTypes, random));
+    const written = await client.append(prefix + stream, before?.version ?? 'no-stream', toEsdbEvents(recorded, eventTypes, random));
     metrics?.appendSeconds.observe((clock.monotonicMs() - startedAt) / 1_000);
     const version = recorded.firstVersion + recorded.events.length - 1;
     // If a deleted stream is recreated, its revisions continue from where they ended.
@@ -52,7 +52,7 @@ export function createStoredLog(
       const missing = started || chunk[0] === undefined ? 0 : indexInCommit(chunk[0]).index;
       const events = missing === 0 ? chunk : [...(await eventsBefore(stream, fromVersion, missing)), ...chunk];
       started = true;
-      for (const batch of batchesOf(events, assembler)) {
+      for (const batch of assembleBatches(events, assembler)) {
         batch.forEach(check);
         metrics?.commitsRead.inc(batch.length);
         yield batch;
@@ -84,19 +84,19 @@ export function createStoredLog(
 
     async commitAt(position) {
       assertSameLog(id, position);
-      const last = await lastOf(client.readAll({ from: position.commit, count: 1 }));
+      const last = await readLast(client.readAll({ from: position.commit, count: 1 }));
       if (last?.position !== position.commit || !last.stream.startsWith(prefix)) return undefined;
       const { index, count } = indexInCommit(last);
       if (index !== count - 1) return undefined;
       const stream = last.stream.slice(prefix.length) as StreamName;
       const events = [...(index === 0 ? [] : await eventsBefore(stream, last.revision, index)), last];
-      return [...batchesOf(events, createCommitAssembler(prefix, eventTypes))][0]?.[0];
+      return [...assembleBatches(events, createCommitAssembler(prefix, eventTypes))][0]?.[0];
     },
 
     async *subscribe(after, signal) {
       if (after !== 'start') assertSameLog(id, after);
       const either = AbortSignal.any([signal, closing.signal]);
-      yield* followCommits({
+      yield* subscribeToCommits({
         eventTypes,
         client,
         clock,

@@ -51,7 +51,7 @@ export interface StreamInfo {
   };
 }
 
-export const notFound = { stream: 10_059, message: 10_037 };
+export const notFoundCodes = { stream: 10_059, message: 10_037 };
 
 /** The subset of the JetStream API that the log uses. Every method can throw `JetStreamError` or `NatsRequestFailed`. */
 export type JetStreamApi = ReturnType<typeof createJetStreamApi>;
@@ -72,7 +72,7 @@ export function createJetStreamApi(requests: NatsRequests, clock: Clock) {
       const { seq: sequence, subject, data = '', time } = message;
       return { sequence, subject, data: Buffer.from(data, 'base64'), storedAt: Date.parse(time) };
     } catch (error) {
-      if (error instanceof JetStreamError && error.errorCode === notFound.message) return undefined;
+      if (error instanceof JetStreamError && error.errorCode === notFoundCodes.message) return undefined;
       throw error;
     }
   }
@@ -121,9 +121,9 @@ export function createJetStreamApi(requests: NatsRequests, clock: Clock) {
     /** Messages are immutable, so any replica can serve this. Falls back to the leader if the replica does not have the message yet. */
     messageAt: async (stream: string, sequence: number) =>
       (await getAnywhere(stream, { seq: sequence })) ?? (await get(stream, { seq: sequence })),
-    /** Used with `messageOfLeader` to detect replicas that have diverged. */
-    messageOfReplica: (stream: string, sequence: number) => getFromReplica(stream, { seq: sequence }),
-    messageOfLeader: (stream: string, sequence: number) => get(stream, { seq: sequence }),
+    /** Used with `messageFromLeader` to detect replicas that have diverged. */
+    messageFromReplica: (stream: string, sequence: number) => getFromReplica(stream, { seq: sequence }),
+    messageFromLeader: (stream: string, sequence: number) => get(stream, { seq: sequence }),
     /** Returns the first message on the subject at or after this sequence number. */
     nextMessage: (stream: string, subject: string, sequence: number) => get(stream, { seq: sequence, next_by_subj: subject }),
     /** Returns the last message on the subject, or an earlier one if the replica is stale. */
@@ -148,12 +148,12 @@ export async function orUnavailable<T>(read: Promise<T>): Promise<T> {
   try {
     return await read;
   } catch (error) {
-    throw unavailable(error);
+    throw toLogUnavailable(error);
   }
 }
 
 /** Translates a NATS or JetStream error into `LogUnavailable`. */
-export function unavailable(error: unknown): unknown {
+export function toLogUnavailable(error: unknown): unknown {
   if (!(error instanceof NatsRequestFailed || error instanceof JetStreamError)) return error;
   return new LogUnavailable(`JetStream request failed: ${error.message}`, { cause: error });
 }

@@ -8,7 +8,7 @@ import { lastSequenceIn } from './fence.ts';
  * Translates a failed append into an `EventLog` error. The outcome is unknown unless the error proves that nothing was stored.
  * `last` is the sequence number that the append expected.
  */
-export function appendFailure(error: unknown, stream: StreamName, last: number, replicas: number): Error {
+export function toAppendError(error: unknown, stream: StreamName, last: number, replicas: number): Error {
   if (error instanceof NatsRequestFailed) {
     if (error.certain) return new LogUnavailable(`the append was not delivered: ${error.message}`, { cause: error });
     return new AppendOutcomeUnknown(`${stream}: ${error.message}`, { cause: error });

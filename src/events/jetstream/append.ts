@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import type { Clock } from '../../platform/clock.ts';
-import { recordedCommitOf } from '../codec.ts';
+import { toRecordedCommit } from '../codec.ts';
 import { WrongExpectedVersion } from '../event-log.ts';
 import { assertSize, assertWellFormed, headAfter } from '../stream-chain.ts';
 import type { EventLog } from '../event-log.ts';
 import type { LogId } from '../ids.ts';
 import type { JetStreamApi } from './api.ts';
-import { appendFailure } from './append-failure.ts';
+import { toAppendError } from './append-failure.ts';
 import { expectingLast, lastSequenceIn } from './fence.ts';
 import type { KnownCommits } from './known-commits.ts';
 import { commitOf, encodeMessage, sequenceOf, subjectOf } from './message.ts';
@@ -47,7 +47,7 @@ export function createAppend({ api, space, logId, commits, clock, replicas, even
     assert(/^[\w-]+$/.test(stream), `${stream} is not a valid stream name`);
     const before = expected === 'no-stream' ? undefined : expected;
     if (before && (before.position.logId !== logId || !(await commits.isHead(stream, before)))) throw new WrongExpectedVersion(stream);
-    const unnumbered = recordedCommitOf(0, stream, before, commit, eventTypes);
+    const unnumbered = toRecordedCommit(0, stream, before, commit, eventTypes);
     const body = encodeMessage(unnumbered, eventTypes);
     assertSize(stream, body.length);
     const last = before ? sequenceOf(before.position.commit) : 0;
@@ -57,7 +57,7 @@ export function createAppend({ api, space, logId, commits, clock, replicas, even
       commits.remember(stream, head);
       return head;
     } catch (error) {
-      throw appendFailure(error, stream, last, replicas());
+      throw toAppendError(error, stream, last, replicas());
     }
   };
 }

@@ -3,9 +3,9 @@ import { LogCorrupt, LogEndLost } from '../event-log.ts';
 import type { EventLog, ExpectedVersion } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import { lastPositionOf } from '../position.ts';
-import { orUnavailable, unavailable } from './api.ts';
+import { orUnavailable, toLogUnavailable } from './api.ts';
 import type { JetStreamApi } from './api.ts';
-import { expectingLast, lastSequenceIn, neverLast } from './fence.ts';
+import { expectingLast, lastSequenceIn, impossibleLastSequence } from './fence.ts';
 import type { KnownCommits } from './known-commits.ts';
 import { leaderTimeoutMs } from './leadership.ts';
 import type { Leadership } from './leadership.ts';
@@ -41,10 +41,10 @@ export function createEnds({ api, space, logId, commits, leadership, clock, asse
     assertOpen();
     const deadline = clock.monotonicMs() + leaderTimeoutMs;
     for (;;) {
-      const error = await api.probe(subjectOf(space, streamName), expectingLast(neverLast));
+      const error = await api.probe(subjectOf(space, streamName), expectingLast(impossibleLastSequence));
       const last = lastSequenceIn(error);
       if (typeof last === 'number') return last === 0 ? 0 : commitOf(last);
-      if (last !== 'busy' || clock.monotonicMs() > deadline) throw unavailable(error);
+      if (last !== 'busy' || clock.monotonicMs() > deadline) throw toLogUnavailable(error);
       await clock.sleep(busyPauseMs);
     }
   }

@@ -15,7 +15,7 @@ export function expectingLast(sequence: number): MsgHdrs {
  * fails, and the error reveals the actual head.
  * A sequence past the end would be slower: nats-server 2.10 would first wait for all replicas to record the message.
  */
-export const neverLast = descriptorSequence;
+export const impossibleLastSequence = descriptorSequence;
 
 const codes = { wrongLast: 10_071, busySubject: 10_164 };
 

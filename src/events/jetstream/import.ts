@@ -1,6 +1,6 @@
 import { openAppendingImport } from '../copy/appending-import.ts';
 import { assertCopyOf } from '../copy/log-import.ts';
-import type { CopiedLog, LogImport } from '../copy/log-import.ts';
+import type { SourceLog, LogImport } from '../copy/log-import.ts';
 import { newLogId } from '../ids.ts';
 import { orUnavailable } from './api.ts';
 import { openJetStream } from './log.ts';
@@ -12,14 +12,14 @@ import { markCopy } from './opening/stream.ts';
  * keep their numbers.
  * @throws {NatsUnreachable} @throws {LogUnavailable} if the space contains a different log. @throws {LogCorrupt}
  */
-export async function openJetStreamImport(options: JetStreamLogOptions & { readonly source: CopiedLog }): Promise<LogImport> {
+export async function openJetStreamImport(options: JetStreamLogOptions & { readonly source: SourceLog }): Promise<LogImport> {
   const { space, random, source } = options;
   const id = source.dense ? source.id : newLogId(random);
   const { log, descriptor, api } = await openJetStream(options, () => ({ id, namespace: source.namespace, copyOf: source.id }));
   try {
     assertCopyOf(source, descriptor, source.dense, `the space "${space}" in JetStream`);
-    const mark = (unfinished: boolean) => orUnavailable(markCopy(api, space, unfinished));
-    return await openAppendingImport(log, { mark, keepsPositions: source.dense });
+    const setUnfinished = (unfinished: boolean) => orUnavailable(markCopy(api, space, unfinished));
+    return await openAppendingImport(log, { setUnfinished, keepsPositions: source.dense });
   } catch (error) {
     await log.close();
     throw error;

@@ -112,10 +112,10 @@ function createLog({ connection, requests, api, descriptor }: LogParts, options:
     const either = AbortSignal.any([signal, closing.signal]);
     const { assertSame } = ends;
     for await (const messages of deliver(delivery, { from, signal: either, timeoutMs: Infinity, assertSame })) {
-      const { decoded, damage } = decodeAll(messages, eventTypes);
+      const { decoded, error } = decodeAll(messages, eventTypes);
       metrics?.commitsRead.inc(decoded.length);
       if (decoded.length > 0) yield decoded;
-      if (damage) throw damage;
+      if (error) throw error;
     }
   }
 
@@ -160,7 +160,7 @@ function decodeAll(messages: readonly Parameters<typeof decodeMessage>[0][], typ
   try {
     for (const message of messages) decoded.push(decodeMessage(message, types));
     return { decoded };
-  } catch (damage) {
-    return { decoded, damage };
+  } catch (error) {
+    return { decoded, error };
   }
 }

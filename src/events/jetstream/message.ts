@@ -32,7 +32,7 @@ export function descriptorSubject(space: string): string {
   return `starling.${space}.about`;
 }
 
-/** `*` for all streams. */
+/** Returns the NATS subject of a stream. Pass `*` to match all streams. */
 export function subjectOf(space: string, stream: StreamName | '*'): string {
   return `starling.${space}.log.${stream}`;
 }

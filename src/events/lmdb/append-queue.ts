@@ -18,7 +18,7 @@ export interface QueuedAppend {
 /** A FIFO queue of appends that are waiting to be written. */
 export class AppendQueue {
   #appends: QueuedAppend[] = [];
-  #lastOfStream = new Map<StreamName, QueuedAppend>();
+  #lastByStream = new Map<StreamName, QueuedAppend>();
   #conflicts = 0;
   /** The total number of commits in the queue. */
   commits = 0;
@@ -33,12 +33,12 @@ export class AppendQueue {
   }
 
   lastOf(stream: StreamName): QueuedAppend | undefined {
-    return this.#lastOfStream.get(stream);
+    return this.#lastByStream.get(stream);
   }
 
   add(append: QueuedAppend): void {
     this.#appends.push(append);
-    this.#lastOfStream.set(append.stream, append);
+    this.#lastByStream.set(append.stream, append);
     this.commits += append.commits.length;
   }
 
@@ -70,7 +70,7 @@ export class AppendQueue {
     for (const append of removed) this.commits -= append.commits.length;
     // Rebuild the map. A long-lived map that is constantly filled and emptied retains its old entries, which more than doubles GC time
     // under load.
-    this.#lastOfStream = new Map(this.#appends.map((append) => [append.stream, append]));
+    this.#lastByStream = new Map(this.#appends.map((append) => [append.stream, append]));
     return removed;
   }
 }

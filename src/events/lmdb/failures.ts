@@ -8,7 +8,7 @@ const { EACCES, EDQUOT, EFBIG, EIO, ENOENT, ENOSPC, EPERM, EROFS } = constants.e
 /** From lmdb.h: the map cannot grow. */
 const mapFull = -30792;
 /** From lmdb.h: the file is damaged, is not an LMDB file, or has an incompatible version. */
-const damaged = new Set([-30793, -30794, -30796, -30797]);
+const corruptionCodes = new Set([-30793, -30794, -30796, -30797]);
 /** Below this much free space a write can fail, because LMDB writes several pages at once. */
 const fullBelowBytes = 1024 * 1024;
 
@@ -22,7 +22,7 @@ export async function assertFreeSpace(directory: string, bytes: number): Promise
 }
 
 /** Classifies a failed write: either nothing was written, or the outcome is unknown. */
-export async function writeFailure(
+export async function toWriteError(
   error: unknown,
   options: { directory: string; nothingWritten: () => boolean },
 ): Promise<LogUnavailable | AppendOutcomeUnknown> {
@@ -31,14 +31,14 @@ export async function writeFailure(
   const code = codeOf(cause);
   // LMDB reports a partial write as an I/O error.
   const full = code === ENOSPC || code === EDQUOT || code === mapFull || (code === EIO && (await isFull(directory)));
-  const certain = (full || code === EFBIG) && holds(options.nothingWritten);
+  const certain = (full || code === EFBIG) && isCertainlyTrue(options.nothingWritten);
   if (!certain) return new AppendOutcomeUnknown(`the log in ${directory} failed while writing: ${messageOf(cause)}`, { cause });
   if (full)
     return new LogUnavailable(`no space left for the log in ${directory}: free some disk space, and appends will resume`, { cause });
   return new LogUnavailable(`the log in ${directory} has reached the file size limit (ulimit -f)`, { cause });
 }
 
-export async function openFailure(thrown: unknown, directory: string): Promise<Error> {
+export async function toOpenError(thrown: unknown, directory: string): Promise<Error> {
   if (thrown instanceof LogUnavailable || thrown instanceof LogCorrupt) return thrown;
   const error = await causeOf(thrown);
   const code = codeOf(error);
@@ -48,7 +48,7 @@ export async function openFailure(thrown: unknown, directory: string): Promise<E
   if (code === EROFS) return unavailable('the event log directory is on a read-only file system');
   if (code === ENOSPC || code === EDQUOT) return unavailable('no space left for the event log: free some disk space');
   if (code === ENOENT) return unavailable('there is no event log here');
-  if (code !== undefined && damaged.has(code))
+  if (code !== undefined && corruptionCodes.has(code))
     return new LogCorrupt(`the file of the event log in ${directory} is damaged: ${messageOf(error)}`, { cause: error });
   return unavailable(`the event log cannot be opened: ${messageOf(error)}`);
 }
@@ -81,7 +81,7 @@ export async function isFull(directory: string, bytes = 0): Promise<boolean> {
   return stats !== undefined && stats.bavail * stats.bsize < fullBelowBytes + bytes;
 }
 
-function holds(condition: () => boolean): boolean {
+function isCertainlyTrue(condition: () => boolean): boolean {
   try {
     return condition();
   } catch {

@@ -1,5 +1,5 @@
 import { limits } from '../../config/limits.ts';
-import { recordedCommitOf } from '../codec.ts';
+import { toRecordedCommit } from '../codec.ts';
 import { AppendOutcomeUnknown, LogUnavailable, WrongExpectedVersion } from '../event-log.ts';
 import { assertSize, assertWellFormed, headsOf, buildChain, isExpected } from '../stream-chain.ts';
 import type { ExpectedVersion, NewCommit, NonEmpty, StreamHead } from '../event-log.ts';
@@ -28,9 +28,9 @@ export interface GroupCommitOptions {
   /** Resolves once the group is synced. @throws {LogUnavailable} if nothing was written. @throws {AppendOutcomeUnknown} */
   readonly write: (group: readonly EncodedCommit[]) => Promise<void>;
   /** Called once a group is durable and may become visible to readers. */
-  readonly written: (group: readonly EncodedCommit[]) => void;
+  readonly onWritten: (group: readonly EncodedCommit[]) => void;
   /** Called if the log stops permanently. */
-  readonly stopped?: (error: LogUnavailable) => void;
+  readonly onStopped?: (error: LogUnavailable) => void;
 }
 
 export interface GroupCommit {
@@ -42,7 +42,7 @@ export interface GroupCommit {
   close(): Promise<void>;
 }
 
-export function createGroupCommit({ logId, eventTypes, headOf, write, written, ...options }: GroupCommitOptions): GroupCommit {
+export function createGroupCommit({ logId, eventTypes, headOf, write, onWritten, ...options }: GroupCommitOptions): GroupCommit {
   const queue = new AppendQueue();
   let lastOnDisk = options.last;
   let state: 'idle' | 'gathering' | 'writing' = 'idle';
@@ -73,7 +73,7 @@ export function createGroupCommit({ logId, eventTypes, headOf, write, written, .
     }
     const next = lastOnDisk + queue.commits + 1;
     const encoded = buildChain(before, commits, (commit, after, index) =>
-      encodedCommit(logId, recordedCommitOf(next + index, stream, after, commit, eventTypes), eventTypes),
+      encodedCommit(logId, toRecordedCommit(next + index, stream, after, commit, eventTypes), eventTypes),
     );
     for (const { bytes } of encoded) assertSize(stream, bytes);
     queue.add({ stream, commits: encoded, resolve, reject });
@@ -97,7 +97,7 @@ export function createGroupCommit({ logId, eventTypes, headOf, write, written, .
     }
     lastOnDisk += commits.length;
     queue.remove(group.length);
-    written(commits);
+    onWritten(commits);
     for (const append of group) {
       append.resolve(headsOf(append.commits));
       queue.rejectConflicts(append);
@@ -115,7 +115,7 @@ export function createGroupCommit({ logId, eventTypes, headOf, write, written, .
   function failAll(failed: number, error: Error): void {
     if (!(error instanceof LogUnavailable)) {
       stopReason = 'the log was stopped, because it is not known whether the last commits are on disk: restart the process';
-      options.stopped?.(new LogUnavailable(stopReason, { cause: error }));
+      options.onStopped?.(new LogUnavailable(stopReason, { cause: error }));
     }
     for (const [index, append] of queue.remove().entries()) {
       append.reject(index < failed ? error : new LogUnavailable('not appended, because the appends before it failed', { cause: error }));

@@ -1,13 +1,13 @@
-import { recordedCommitOf } from '../codec.ts';
+import { toRecordedCommit } from '../codec.ts';
 import { assertCopyOf, assertVersionFollows } from '../copy/log-import.ts';
-import type { CopiedLog, LogImport } from '../copy/log-import.ts';
+import type { SourceLog, LogImport } from '../copy/log-import.ts';
 import { LogCorrupt, LogUnavailable } from '../event-log.ts';
 import type { RecordedCommit, StreamHead } from '../event-log.ts';
 import type { LogDescriptor } from '../log-descriptor.ts';
 import type { CommitStore } from './store.ts';
 import type { EncodedCommit } from './format.ts';
 import { encodedCommit } from './format.ts';
-import { headsAt, readStored } from './stored-log.ts';
+import { loadStreamHeads, readStored } from './stored-log.ts';
 
 export interface ImportStore extends CommitStore {
   readonly descriptor: LogDescriptor;
@@ -15,11 +15,11 @@ export interface ImportStore extends CommitStore {
 }
 
 /** Each `append` is one transaction with one sync. @throws {LogUnavailable} if the store contains a different log. */
-export function createStoredImport(store: ImportStore, source: CopiedLog): LogImport {
+export function createStoredImport(store: ImportStore, source: SourceLog): LogImport {
   const { id, descriptor, eventTypes } = store;
   assertCopyOf(source, descriptor, source.dense, store.path);
   let last = store.last();
-  const heads = headsAt(store, last);
+  const heads = loadStreamHeads(store, last);
 
   function next(commit: RecordedCommit): EncodedCommit {
     const before = heads.get(commit.stream);
@@ -28,7 +28,7 @@ export function createStoredImport(store: ImportStore, source: CopiedLog): LogIm
     last += 1;
     const encoded = encodedCommit(
       id,
-      source.dense ? commit : recordedCommitOf(last, commit.stream, before, commit, eventTypes),
+      source.dense ? commit : toRecordedCommit(last, commit.stream, before, commit, eventTypes),
       eventTypes,
     );
     heads.record(commit.stream, encoded.head);
@@ -46,7 +46,7 @@ export function createStoredImport(store: ImportStore, source: CopiedLog): LogIm
       const slice = heads.slice(group.length);
       if (!(await store.write(group, slice)))
         throw new LogUnavailable(`another process is writing to ${store.path}: only one writer is allowed`);
-      if (slice) heads.written(slice);
+      if (slice) heads.markWritten(slice);
     },
     async finish() {
       const rest = heads.remaining();

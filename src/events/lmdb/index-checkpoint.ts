@@ -13,7 +13,7 @@ import { LogUnavailable } from '../event-log.ts';
 // to open the log, and other versions only read a little more. Raising the data directory's format instead would also lock out versions
 // that can read every event.
 
-/** Stored in the `descriptor` table under the key 'index'. */
+/** Stored in the `about` table under the key 'index'. */
 export interface IndexCheckpoint {
   /** The number of the last commit that the index covers. */
   readonly indexed: number;
@@ -46,7 +46,7 @@ export function indexCheckpointAfter(
 }
 
 /** Returns the value of the 'indexed' key, which older versions read. */
-export function indexedForOlder({ indexed, newest }: IndexCheckpoint): number {
+export function legacyIndexedValue({ indexed, newest }: IndexCheckpoint): number {
   return newest === 0 ? indexed : Math.min(indexed, newest - 1);
 }
 

@@ -10,7 +10,7 @@ import { LogCorrupt } from '../event-log.ts';
 import type { EventLog, ExpectedVersion } from '../event-log.ts';
 import { newLogId, newNamespace } from '../ids.ts';
 import type { LogId, StreamName } from '../ids.ts';
-import { isFull, openFailure } from './failures.ts';
+import { isFull, toOpenError } from './failures.ts';
 import { createJournaledStore } from './journal/journaled-store.ts';
 import { createReadOnlyStore, recoverFrom } from './journal/recovery.ts';
 import { openJournal, readJournal } from './journal/journal.ts';
@@ -19,7 +19,7 @@ import { openLmdbStore } from './store.ts';
 import type { LmdbStore, LmdbStoreOptions } from './store.ts';
 import { createStoredImport } from './import.ts';
 import { createStoredLog } from './stored-log.ts';
-import type { CopiedLog, LogImport } from '../copy/log-import.ts';
+import type { SourceLog, LogImport } from '../copy/log-import.ts';
 import { rejectUnfinishedCopy } from '../log-descriptor.ts';
 import type { EventTypes } from '../event-types.ts';
 
@@ -87,7 +87,7 @@ export async function openLmdbLog(options: LmdbLogOptions): Promise<LmdbEventLog
     };
   } catch (error) {
     await store.close();
-    throw await openFailure(error, directory);
+    throw await toOpenError(error, directory);
   }
 }
 
@@ -114,7 +114,7 @@ export async function renewLogId({ directory, eventTypes, random, logger }: Omit
  * Opens an embedded log as the target of a copy of `source`, or resumes an earlier copy. The caller must hold the directory's lock.
  * @throws {LogUnavailable} if the directory contains a different log. @throws {LogCorrupt}
  */
-export async function openLmdbImport(options: Omit<LmdbLogOptions, 'readOnly'> & { readonly source: CopiedLog }): Promise<LogImport> {
+export async function openLmdbImport(options: Omit<LmdbLogOptions, 'readOnly'> & { readonly source: SourceLog }): Promise<LogImport> {
   const { directory, eventTypes, random, logger, source } = options;
   const path = join(directory, logFileName);
   await createDirectory(directory);
@@ -129,7 +129,7 @@ export async function openLmdbImport(options: Omit<LmdbLogOptions, 'readOnly'> &
     return createStoredImport(store, source);
   } catch (error) {
     await store.close();
-    throw await openFailure(error, directory);
+    throw await toOpenError(error, directory);
   }
 }
 
@@ -144,7 +144,7 @@ async function openWithJournal(options: LmdbStoreOptions, clock: Clock): Promise
     return createJournaledStore(store, journal, { clock, logger });
   } catch (error) {
     await store.close();
-    throw await openFailure(error, directory);
+    throw await toOpenError(error, directory);
   }
 }
 
@@ -156,12 +156,12 @@ async function openWithoutJournal(options: LmdbStoreOptions): Promise<LmdbStore>
     return store;
   } catch (error) {
     await store.close();
-    throw await openFailure(error, options.directory);
+    throw await toOpenError(error, options.directory);
   }
 }
 
 async function createDirectory(directory: string): Promise<void> {
   await mkdir(directory, { recursive: true, mode: 0o700 }).catch(async (error: unknown) => {
-    throw await openFailure(error, directory);
+    throw await toOpenError(error, directory);
   });
 }

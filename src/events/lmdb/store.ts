@@ -6,13 +6,13 @@ import type { LogId, StreamName } from '../ids.ts';
 import type { EventTypes } from '../event-types.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
-import { assertFreeSpace, openFailure, writeFailure } from './failures.ts';
+import { assertFreeSpace, toOpenError, toWriteError } from './failures.ts';
 import { assertLmdbFile } from './check-file.ts';
 import { parseDescriptor, serializeDescriptor } from '../log-descriptor.ts';
 import type { LogDescriptor } from '../log-descriptor.ts';
 import { commitKey, commitOfKey, encodeHead } from './format.ts';
 import type { EncodedCommit } from './format.ts';
-import { parseIndexCheckpoint, indexCheckpointAfter, indexedForOlder, assertReadable } from './index-checkpoint.ts';
+import { parseIndexCheckpoint, indexCheckpointAfter, legacyIndexedValue, assertReadable } from './index-checkpoint.ts';
 import type { IndexCheckpoint } from './index-checkpoint.ts';
 
 /** Byte-level storage for the commits of the embedded log. */
@@ -53,7 +53,7 @@ export interface LmdbStoreOptions {
 export interface LmdbStore extends CommitStore {
   /** The descriptor at the time the file was opened. */
   readonly descriptor: LogDescriptor;
-  /** Synced when it resolves. */
+  /** Resolves once the descriptor is synced to disk. */
   writeDescriptor(descriptor: LogDescriptor): Promise<void>;
   /** Writes a consistent, synced copy of the file that only its owner can read. `path` must not exist. */
   backup(path: string, copy?: (path: string) => Promise<void>): Promise<void>;
@@ -75,7 +75,7 @@ export async function openLmdbStore(options: LmdbStoreOptions): Promise<LmdbStor
     return await openTables(env, options);
   } catch (error) {
     await env?.close();
-    throw await openFailure(error, directory);
+    throw await toOpenError(error, directory);
   }
 }
 
@@ -115,15 +115,15 @@ async function openTables(
     for (const [stream, head] of slice?.heads ?? []) void heads.put(stream, encodeHead(head));
     if (checkpoint === undefined) return;
     void aboutTable?.put('index', checkpoint);
-    void aboutTable?.put('indexed', indexedForOlder(checkpoint));
+    void aboutTable?.put('indexed', legacyIndexedValue(checkpoint));
   };
 
   /** Writes one transaction. Returns false if the first commit number already exists. */
   const writeAll = (group: readonly EncodedCommit[], slice: HeadSlice | undefined): Promise<boolean> => {
     const first = group[0]?.recorded.commit;
     const before = readCheckpoint();
-    const commitsOfGroup = group.map(({ recorded }) => recorded);
-    const checkpoint = indexCheckpointAfter(before, commitsOfGroup, eventTypes, slice?.indexed);
+    const groupCommits = group.map(({ recorded }) => recorded);
+    const checkpoint = indexCheckpointAfter(before, groupCommits, eventTypes, slice?.indexed);
     const puts = () => putAll(group, slice, checkpoint === before ? undefined : checkpoint);
     return first === undefined ? commits.batch(puts) : commits.ifNoExists(commitKey(first), puts);
   };
@@ -146,13 +146,13 @@ async function openTables(
     async write(group, slice) {
       const first = group[0]?.recorded.commit;
       try {
-        await assertFreeSpace(directory, bytesOf(group, slice));
+        await assertFreeSpace(directory, estimateBytes(group, slice));
         const written = await writeAll(group, slice);
         if (failing) logger.warn({ commit: first }, 'the event log is writable again');
         failing = false;
         return written;
       } catch (error) {
-        const failure = await writeFailure(error, { directory, nothingWritten: () => first === undefined || last() === first - 1 });
+        const failure = await toWriteError(error, { directory, nothingWritten: () => first === undefined || last() === first - 1 });
         // Log once, not for each of the thousands of appends that fail while the disk is full.
         if (!failing) logger.error({ err: failure, commits: group.length }, 'cannot write to the event log');
         failing = true;
@@ -169,7 +169,7 @@ async function openTables(
 }
 
 /** Estimates the space that a write takes in the file. */
-function bytesOf(group: readonly EncodedCommit[], slice: HeadSlice | undefined): number {
+function estimateBytes(group: readonly EncodedCommit[], slice: HeadSlice | undefined): number {
   const headBytes = 128;
   return group.reduce((sum, { bytes }) => sum + bytes, 0) + headBytes * (slice?.heads.length ?? 0);
 }

@@ -38,7 +38,7 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
   const { id } = store;
   let ends = readEnds(store);
 
-  /** Returns the current ends, reloading them if another process has appended. */
+  /** Returns the end of the log and the stream heads, reloading them if another process has appended. */
   function currentEnds(): typeof ends {
     appends.assertRunning();
     if (readOnly && store.last() !== ends.last) ends = readEnds(store);
@@ -66,7 +66,7 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
     const slice = ends.heads.slice(group.length);
     if (!(await store.write(group, slice)))
       throw new LogUnavailable(`another process is writing to ${store.path}: only one writer is allowed`);
-    if (slice) ends.heads.written(slice);
+    if (slice) ends.heads.markWritten(slice);
   }
 
   const feed = createCommitFeed({
@@ -82,13 +82,13 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
     last: ends.last,
     headOf: (stream) => ends.heads.get(stream),
     write,
-    written(group) {
+    onWritten(group) {
       for (const { recorded, head } of group) ends.heads.record(recorded.stream, head);
       ends.tail = group.at(-1)!.recorded;
       ends.last = ends.tail.commit;
       feed.publish(group);
     },
-    ...(onStopped && { stopped: onStopped }),
+    ...(onStopped && { onStopped }),
   });
 
   /** Completes the index, so that the next start does not have to reindex the latest commits. */
@@ -117,7 +117,7 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
     async *read(stream, fromVersion = 0) {
       const { heads } = currentEnds();
       const pause = createPause();
-      const commits = await commitsOfStream(store, heads.get(stream), fromVersion, pause);
+      const commits = await listStreamCommits(store, heads.get(stream), fromVersion, pause);
       const check = createChainCheck(stream, fromVersion === 0);
       for (let at = 0; at < commits.length;) {
         await pause();
@@ -172,7 +172,7 @@ function appendMethods(appends: GroupCommit, readOnly: boolean): Pick<EventLog, 
 function readEnds(store: CommitStore) {
   const last = store.last();
   const tail: RecordedCommit | undefined = last === 0 ? undefined : readStored(store, last).recorded;
-  return { last, tail, heads: headsAt(store, last) };
+  return { last, tail, heads: loadStreamHeads(store, last) };
 }
 
 function* readEach(store: CommitStore, commits: Iterable<number>) {
@@ -192,7 +192,7 @@ export function readStored(store: CommitStore, commit: number): SizedCommit {
 /**
  * Walks back from the head to list a stream's commit numbers, starting with the commit that contains `fromVersion`. @throws {LogCorrupt}
  */
-async function commitsOfStream(
+async function listStreamCommits(
   store: CommitStore,
   head: StreamHead | undefined,
   fromVersion: number,
@@ -211,7 +211,7 @@ async function commitsOfStream(
 }
 
 /** Returns the stream heads as of commit `last`, from the stored index plus the commits that it does not cover yet. */
-export function headsAt(store: CommitStore, last: number): StreamHeads {
+export function loadStreamHeads(store: CommitStore, last: number): StreamHeads {
   const indexed = store.indexed();
   const heads = createStreamHeads({
     indexed,

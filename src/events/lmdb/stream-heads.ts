@@ -7,10 +7,10 @@ import type { StreamName } from '../ids.ts';
 // The index on disk covers every commit up to `indexed`. After a crash, the buffered heads are rebuilt from the later commits.
 
 /** A flush starts when this many commits are not indexed on disk. Reindexing them after a crash takes about 100 ms. */
-export const commitsNotIndexedMax = 32_768;
+export const unindexedCommitsMax = 32_768;
 
 /** A flush also starts when this many heads are buffered, at about 200 bytes each. As many again may accumulate during the flush. */
-export const streamHeadsHeldMax = 16_384;
+export const bufferedHeadsMax = 16_384;
 
 /** The minimum slice size, so that the heads in a slice share pages. */
 const headsPerSliceMin = 32;
@@ -24,7 +24,7 @@ export interface StreamHeads {
   /** Returns all buffered heads as one slice. */
   remaining(): HeadSlice | undefined;
   /** Call this once a slice is on disk. */
-  written(slice: HeadSlice): void;
+  markWritten(slice: HeadSlice): void;
 }
 
 export function createStreamHeads(options: { indexed: number; headOnDisk: (stream: StreamName) => StreamHead | undefined }): StreamHeads {
@@ -52,7 +52,7 @@ export function createStreamHeads(options: { indexed: number; headOnDisk: (strea
       last = head.position.commit;
     },
     slice(commits) {
-      if (!flush && newest.size < streamHeadsHeldMax && last - indexed < commitsNotIndexedMax) return undefined;
+      if (!flush && newest.size < bufferedHeadsMax && last - indexed < unindexedCommitsMax) return undefined;
       const { heads, done, last: lastFlushed } = flush ?? startFlush();
       // Flush twice as fast as heads arrive, so that this flush finishes before the next one is due.
       const slice = heads.slice(done, done + Math.max(headsPerSliceMin, 2 * commits));
@@ -62,7 +62,7 @@ export function createStreamHeads(options: { indexed: number; headOnDisk: (strea
       if (last === indexed) return undefined;
       return { heads: [...(flush?.heads.slice(flush.done) ?? []), ...newest], indexed: last };
     },
-    written(slice) {
+    markWritten(slice) {
       if (flush) flush.done += slice.heads.length;
       if (slice.indexed === undefined) return;
       indexed = slice.indexed;

@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events';
 import { parseHeartbeat } from '../../actors/cluster/heartbeat.ts';
 import type { MembersView } from '../../actors/cluster/members.ts';
 import { MemberTable } from '../../actors/cluster/member-table.ts';
-import { clocksOf } from '../../actors/deadline.ts';
+import { readClocks } from '../../actors/deadline.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { membersSubject } from '../../transport/subjects.ts';
 import type { Transport } from '../../transport/transport.ts';
@@ -19,16 +19,16 @@ interface Ports {
  * node with workers is the only node, and outlives them.
  */
 export function followNode({ nodeId, transport, space, clock }: Ports): Promise<MembersView> {
-  const table = new MemberTable({ id: 'only listens', clockOffset: clocksOf(clock) });
+  const table = new MemberTable({ id: 'only listens', clockOffset: readClocks(clock) });
   const never = new AbortController().signal;
   setMaxListeners(0, never);
   const view: MembersView = {
-    members: () => table.others(clocksOf(clock)),
+    members: () => table.others(readClocks(clock)),
     ownerOf: (shard) => table.ownerOf(shard),
     supportedVersions: () => table.get(nodeId)!.understands,
     isPartitioned: () => false,
     isReachable: () => true,
-    lossesOf: () => 0,
+    disconnectCount: () => 0,
     onChange: () => () => undefined,
     nextChange: () => never,
   };
@@ -36,7 +36,7 @@ export function followNode({ nodeId, transport, space, clock }: Ports): Promise<
     const subscribing = transport.subscribe(membersSubject(space), (message) => {
       const [heartbeat, now] = [parseHeartbeat(message)!, clock.monotonicMs()];
       table.receive(heartbeat, { monotonicMs: heartbeat.clocks.monotonicMs - now, wallMs: heartbeat.clocks.wallMs - now }, now);
-      table.place(false);
+      table.assignShards(false);
       resolve(view);
     });
     subscribing.catch(reject);

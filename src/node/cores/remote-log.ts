@@ -1,4 +1,4 @@
-import { decodeEnvelope, envelopeOf } from '../../events/codec.ts';
+import { decodeEnvelope, toEnvelope } from '../../events/codec.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { LogUnavailable } from '../../events/event-log.ts';
 import type { EventTypes } from '../../events/event-types.ts';
@@ -15,7 +15,7 @@ type SerializedCommit = readonly [commit: number, envelope: unknown];
 
 export function serveLog(channel: Channel, log: EventLog, eventTypes: EventTypes) {
   const readers = new Map<number, { readonly batches: AsyncIterator<readonly RecordedCommit[]>; readonly ending: AbortController }>();
-  const encode = (commit: RecordedCommit): SerializedCommit => [commit.commit, envelopeOf(commit, eventTypes)];
+  const encode = (commit: RecordedCommit): SerializedCommit => [commit.commit, toEnvelope(commit, eventTypes)];
 
   async function end(id: number): Promise<void> {
     const reader = readers.get(id);

@@ -14,7 +14,7 @@ export const savedSessionsName = 'sessions.ndjson';
 
 /** Writes a consistent snapshot of the sessions and the other state tables. Returns the row counts. */
 export async function saveSessions(database: Database, file: FileHandle): Promise<{ sessions: number; others: number }> {
-  return database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (db) => {
+  return database.transaction({ isolation: 'repeatable read', readOnly: true, noTimeout: true }, async (db) => {
     let count = 0;
     let after = '\\x';
     for (;;) {

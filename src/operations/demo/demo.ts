@@ -1,4 +1,4 @@
-import { parseHandle, userOfStream, userStreamOf } from '../../events/ids.ts';
+import { parseHandle, streamOwner, userStreamOf } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { createPasswords, hashPassword } from '../../gateway/sessions/passwords.ts';
@@ -69,7 +69,7 @@ async function findFirstRegistration(log: EventLog): Promise<RecordedCommit | un
   const tail = await log.tail();
   if (tail === undefined) return undefined;
   for await (const batch of log.subscribe('start', new AbortController().signal)) {
-    const found = batch.find((commit) => userOfStream(commit.stream) !== undefined);
+    const found = batch.find((commit) => streamOwner(commit.stream) !== undefined);
     if (found !== undefined || batch.at(-1)!.commit >= tail.position.commit) return found;
   }
   return undefined;

@@ -12,7 +12,7 @@ import { projections } from '../../network/tables.ts';
 import { createPauser, machinePauseMax } from '../../platform/throttle.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import type { DatabaseTarget } from '../../config/addresses/database.ts';
-import { withoutTimeLimits } from '../../projections/postgres/database.ts';
+import { withoutTimeouts } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { catchUp } from '../../projections/replay/catch-up.ts';
 import { load } from '../../projections/replay/load.ts';
@@ -96,7 +96,7 @@ async function withLog<T>(dataDirectory: string, work: (log: LmdbEventLog) => Pr
 async function replayFrom(log: EventLog, throttle: Throttle, { step, places, shadows: named }: ReplayStep): Promise<Replayed> {
   const shadows = named.map((shadow) => ({ ...shadow, projection: projections.find(({ name }) => name === shadow.name)! }));
   const connection = await openDatabase(places.target, { logger, applicationName: 'starling background' });
-  const database = withoutTimeLimits(withLowPriorityBackends(connection, places.cluster));
+  const database = withoutTimeouts(withLowPriorityBackends(connection, places.cluster));
   const work = { log, database, clock, throttle, signal: disconnected.signal };
   const working = step === 'load' ? load(shadows, { ...work, count: (...counted) => sendToParent({ counted }) }) : catchUp(shadows, work);
   const afterLoad = (await working.finally(() => connection.close())) ?? [];

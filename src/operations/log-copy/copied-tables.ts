@@ -41,7 +41,7 @@ export async function loadCopiedTables(directory: DataDirectory, database: Datab
 
 /** Replaces rather than merges, so that a session or invitation that was revoked since an earlier run stays revoked. */
 export function replaceTables(database: Database, rows: AsyncIterable<SavedRow>): Promise<void> {
-  return database.transaction({ unlimited: true }, async (db) => {
+  return database.transaction({ noTimeout: true }, async (db) => {
     await db.query({ text: `truncate ${stateTables.map(({ name }) => name).join(', ')}` });
     await loadRows(db, rows);
   });

@@ -12,7 +12,7 @@ import type { Logger } from '../../platform/logger.ts';
 import type { NatsOptions } from '../../platform/nats/nats-connection.ts';
 import type { Random } from '../../platform/random.ts';
 import { UsageError } from '../../config/usage-error.ts';
-import type { CopiedLog, LogImport } from '../../events/copy/log-import.ts';
+import type { SourceLog, LogImport } from '../../events/copy/log-import.ts';
 import { eventTypes } from '../../network/events.ts';
 
 /** The location of a log. `directory` is the absolute path of a data directory. `url` may contain a password, so it is never printed. */
@@ -104,7 +104,7 @@ export async function openLogToRead(address: LogAddress, ports: LogPorts): Promi
 }
 
 /** Opens the target of a copy for exclusive use. @throws {LogUnavailable} @throws {DirectoryInUse} */
-export async function openCopyTarget(address: LogAddress, source: CopiedLog, ports: LogPorts): Promise<LogImport> {
+export async function openCopyTarget(address: LogAddress, source: SourceLog, ports: LogPorts): Promise<LogImport> {
   switch (address.engine) {
     case 'lmdb':
       return openTargetDirectory(address.directory, source, ports);
@@ -115,7 +115,7 @@ export async function openCopyTarget(address: LogAddress, source: CopiedLog, por
   }
 }
 
-async function openTargetDirectory(directory: string, source: CopiedLog, ports: LogPorts): Promise<LogImport> {
+async function openTargetDirectory(directory: string, source: SourceLog, ports: LogPorts): Promise<LogImport> {
   const held = await openDataDirectory(directory);
   try {
     const target = await openLmdbImport({ eventTypes, directory: held.inside(logFolder), source, ...ports });

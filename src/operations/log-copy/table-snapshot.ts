@@ -70,7 +70,7 @@ export async function logServedBy(db: Queryable): Promise<LogId | undefined> {
 async function saveAll(database: Database, path: string): Promise<void> {
   const file = await open(path, 'wx', 0o600);
   try {
-    await database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (db) => {
+    await database.transaction({ isolation: 'repeatable read', readOnly: true, noTimeout: true }, async (db) => {
       for (const { name } of stateTables) await saveTable(db, file, name);
     });
   } finally {

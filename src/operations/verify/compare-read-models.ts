@@ -1,5 +1,5 @@
-import { lastCommitFrom } from '../../events/confirmed-end.ts';
-import { commitOfPlace } from '../../events/position.ts';
+import { findLastCommit } from '../../events/confirmed-end.ts';
+import { unpackCommitNumber } from '../../events/position.ts';
 import { findCheckpoint, assertDatabaseOfLog } from '../../projections/runner/checkpoints.ts';
 import { waitingUntilClean, waitUntilClean } from '../../projections/runner/until-clean.ts';
 import { projections } from '../../network/tables.ts';
@@ -49,8 +49,8 @@ export async function compareReadModels(ports: Ports): Promise<void> {
 function compareSnapshot(projection: Projection, rebuilt: Rebuilt, ports: Ports): Promise<boolean> {
   const { database, findings } = ports;
   const { schema } = projection;
-  return database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (live) => {
-    // The lock keeps a replay from swapping in tables that the snapshot cannot see. It must come first, and `unlimited` has taken a snapshot already.
+  return database.transaction({ isolation: 'repeatable read', readOnly: true, noTimeout: true }, async (live) => {
+    // The lock keeps a replay from swapping in tables that the snapshot cannot see. It must come first, and `noTimeout` has taken a snapshot already.
     await live.query({
       text: `commit and chain; lock table ${schema}.${projection.tables[0]!.name} in access share mode; ${backgroundSettings}`,
     });
@@ -80,8 +80,8 @@ async function checkpointOf({ name, schema }: Projection, db: Queryable, { log, 
     findings.found('noCheckpoint', `${schema}: has tables but no checkpoint, so it is not being updated`);
     return undefined;
   }
-  const commit = commitOfPlace(checkpoint.place ?? '0');
-  const end = await lastCommitFrom(log, commit);
+  const commit = unpackCommitNumber(checkpoint.place ?? '0');
+  const end = await findLastCommit(log, commit);
   if (commit <= end) return commit;
   findings.checked('read models', { [`${name} at commit`]: commit });
   findings.found('beyondLog', `${name}: the checkpoint is at commit ${commit}, but the log ends at commit ${end}`);

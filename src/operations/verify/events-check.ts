@@ -1,10 +1,10 @@
-import { runsStream, userIdOf, userOfStream, userStreamOf } from '../../events/ids.ts';
+import { runsStream, userIdOf, streamOwner, userStreamOf } from '../../events/ids.ts';
 import { siteStream } from '../../network/instance/about/events.ts';
 import { registrationStream } from '../../network/identity/registration/events.ts';
 import type { Handle } from '../../platform/handle.ts';
 import type { RunId, StreamName, UserId } from '../../events/ids.ts';
 import type { DomainEvent, UserEvent } from '../../events/event-types.ts';
-import { commitOfPlace, packEventPosition } from '../../events/position.ts';
+import { unpackCommitNumber, packEventPosition } from '../../events/position.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
 import { createSorter } from './sorter.ts';
@@ -29,7 +29,7 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
   let openRun: RunId | undefined;
 
   const found = (place: number, stream: StreamName, type: string, violation: string) =>
-    findings.found('impossibleEvents', `commit ${commitOfPlace(String(place))} (${stream}): ${type} ${violation}`, place);
+    findings.found('impossibleEvents', `commit ${unpackCommitNumber(String(place))} (${stream}): ${type} ${violation}`, place);
 
   function record(event: DomainEvent, stream: StreamName, place: number): Violation {
     if (event.type === 'RunStarted' || event.type === 'RunEnded') {
@@ -41,7 +41,7 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
     }
     if (event.type === 'SiteDescribed') return stream !== siteStream && 'is outside the site stream';
     if (event.type === 'RegistrationModeChanged') return stream !== registrationStream && 'is outside the registration stream';
-    const id = userOfStream(stream);
+    const id = streamOwner(stream);
     if (id === undefined) return 'is outside a user stream';
     const subject = subjectOf(event);
     users.add(id, place, [event.type, subject]);

@@ -1,5 +1,5 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import { userIdOf, userOfStream } from '../../events/ids.ts';
+import { userIdOf, streamOwner } from '../../events/ids.ts';
 import type { Handle } from '../../platform/handle.ts';
 import type { UserId } from '../../events/ids.ts';
 import { isPublicOrUnlisted } from '../../network/content/posts/details.ts';
@@ -122,7 +122,7 @@ export function createNotificationsCheck(
   const eachEvent =
     (take: typeof visit) =>
     ({ stream, commit, events }: RecordedCommit) => {
-      const user = userOfStream(stream);
+      const user = streamOwner(stream);
       if (user === undefined || all.length === 0) return;
       for (const [index, event] of events.entries()) take(event, user, String(packEventPosition(commit, index)));
     };

@@ -38,7 +38,7 @@ export function withRebuilt(
   work: (rebuilt: Rebuilt) => Promise<void>,
 ): Promise<void> {
   const schema = projection.schema;
-  return context.scratch.transaction({ unlimited: true, synchronousCommit: false }, async (db) => {
+  return context.scratch.transaction({ noTimeout: true, synchronousCommit: false }, async (db) => {
     const temporary = (text: string) => text.replaceAll(`${schema}.`, 'pg_temp.').replace('create unlogged table', 'create table');
     const prepared = new Map<string, Statement>();
     const query: Queryable['query'] = async ({ name, text, values = [] }) => {

@@ -1,4 +1,4 @@
-import { userOfStream } from '../../events/ids.ts';
+import { streamOwner } from '../../events/ids.ts';
 import type { LogId, UserId } from '../../events/ids.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import { comparePositions } from '../../events/position.ts';
@@ -79,7 +79,7 @@ export function createSubscriptionsCheck(logId: LogId, subscribers: readonly Sub
 
   return {
     survey({ stream, commit, events }) {
-      const author = userOfStream(stream);
+      const author = streamOwner(stream);
       if (author === undefined) return;
       for (const [index, event] of events.entries()) {
         if (event.type === 'UserFollowed' && subscribed.has(author)) followed.add(event.followeeId);
@@ -91,7 +91,7 @@ export function createSubscriptionsCheck(logId: LogId, subscribers: readonly Sub
       }
     },
     visit(commit) {
-      const user = userOfStream(commit.stream);
+      const user = streamOwner(commit.stream);
       if (user === undefined) return;
       for (const [index, event] of commit.events.entries()) {
         const position = { logId, commit: commit.commit, index };

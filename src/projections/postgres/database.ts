@@ -12,17 +12,17 @@ export interface Write extends Statement {
   readonly values?: readonly (string | null)[];
 }
 
-/** One connection inside a transaction. */
+/** Runs queries, either on a connection pool or inside a transaction. */
 export interface Queryable {
   query<Row extends object>(statement: Statement): Promise<Row[]>;
   /** Available with the `deferring` option. Buffers statements until the next query or the commit, which fails if any of them fails. */
   readonly defer?: ((statements: readonly Write[]) => void) | undefined;
 }
 
-/** Runs statements in order, stopping at the first failure. Defers them if the session supports it. */
-export async function runAll(session: Queryable, statements: readonly Write[]): Promise<void> {
-  if (session.defer) session.defer(statements);
-  else for (const statement of statements) await session.query(statement);
+/** Runs statements in order, stopping at the first failure. Defers them if `db` supports it. */
+export async function runAll(db: Queryable, statements: readonly Write[]): Promise<void> {
+  if (db.defer) db.defer(statements);
+  else for (const statement of statements) await db.query(statement);
 }
 
 export interface TransactionOptions {
@@ -31,9 +31,9 @@ export interface TransactionOptions {
   /** Defaults to true. Projections turn it off, because they can reapply any events that a crash rolls back. */
   readonly synchronousCommit?: boolean;
   /** Disables timeouts, for long jobs such as indexing a large table. */
-  readonly unlimited?: boolean;
+  readonly noTimeout?: boolean;
   /**
-   * Enables `Session.defer`. On a busy node each round trip costs an event loop iteration, and a fully deferred transaction needs only one.
+   * Enables `Queryable.defer`. On a busy node each round trip costs an event loop iteration, and a fully deferred transaction needs only one.
    */
   readonly deferring?: boolean;
   /** Uses cached generic plans. For statements with few rows, planning each time would cost more than executing. */
@@ -42,7 +42,7 @@ export interface TransactionOptions {
 
 export interface Database extends Queryable {
   /** Commits when `work` resolves, rolls back when it throws. */
-  transaction<T>(options: TransactionOptions, work: (session: Queryable) => Promise<T>): Promise<T>;
+  transaction<T>(options: TransactionOptions, work: (db: Queryable) => Promise<T>): Promise<T>;
   /**
    * Listens on a channel, and returns a function that stops listening. After `onLost`, notifications may have been missed, and you must
    * listen again.
@@ -54,9 +54,9 @@ export interface Database extends Queryable {
 }
 
 /** Wraps a database so that none of its statements has a timeout. */
-export function withoutTimeLimits(database: Database): Database {
-  const transaction: Database['transaction'] = (options, work) => database.transaction({ ...options, unlimited: true }, work);
-  return { ...database, transaction, query: (statement) => transaction({}, (session) => session.query(statement)) };
+export function withoutTimeouts(database: Database): Database {
+  const transaction: Database['transaction'] = (options, work) => database.transaction({ ...options, noTimeout: true }, work);
+  return { ...database, transaction, query: (statement) => transaction({}, (db) => db.query(statement)) };
 }
 
 /** PostgreSQL is unreachable or closed the connection. The operation may or may not have completed, and can be retried. */

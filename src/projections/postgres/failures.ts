@@ -28,7 +28,7 @@ interface ServerError extends Error {
 }
 
 /** Wraps transient errors in `DatabaseUnavailable`, and returns others unchanged. The driver's messages contain no query values. */
-export function translate(cause: unknown): unknown {
+export function toDatabaseError(cause: unknown): unknown {
   if (!(cause instanceof Error) || cause instanceof DatabaseUnavailable) return cause;
   const { code = '', routine, message }: ServerError = cause;
   // A pooler reports a protocol violation when it has no server available. From PostgreSQL itself, it means that our statement is invalid.
@@ -43,8 +43,8 @@ export function translate(cause: unknown): unknown {
 }
 
 /** Treats every failure to connect as an outage, even a changed password or an expired certificate, because no statement was executed. */
-export function translateConnectError(cause: unknown): unknown {
-  const translated = translate(cause);
+export function toConnectError(cause: unknown): unknown {
+  const translated = toDatabaseError(cause);
   if (translated instanceof DatabaseUnavailable || !(cause instanceof Error)) return translated;
   return new DatabaseUnavailable(`PostgreSQL rejected the connection (${cause.message})`, { cause });
 }

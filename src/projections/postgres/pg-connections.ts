@@ -1,7 +1,7 @@
 import pg from 'pg';
 import type { Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
-import { isTooManyConnections, translateConnectError } from './failures.ts';
+import { isTooManyConnections, toConnectError } from './failures.ts';
 import { databaseConnectMs } from './pg-server.ts';
 
 /** After the pool has shrunk to the server's connection limit, it tries to grow again after this long. */
@@ -57,7 +57,7 @@ export function openConnections(
           return client;
         } catch (cause) {
           const isBusy = cause instanceof Error && cause.message === 'timeout exceeded when trying to connect';
-          if (!(isTooManyConnections(cause) || isBusy) || clock.monotonicMs() > deadline - fullPauseMs) throw translateConnectError(cause);
+          if (!(isTooManyConnections(cause) || isBusy) || clock.monotonicMs() > deadline - fullPauseMs) throw toConnectError(cause);
           if (!isBusy) shrink();
           if (pool.totalCount === 0) await clock.sleep(fullPauseMs);
         }

@@ -5,7 +5,7 @@ import type { Logger } from '../../platform/logger.ts';
 import type { DatabaseTarget } from '../../config/addresses/database.ts';
 import { DatabaseUnavailable } from './database.ts';
 import type { Database, Queryable, Statement, TransactionOptions, Write } from './database.ts';
-import { explainDatabaseUrlError, isReadTimeout, translate } from './failures.ts';
+import { explainDatabaseUrlError, isReadTimeout, toDatabaseError } from './failures.ts';
 import { openConnections } from './pg-connections.ts';
 import type { Connections } from './pg-connections.ts';
 import { createListener } from './pg-listener.ts';
@@ -56,7 +56,8 @@ export async function openDatabase(target: DatabaseTarget, options: DatabaseOpti
   const found = await readTarget(target).catch(throwExplained);
   const applicationName = options.applicationName ?? found.applicationName ?? 'starling';
   const choose = () => chooseServer(found, { applicationName, readOnly });
-  const open = () => openConnections(server, { size: options.poolSize ?? databasePoolSize, setup: setupOf(options), clock, logger });
+  const open = () =>
+    openConnections(server, { size: options.poolSize ?? databasePoolSize, setup: connectionSetupSql(options), clock, logger });
   let server = await choose().catch(throwExplained);
   let connections = open();
   let choosing: Promise<void> | undefined;
@@ -113,7 +114,7 @@ export async function openDatabase(target: DatabaseTarget, options: DatabaseOpti
   };
 }
 
-function setupOf({ idleInTransactionMs = databaseIdleInTransactionMs }: DatabaseOptions): string {
+function connectionSetupSql({ idleInTransactionMs = databaseIdleInTransactionMs }: DatabaseOptions): string {
   const settings = {
     // Every query has an index. Discourage sequential scans, so that a plan cached while a table was small stays fast as the table grows.
     enable_seqscan: 'off',
@@ -147,7 +148,7 @@ async function withClient<T>(
     if (!(cause instanceof DatabaseUnavailable)) throw cause;
     discard(cause);
     // Prefer the first error, which says why the server closed the connection.
-    const first = translate(broken);
+    const first = toDatabaseError(broken);
     throw first instanceof DatabaseUnavailable ? first : cause;
   } finally {
     client.off('error', discard);
@@ -161,14 +162,14 @@ async function run<Row extends object>(client: pg.PoolClient, statement: Stateme
     const result = await client.query<Row>({ query_timeout: responseTimeoutMs, ...statement } as pg.QueryConfig);
     return result.rows;
   } catch (cause) {
-    throw translate(cause);
+    throw toDatabaseError(cause);
   }
 }
 
 async function send(client: pg.PoolClient, statements: readonly Write[], responseTimeoutMs: number): Promise<void> {
   for (const message of splitIntoMessages(statements))
     await new Promise<void>((resolve, reject) => {
-      client.query(new Message(message, responseTimeoutMs, (failure) => (failure ? reject(translate(failure)) : resolve())));
+      client.query(new Message(message, responseTimeoutMs, (failure) => (failure ? reject(toDatabaseError(failure)) : resolve())));
     });
 }
 
@@ -252,14 +253,14 @@ class Message implements pg.Submittable {
   }
 }
 
-function beginStatements({ isolation = 'read committed', readOnly, isSmall, synchronousCommit, unlimited }: TransactionOptions): Write[] {
+function beginStatements({ isolation = 'read committed', readOnly, isSmall, synchronousCommit, noTimeout }: TransactionOptions): Write[] {
   const texts = [
     `begin isolation level ${isolation}${readOnly ? ' read only' : ''}`,
     // Batches vary in size, and the best plan depends on the size.
     !isSmall && 'set local plan_cache_mode = auto',
     synchronousCommit === false && 'set local synchronous_commit = off',
     // Older servers do not have all of these settings.
-    unlimited && `select set_config(name, '0', true) from pg_settings where name in ('statement_timeout', 'transaction_timeout')`,
+    noTimeout && `select set_config(name, '0', true) from pg_settings where name in ('statement_timeout', 'transaction_timeout')`,
   ];
   return texts.flatMap((text) => (text ? { text } : []));
 }
@@ -270,7 +271,7 @@ function inTransaction<T>(
   responseTimeoutMs: number,
   work: (db: Queryable) => Promise<T>,
 ): Promise<T> {
-  const limitMs = settings.unlimited ? 0 : responseTimeoutMs;
+  const limitMs = settings.noTimeout ? 0 : responseTimeoutMs;
   const execute = async (client: pg.PoolClient, discard: (cause: Error) => void) => {
     const deferred = beginStatements(settings);
     let sent = Promise.resolve();
@@ -280,7 +281,7 @@ function inTransaction<T>(
     };
     try {
       // Send `begin` with a timeout first, so that work without a timeout never starts on a dead connection.
-      if (!settings.deferring || settings.unlimited) await sendDeferred(responseTimeoutMs);
+      if (!settings.deferring || settings.noTimeout) await sendDeferred(responseTimeoutMs);
       const result = await work({
         query: (statement) => sendDeferred().then(() => run(client, statement, limitMs)),
         defer: settings.deferring ? (statements) => void deferred.push(...statements) : undefined,
@@ -293,5 +294,5 @@ function inTransaction<T>(
       throw cause;
     }
   };
-  return withClient(connections, execute, settings.unlimited ? databaseJobConnectMs : undefined);
+  return withClient(connections, execute, settings.noTimeout ? databaseJobConnectMs : undefined);
 }

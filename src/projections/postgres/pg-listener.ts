@@ -2,7 +2,7 @@ import pg from 'pg';
 import type { Clock } from '../../platform/clock.ts';
 import { DatabaseUnavailable } from './database.ts';
 import type { Database } from './database.ts';
-import { translate, translateConnectError } from './failures.ts';
+import { toDatabaseError, toConnectError } from './failures.ts';
 
 /** The ping interval. A connection that only listens sends nothing, so it would not otherwise notice that the server has failed. */
 const pingMs = 5_000;
@@ -43,7 +43,7 @@ export function createListener(options: {
     },
     disconnect() {
       current?.then(
-        (connection) => connection.fail(new DatabaseUnavailable('another server has taken over')),
+        (connection) => connection.fail(new DatabaseUnavailable('the database failed over to another server')),
         () => undefined,
       );
     },
@@ -58,7 +58,7 @@ class ListenConnection {
   readonly #onClosed: () => void;
   readonly #subscribers = new Set<Subscriber>();
   /** Serializes queries, because the driver supports only one at a time. */
-  #last: Promise<unknown> = Promise.resolve();
+  #lastQuery: Promise<unknown> = Promise.resolve();
   #isClosed = false;
   #cancelPing = () => {};
 
@@ -70,7 +70,7 @@ class ListenConnection {
     this.#client.on('notification', ({ channel, payload = '' }) => {
       for (const subscriber of this.#subscribers) if (subscriber.channel === channel) subscriber.onMessage(payload);
     });
-    this.#client.on('error', (cause) => this.fail(translate(cause)));
+    this.#client.on('error', (cause) => this.fail(toDatabaseError(cause)));
     this.#client.on('end', () => this.fail(new DatabaseUnavailable('the LISTEN connection was closed')));
   }
 
@@ -80,7 +80,7 @@ class ListenConnection {
       await connection.#client.connect();
     } catch (cause) {
       connection.fail(cause);
-      throw translateConnectError(cause);
+      throw toConnectError(cause);
     }
     connection.#schedulePing();
     return connection;
@@ -94,7 +94,7 @@ class ListenConnection {
       subscriber.isListening = true;
     } catch (cause) {
       this.#subscribers.delete(subscriber);
-      throw translate(cause);
+      throw toDatabaseError(cause);
     }
   }
 
@@ -110,8 +110,10 @@ class ListenConnection {
   }
 
   #query(text: string): Promise<unknown> {
-    const result = this.#last.then(() => this.#client.query({ text, query_timeout: this.#options.responseTimeoutMs } as pg.QueryConfig));
-    this.#last = result.catch(() => undefined);
+    const result = this.#lastQuery.then(() =>
+      this.#client.query({ text, query_timeout: this.#options.responseTimeoutMs } as pg.QueryConfig),
+    );
+    this.#lastQuery = result.catch(() => undefined);
     return result;
   }
 
@@ -119,7 +121,7 @@ class ListenConnection {
     this.#cancelPing = this.#options.clock.after(pingMs, () => {
       this.#query('select').then(
         () => this.#isClosed || this.#schedulePing(),
-        (cause: unknown) => this.fail(translate(cause)),
+        (cause: unknown) => this.fail(toDatabaseError(cause)),
       );
     });
   }

@@ -2,7 +2,7 @@ import pg from 'pg';
 import { parseDatabaseAddress } from '../../config/addresses/database.ts';
 import type { DatabaseTarget } from '../../config/addresses/database.ts';
 import { DatabaseUnavailable } from './database.ts';
-import { isTlsMismatch, mostInformative, translate, translateConnectError } from './failures.ts';
+import { isTlsMismatch, mostInformative, toDatabaseError, toConnectError } from './failures.ts';
 import { readTls } from './tls.ts';
 
 // Selects a server and a TLS mode, because a connection URL can list several hosts and make TLS optional.
@@ -113,19 +113,19 @@ async function assertSessionPooling(config: pg.ClientConfig, first: pg.Client): 
     for (let count = 0; count < comparisons; count += 1) {
       for (const client of [first, second]) {
         await query(client, 'begin').catch((cause: unknown) => {
-          throw /statement pooling/.test(String(cause)) ? sessionsNeeded('statement') : cause;
+          throw /statement pooling/.test(String(cause)) ? poolModeError('statement') : cause;
         });
         const [found] = await query<{ pid: number }>(client, 'select pg_backend_pid() as pid');
         await query(client, 'commit');
         const other = client === first ? second : first;
-        if ((seen.get(client) ?? found!.pid) !== found!.pid || seen.get(other) === found!.pid) throw sessionsNeeded('transaction');
+        if ((seen.get(client) ?? found!.pid) !== found!.pid || seen.get(other) === found!.pid) throw poolModeError('transaction');
         seen.set(client, found!.pid);
       }
     }
   });
 }
 
-function sessionsNeeded(mode: 'transaction' | 'statement'): Error {
+function poolModeError(mode: 'transaction' | 'statement'): Error {
   return new Error(
     `this PostgreSQL is behind a pooler such as PgBouncer in ${mode} mode, but Starling needs dedicated sessions: ` +
       'set pool_mode=session for this database, or connect to PostgreSQL directly',
@@ -138,11 +138,11 @@ async function withClient(config: pg.ClientConfig, work: (client: pg.Client) => 
   client.on('error', () => undefined);
   try {
     await client.connect().catch((cause: unknown) => {
-      throw translateConnectError(cause);
+      throw toConnectError(cause);
     });
     await work(client);
   } catch (cause) {
-    throw translate(cause);
+    throw toDatabaseError(cause);
   } finally {
     client.end().catch(() => undefined);
   }

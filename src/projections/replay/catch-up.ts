@@ -26,8 +26,8 @@ export interface ReplayContext {
 }
 
 /** Applies the log up to its current end, and repeats as long as each pass at least halves the lag. The swap applies the remainder. */
-export async function catchUp(shadows: readonly Pick<Shadow, 'projection' | 'held'>[], work: ReplayContext): Promise<void> {
-  const { log, database, clock, throttle, signal } = work;
+export async function catchUp(shadows: readonly Pick<Shadow, 'projection' | 'held'>[], context: ReplayContext): Promise<void> {
+  const { log, database, clock, throttle, signal } = context;
   const pauseIfDue = createPauser(throttle, clock);
   const tail = async () => (await log.tail())?.position.commit ?? 0;
   for (let end = await tail(), previousLag = Infinity; ;) {

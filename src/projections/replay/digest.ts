@@ -9,7 +9,7 @@ export interface TableDigest {
 }
 
 /**
- * Computes the exact sum of 64-bit row hashes, in the session's snapshot if it has one. The chance of missing a difference is about 1 in
+ * Computes the exact sum of 64-bit row hashes, in the transaction's snapshot if it has one. The chance of missing a difference is about 1 in
  * 10^19.
  */
 export async function digestTable(db: Queryable, schema: SchemaName, table: string): Promise<TableDigest> {

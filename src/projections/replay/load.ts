@@ -30,12 +30,13 @@ export type AfterLoad = readonly (readonly string[])[];
  */
 export async function load(shadows: readonly LoadTarget[], options: LoadOptions): Promise<AfterLoad> {
   const loads = shadows.map((shadow) => createLoad(shadow, options));
-  const furthest = furthestOf(shadows);
+  const furthest = highestTargetCommit(shadows);
   if (furthest > 0) await loadUpTo(furthest, loads, options);
   return loads.map(({ afterLoad }) => afterLoad());
 }
 
-export const furthestOf = (shadows: readonly LoadTarget[]): number => Math.max(0, ...shadows.map(({ targetCommit }) => targetCommit));
+export const highestTargetCommit = (shadows: readonly LoadTarget[]): number =>
+  Math.max(0, ...shadows.map(({ targetCommit }) => targetCommit));
 
 async function loadUpTo(furthest: number, loads: readonly ReturnType<typeof createLoad>[], options: LoadOptions): Promise<void> {
   const { log, signal, count, throttle, clock, eventsPerBatch = eventsPerReplayBatchMax } = options;
@@ -50,13 +51,13 @@ async function loadUpTo(furthest: number, loads: readonly ReturnType<typeof crea
 
   const writeBatch = (): void => {
     const writes = loads.map(({ take }) => take());
-    const [commitsOfBatch, eventsOfBatch] = [commits, events];
+    const [commitCount, eventCount] = [commits, events];
     commits = 0;
     events = 0;
     const writeAfter = async (before: Promise<void>) => {
       await before;
       await Promise.all(writes.map((write) => write()));
-      count(commitsOfBatch, eventsOfBatch);
+      count(commitCount, eventCount);
     };
     writtenBefore = written;
     written = writeAfter(writtenBefore);

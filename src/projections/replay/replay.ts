@@ -1,6 +1,6 @@
 import type { Clock } from '../../platform/clock.ts';
 import type { EventLog } from '../../events/event-log.ts';
-import { lastCommitFrom } from '../../events/confirmed-end.ts';
+import { findLastCommit } from '../../events/confirmed-end.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { createPauser, fullSpeed } from '../../platform/throttle.ts';
 import type { Throttle } from '../../platform/throttle.ts';
@@ -8,16 +8,16 @@ import { cleanUpStep } from '../runner/apply.ts';
 import type { SchemaWriter } from '../runner/apply.ts';
 import { advanceCheckpoint, rethrowFenceError, findCheckpoint, replayLock } from '../runner/checkpoints.ts';
 import { waitUntilClean } from '../runner/until-clean.ts';
-import { DatabaseUnavailable, withoutTimeLimits } from '../postgres/database.ts';
+import { DatabaseUnavailable, withoutTimeouts } from '../postgres/database.ts';
 import type { Database, Queryable } from '../postgres/database.ts';
 import { migrate } from '../migrate.ts';
-import { commitOfPlace, packEventPosition } from '../../events/position.ts';
+import { unpackCommitNumber, packEventPosition } from '../../events/position.ts';
 import type { Projection, ProjectionName } from '../projection.ts';
 import { batchSizeFor, catchUp, forEachCommit } from './catch-up.ts';
 import type { ReplayContext } from './catch-up.ts';
 import { compareDigests, digestTable } from './digest.ts';
 import type { TableComparison } from './digest.ts';
-import { furthestOf, load } from './load.ts';
+import { highestTargetCommit, load } from './load.ts';
 import type { LoadTarget } from './load.ts';
 import { createProgress, waitingProgress } from './progress.ts';
 import type { ReplayProgress } from './progress.ts';
@@ -88,7 +88,7 @@ export class ReplayRunning extends Error {
  * {LogCorrupt}
  */
 export function replay(options: ReplayOptions): Promise<ReplayReport> {
-  const database = withoutTimeLimits(options.database);
+  const database = withoutTimeouts(options.database);
   return withReplayLock(database, async (assertLockHeld) => {
     // If the database was dropped while the node was running, the shared schema is missing too.
     await migrate(database);
@@ -99,14 +99,14 @@ export function replay(options: ReplayOptions): Promise<ReplayReport> {
 async function rebuild(options: ReplayOptions, assertLockHeld: () => Promise<void>): Promise<ReplayReport> {
   const { projections, log, database, clock, logger, throttle = fullSpeed } = options;
   const signal = options.signal ?? new AbortController().signal;
-  const background = options.background ? withoutTimeLimits(options.background.database) : database;
+  const background = options.background ? withoutTimeouts(options.background.database) : database;
   await Promise.all(projections.map((projection) => createShadow(background, projection, log)));
   const waiting = { database: background, clock, signal, onWait: () => options.onProgress?.(waitingProgress) };
   // A forced replay swaps in any case, so it need not wait to compare.
   const untilClean = async (projection: Projection) => !options.force && waitUntilClean(projection, waiting);
   try {
     const shadows = await Promise.all(projections.map((each) => beginShadow(background, each, log, () => untilClean(each))));
-    const progress = createProgress(clock, furthestOf(shadows), options.onProgress);
+    const progress = createProgress(clock, highestTargetCommit(shadows), options.onProgress);
     progress.enter('loading');
     const work = { ...options, database: background, throttle, signal };
     const afterLoad = await (options.background?.load ?? load)(shadows, { ...work, count: progress.count });
@@ -164,11 +164,11 @@ async function bringUpTo(
   signal: AbortSignal,
 ): Promise<void> {
   if (place === null) return;
-  const live = commitOfPlace(place);
+  const live = unpackCommitNumber(place);
   await forEachCommit(
     log,
     held.place,
-    Math.min(live, await lastCommitFrom(log, live)),
+    Math.min(live, await findLastCommit(log, live)),
     { signal, eventsPerBatch: batchSizeFor(throttle) },
     async (commits) => {
       const last = commits.at(-1)!;
@@ -187,7 +187,7 @@ async function bringUpTo(
 export function rollback(
   options: Omit<ReplayOptions, 'force' | 'onProgress'>,
 ): Promise<{ readonly projections: readonly ProjectionName[] }> {
-  const database = withoutTimeLimits(options.database);
+  const database = withoutTimeouts(options.database);
   return withReplayLock(database, async (assertLockHeld) => {
     const { projections, clock, logger, throttle = fullSpeed } = options;
     const signal = options.signal ?? new AbortController().signal;

@@ -1,5 +1,5 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import { lastCommitFrom } from '../../events/confirmed-end.ts';
+import { findLastCommit } from '../../events/confirmed-end.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import type { SchemaWriter } from '../runner/apply.ts';
 import {
@@ -13,7 +13,7 @@ import {
 import type { Checkpoint } from '../runner/checkpoints.ts';
 import type { Database, Queryable } from '../postgres/database.ts';
 import { assertOwnsSchemas } from '../owner.ts';
-import { commitOfPlace } from '../../events/position.ts';
+import { unpackCommitNumber } from '../../events/position.ts';
 import { inSchema } from '../tables/table-sql.ts';
 import { tableSql } from '../projection.ts';
 import type { Loader, Projection, SchemaName } from '../projection.ts';
@@ -78,13 +78,13 @@ export async function beginShadow(
   while (!live.isClean && (await untilClean())) live = await readLive(database, projection);
   const { checkpoint, isClean, digests } = live;
   // Read the end of the log after the checkpoint. Otherwise the advancing checkpoint could appear to be ahead of the log.
-  const end = await lastCommitFrom(log, checkpoint?.place == null ? 0 : commitOfPlace(checkpoint.place));
+  const end = await findLastCommit(log, checkpoint?.place == null ? 0 : unpackCommitNumber(checkpoint.place));
   const uncompared = { projection, held, targetCommit: end, notComparable: undefined, aheadOfLog: false, live: undefined };
   if (checkpoint !== undefined && checkpoint.version !== projection.version) {
     return { ...uncompared, notComparable: `not comparable: ${checkpoint.version} → ${projection.version}` };
   }
   if (checkpoint?.place == null) return uncompared;
-  const targetCommit = commitOfPlace(checkpoint.place);
+  const targetCommit = unpackCommitNumber(checkpoint.place);
   if (targetCommit > end) {
     const notComparable = `not comparable: the live rows are at commit ${targetCommit}, but the log ends at commit ${end}`;
     return { ...uncompared, notComparable, aheadOfLog: true };

@@ -18,7 +18,7 @@ const eventsPerPauseMsAwaited = 16;
 
 /** The pause depends on the batch's size rather than its duration, which varies with the other load on the machine. */
 export function pauseMsAfter({ pauseMs = defaultPauseMs }: Pick<Projection, 'pauseMs'>, eventsOfBatch: number, isAwaited: boolean): number {
-  if (!isAwaited && pauseMs.unawaited !== undefined) return pauseMs.unawaited;
+  if (!isAwaited && pauseMs.withoutWaiters !== undefined) return pauseMs.withoutWaiters;
   const eventsPerMs = isAwaited ? eventsPerPauseMsAwaited : eventsPerPauseMs;
   return Math.min(pauseMs.max, Math.max(pauseMs.min, eventsOfBatch / eventsPerMs));
 }

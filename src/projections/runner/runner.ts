@@ -139,8 +139,8 @@ async function follow(runner: Runner): Promise<State> {
   const { epoch, place } = runner.claimed!;
   const writer: SchemaWriter = { schema: projection.schema, epoch, place };
   const source = openCommitSource(log, runner.position ?? 'start', { readAheadEvents: 2 * eventsPerBatchMax, signal: interrupted });
-  const { after } = projection.cleanUp ?? {};
-  let isClean = after === undefined;
+  const { trigger } = projection.cleanUp ?? {};
+  let isClean = trigger === undefined;
   let nextCleanupAt = 0;
   try {
     for (;;) {
@@ -158,7 +158,7 @@ async function follow(runner: Runner): Promise<State> {
       }
       const commits = await source.take(eventsPerBatchMax);
       if (commits === undefined) return resyncing.signal.aborted ? claimCheckpoint : stepDown;
-      if (after !== undefined && commits.some((commit) => commit.events.some(({ type }) => type === after))) isClean = false;
+      if (trigger !== undefined && commits.some((commit) => commit.events.some(({ type }) => type === trigger))) isClean = false;
       const events = await apply(runner, writer, commits);
       if (source.waiting() < eventsPerBatchMax)
         await pause(projection, clock, () => pauseMsAfter(projection, events, isAwaited(projection.name)), interrupted);

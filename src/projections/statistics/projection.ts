@@ -8,7 +8,7 @@ export const statisticsProjection: Projection = {
   schema: 'statistics',
   version: 1,
   // Statistics can tolerate more lag than other read models.
-  pauseMs: { min: 20, max: 100, unawaited: 250 },
+  pauseMs: { min: 20, max: 100, withoutWaiters: 250 },
   tables: [runs, seconds, types],
   write: async (session, schema, commits) => {
     const events = eventsOfRuns(commits, await findRunBefore(session, schema, commits[0]!.commit));

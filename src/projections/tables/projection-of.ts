@@ -1,5 +1,5 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
-import { userOfStream } from '../../events/ids.ts';
+import { streamOwner } from '../../events/ids.ts';
 import { runAll } from '../postgres/database.ts';
 import type { Write } from '../postgres/database.ts';
 import { packEventPosition } from '../../events/position.ts';
@@ -109,7 +109,7 @@ function createFold(tables: readonly Table[], tablesByEvent = indexByEventType(t
   const folds = new Map<Table, RowFold>();
   return {
     add({ commit, stream, time, events }: RecordedCommit): void {
-      const user = userOfStream(stream);
+      const user = streamOwner(stream);
       if (user === undefined) return;
       for (const [index, event] of events.entries()) {
         const context = { user, time, place: packEventPosition(commit, index) };

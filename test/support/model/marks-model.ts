@@ -1,6 +1,6 @@
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import type { UserEvent } from '../../../src/events/event-types.ts';
-import { userOfStream } from '../../../src/events/ids.ts';
+import { streamOwner } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { packPosition } from '../../../src/events/position.ts';
@@ -50,7 +50,7 @@ export function createMarksModel(network: NetworkModel): MarksModel {
     rows,
     notificationsOf: (recipient) => [...(notifications.get(recipient)?.values() ?? [])].map((each) => renewed(network, recipient, each)),
     apply({ stream, commit, events }) {
-      const user = userOfStream(stream);
+      const user = streamOwner(stream);
       if (user === undefined || !network.users.has(user)) return;
       for (const [index, event] of events.entries())
         if (event.type !== 'RunStarted' && event.type !== 'RunEnded')

@@ -1,6 +1,6 @@
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import type { UserEvent } from '../../../src/events/event-types.ts';
-import { userIdOf, userOfStream } from '../../../src/events/ids.ts';
+import { userIdOf, streamOwner } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
@@ -29,7 +29,7 @@ export function createNetworkModel(namespace: string, findings: Findings): Netwo
     posts: state.posts,
     reports: state.reports,
     apply(commit) {
-      const id = userOfStream(commit.stream);
+      const id = streamOwner(commit.stream);
       for (const [index, event] of commit.events.entries()) {
         if (event.type === 'SiteDescribed' || event.type === 'RegistrationModeChanged') continue;
         // The statistics model checks these.

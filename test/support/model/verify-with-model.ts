@@ -3,7 +3,7 @@ import type { Fault } from '../../../src/operations/verify/findings.ts';
 import { createLogWalk } from '../../../src/operations/verify/log-walk.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
-import { commitOfPlace } from '../../../src/events/position.ts';
+import { unpackCommitNumber } from '../../../src/events/position.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import type { SchemaName } from '../../../src/projections/projection.ts';
 import { findCheckpoint } from '../../../src/projections/runner/checkpoints.ts';
@@ -38,14 +38,14 @@ export async function compareWithModel(log: EventLog, database: Database, viewer
   const model = createNetworkModel(log.namespace, findings);
   const marks = createMarksModel(model);
   const statistics = createStatisticsModel(findings);
-  await database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (session) => {
+  await database.transaction({ isolation: 'repeatable read', readOnly: true, noTimeout: true }, async (session) => {
     await session.query({ text: 'set local idle_in_transaction_session_timeout = 0' });
     const fill = async (schema: SchemaName, models: readonly { apply(commit: RecordedCommit): void }[]) => {
       const visit = (commit: RecordedCommit) => {
         for (const each of models) each.apply(commit);
       };
       const walk = createLogWalk(log, { visit, undecodable: (_, why) => findings.found('undecodable', why) }, quiet);
-      await walk.to(commitOfPlace((await findCheckpoint(session, schema))?.place ?? '0'));
+      await walk.to(unpackCommitNumber((await findCheckpoint(session, schema))?.place ?? '0'));
     };
     await fill(live, [model, marks]);
     await fill(statisticsProjection.schema, [statistics]);

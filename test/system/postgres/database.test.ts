@@ -118,7 +118,7 @@ describe('the database', () => {
     await expect(cutInside).rejects.toMatchObject(silent);
     expect(await ping()).toEqual([{ one: 1 }]);
     // Unlimited transactions are exempt from the response timeout.
-    if (!deferring) await database.transaction({ unlimited: true }, (session) => session.query({ text: 'select pg_sleep(3.5)' }));
+    if (!deferring) await database.transaction({ noTimeout: true }, (session) => session.query({ text: 'select pg_sleep(3.5)' }));
   });
 
   it('notifies a listener when its connection goes silent', async () => {
@@ -188,7 +188,8 @@ describe('the database', () => {
     await first.query({ text: `alter database ${target.database} set transaction_timeout = '1s'` });
     const database = await openDatabase(target, { logger: silentLogger });
     postgres.cleanUp(() => database.close());
-    const sleep = (unlimited: boolean) => database.transaction({ unlimited }, (session) => session.query({ text: 'select pg_sleep(1.5)' }));
+    const sleep = (unlimited: boolean) =>
+      database.transaction({ noTimeout: unlimited }, (session) => session.query({ text: 'select pg_sleep(1.5)' }));
     await expect(sleep(false)).rejects.toMatchObject({ code: 'DATABASE_UNAVAILABLE' });
     await sleep(true);
   });

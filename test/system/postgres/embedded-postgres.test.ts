@@ -4,11 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
-import {
-  startEmbeddedPostgres,
-  postgresRestartPauseMs,
-  postgresHealthyAfterMs,
-} from '../../../src/projections/postgres/embedded/server.ts';
+import { startEmbeddedPostgres, restartBackoffMsMin, postgresHealthyAfterMs } from '../../../src/projections/postgres/embedded/server.ts';
 import { findPostgresBinaries } from '../../../src/projections/postgres/embedded/binaries.ts';
 import { findPackagedPostgres } from '../../../src/projections/postgres/embedded/packaged-binaries.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
@@ -213,7 +209,7 @@ describe('the embedded PostgreSQL', () => {
       ...systemClock,
       monotonicMs: () => systemClock.monotonicMs() + ahead,
       sleep(ms: number, signal?: AbortSignal) {
-        if (ms >= postgresRestartPauseMs) pauses.push(ms);
+        if (ms >= restartBackoffMsMin) pauses.push(ms);
         return systemClock.sleep(Math.min(ms, 20), signal);
       },
     };
@@ -230,7 +226,7 @@ describe('the embedded PostgreSQL', () => {
       await eventually(() => server.restarts() > before, 'the server has restarted', 20_000);
     };
     for (let crash = 0; crash < 3; crash++) await kill();
-    expect(pauses).toEqual([postgresRestartPauseMs, 2 * postgresRestartPauseMs]);
+    expect(pauses).toEqual([restartBackoffMsMin, 2 * restartBackoffMsMin]);
     for (let crash = 0; crash < 3; crash++) {
       ahead += postgresHealthyAfterMs + 1;
       await kill();

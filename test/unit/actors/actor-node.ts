@@ -4,7 +4,7 @@ import type { CommandReply } from '../../../src/actors/messages.ts';
 import type { Deadline } from '../../../src/actors/deadline.ts';
 import { commandMessage } from '../../../src/actors/messages.ts';
 import { startActorHost } from '../../../src/actors/runtime/host.ts';
-import type { ActorHostBounds } from '../../../src/actors/runtime/host.ts';
+import type { ActorHostLimits } from '../../../src/actors/runtime/host.ts';
 import { createMemorySnapshots } from '../../../src/actors/snapshots/snapshots.ts';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
 import { newCommandId, parseHandle, userIdOf, userStreamOf } from '../../../src/events/ids.ts';
@@ -26,7 +26,7 @@ import { eventTypes } from '../../../src/network/events.ts';
  * Starts an actor node with an in-memory log, a local transport and a simulated clock. `wrapLog` can inject faults between the actors and
  * the log.
  */
-export async function startNode(options: { limits?: Partial<ActorHostBounds>; wrapLog?: (log: EventLog) => EventLog } = {}) {
+export async function startNode(options: { limits?: Partial<ActorHostLimits>; wrapLog?: (log: EventLog) => EventLog } = {}) {
   const random = seededRandom(1);
   const clock = createSimulatedClock();
   const realLog = createMemoryLog({ eventTypes, random });

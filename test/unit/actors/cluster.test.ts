@@ -50,7 +50,7 @@ function createCluster() {
       ...ports,
       node: { id, roles, startedAt: clock.now() },
       understands: { events: 1, messages: oldestFormat },
-      describe: () => host ?? { activeActors: 0, commandsCompleted: 0 },
+      getActorStats: () => host ?? { activeActors: 0, commandsCompleted: 0 },
     });
     const shared = { ...ports, membership };
     const limits = overrides.leaveMs === undefined ? {} : { leaveMs: overrides.leaveMs };
@@ -212,7 +212,7 @@ describe('a run', () => {
       runs.push(await beginRun({ ...node.shared, label }));
       await world.advance(settleMs);
     }
-    expect(runs.map(({ begun }) => begun)).toEqual([true, false, false]);
+    expect(runs.map(({ startedByThisNode }) => startedByThisNode)).toEqual([true, false, false]);
     expect(new Set(runs.map(({ id }) => id)).size).toBe(1);
     const types = async () => {
       const found: string[] = [];
@@ -236,7 +236,7 @@ describe('a run', () => {
     await dead.membership.stop();
     await world.advance(settleMs);
     const next = await beginRun({ ...(await join('b')).shared, label: 'next' });
-    expect(next.begun).toBe(true);
+    expect(next.startedByThisNode).toBe(true);
     expect(next.id).not.toBe(first.id);
   });
 });

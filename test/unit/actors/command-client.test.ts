@@ -6,8 +6,8 @@ import { commandDriftMs } from '../../../src/actors/deadline.ts';
 import type { Command } from '../../../src/actors/decider.ts';
 import { CommandRefused } from '../../../src/actors/command-attempt.ts';
 import {
-  commandBackOffMaxMs,
-  commandBackOffMinMs,
+  commandBackoffMsMax,
+  commandBackoffMsMin,
   commandStuckMs,
   attemptTimeoutMs,
   createCommandClient,
@@ -199,7 +199,7 @@ describe('retries with the same command id', () => {
     const { attempts } = await send([{ outcome: 'unavailable', reason: 'stopping' }]);
     const pauses = attempts.slice(1).map(({ at }, n) => at - attempts[n]!.at);
     for (const [n, pause] of pauses.slice(0, -1).entries()) {
-      const full = Math.min(commandBackOffMaxMs, commandBackOffMinMs * 2 ** n);
+      const full = Math.min(commandBackoffMsMax, commandBackoffMsMin * 2 ** n);
       expect(pause).toBeGreaterThanOrEqual(Math.floor(full / 2) - 1);
       expect(pause).toBeLessThanOrEqual(full + 1);
     }

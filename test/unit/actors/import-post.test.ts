@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatOf } from '../../../src/actors/messages.ts';
+import { requiredFormat } from '../../../src/actors/messages.ts';
 import { generationOf } from '../../../src/events/codec.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { decider } from '../../../src/network/commands.ts';
@@ -28,7 +28,7 @@ test('an imported post can be as long as the longest tweet, but is limited in by
 });
 
 test('an imported post requires event generation 5 and message format 7', () => {
-  expect([generationOf(event, eventTypes), formatOf([{ command }], decider)]).toEqual([5, 7]);
+  expect([generationOf(event, eventTypes), requiredFormat([{ command }], decider)]).toEqual([5, 7]);
 });
 
 test.each<PostCreated>([event, { ...event, history: {}, inReplyTo: { postId: post2, authorId: bob }, details: { language: 'de' } }])(

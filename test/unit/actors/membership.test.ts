@@ -46,7 +46,7 @@ function createCluster() {
       clock: nodeClock,
       logger: silentLogger,
       metrics,
-      describe: () => load,
+      getActorStats: () => load,
     });
     onTestFinished(() => membership.stop());
     if (options.serves ?? true) membership.serve();
@@ -183,9 +183,9 @@ describe('a node that has lost its connection', () => {
     second.connection.losses = 1;
     await clock.advance(heartbeatMs + settleMs);
     expect(changes).toBe(1);
-    expect(first.membership.lossesOf('b')).toBe(1);
+    expect(first.membership.disconnectCount('b')).toBe(1);
     // A node learns of its own disconnects from its transport, so this count must not fail its later requests.
-    expect(second.membership.lossesOf('b')).toBe(0);
+    expect(second.membership.disconnectCount('b')).toBe(0);
     expect(first.membership.isReachable('b')).toBe(true);
   });
 
@@ -195,7 +195,7 @@ describe('a node that has lost its connection', () => {
     sendHeartbeat({ id: 'old', losses: undefined! });
     await clock.advance(settleMs);
     expect(namesSeenBy(first)).toEqual(['a', 'old']);
-    expect(first.membership.lossesOf('old')).toBe(0);
+    expect(first.membership.disconnectCount('old')).toBe(0);
   });
 });
 

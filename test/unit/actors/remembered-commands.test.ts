@@ -8,35 +8,35 @@ const second = 1_000;
 
 test('retains a minimum number of commands, regardless of age', () => {
   const commands = new RecentCommands(undefined, bounds);
-  for (let n = 0; n < 10; n++) commands.remember(n, n, n * 1_000 * second);
+  for (let n = 0; n < 10; n++) commands.add(n, n, n * 1_000 * second);
   expect(commands.size).toBe(3);
-  expect([6, 7, 8, 9].map((n) => commands.commitsOf(n))).toEqual([[], [7], [8], [9]]);
+  expect([6, 7, 8, 9].map((n) => commands.findCommits(n))).toEqual([[], [7], [8], [9]]);
 });
 
 test('retains recent commands beyond the minimum', () => {
   const commands = new RecentCommands(undefined, bounds);
-  for (let n = 0; n < 10; n++) commands.remember(n, n, n * second);
+  for (let n = 0; n < 10; n++) commands.add(n, n, n * second);
   expect(commands.size).toBe(10);
-  expect(commands.commitsOf(0)).toEqual([0]);
+  expect(commands.findCommits(0)).toEqual([0]);
 });
 
 test('expires commands with future timestamps no later than the commands that follow them', () => {
   const commands = new RecentCommands(undefined, bounds);
   const ahead = 1_000_000 * second;
-  for (let n = 0; n < 5; n++) commands.remember(n, n, ahead + n * second);
-  for (let n = 5; n < 10; n++) commands.remember(n, n, n * second);
+  for (let n = 0; n < 5; n++) commands.add(n, n, ahead + n * second);
+  for (let n = 5; n < 10; n++) commands.add(n, n, n * second);
   expect(commands.size).toBe(10);
   // If the first five timestamps were trusted, nothing would expire.
-  for (let n = 10; n < 20; n++) commands.remember(n, n, n * 10 * second);
+  for (let n = 10; n < 20; n++) commands.add(n, n, n * 10 * second);
   expect(commands.size).toBe(3);
 });
 
 test('evicts the oldest commands at the maximum', () => {
   const commands = new RecentCommands(undefined, bounds);
-  for (let n = 0; n < 100; n++) commands.remember(n, n, 0);
+  for (let n = 0; n < 100; n++) commands.add(n, n, 0);
   expect(commands.size).toBe(20);
-  expect(commands.commitsOf(79)).toEqual([]);
-  expect(commands.commitsOf(80)).toEqual([80]);
+  expect(commands.findCommits(79)).toEqual([]);
+  expect(commands.findCommits(80)).toEqual([80]);
 });
 
 test('agrees with a plain list, with and without an index', () => {
@@ -53,7 +53,7 @@ test('agrees with a plain list, with and without an index', () => {
         let first = 0;
         for (const [version, { hash, pauseMs }] of steps.entries()) {
           time += pauseMs;
-          commands.remember(hash, version, time);
+          commands.add(hash, version, time);
           plain.push({ hash, version, time });
           // A command's effective time is the earliest among itself and all later commands.
           let earliest = time;
@@ -64,7 +64,7 @@ test('agrees with a plain list, with and without an index', () => {
         }
         const kept = plain.slice(Math.max(first, plain.length - 1_000));
         for (const { hash } of steps.slice(0, 30)) {
-          const versions = commands.commitsOf(hash);
+          const versions = commands.findCommits(hash);
           // Every required entry is present, and any extra entry is correct.
           expect(versions).toEqual(expect.arrayContaining(kept.filter((each) => each.hash === hash).map((each) => each.version)));
           expect(versions.filter((version) => plain[version]!.hash !== hash)).toEqual([]);
@@ -72,9 +72,9 @@ test('agrees with a plain list, with and without an index', () => {
         }
         expect(commands.size).toBeLessThanOrEqual(1_000);
         const again = new RecentCommands(commands.packed(), own);
-        for (const other of [commands, again]) other.remember(7, steps.length, time);
+        for (const other of [commands, again]) other.add(7, steps.length, time);
         expect(again.packed()).toEqual(commands.packed());
-        expect(again.commitsOf(7)).toEqual(commands.commitsOf(7));
+        expect(again.findCommits(7)).toEqual(commands.findCommits(7));
       },
     ),
     { numRuns: 60 },
@@ -85,7 +85,7 @@ test('takes at most 32 bytes for each of many commands', () => {
   const commands = new RecentCommands();
   let bytesMax = 0;
   for (let n = 0; n < 20_000; n++) {
-    commands.remember(n, n, n);
+    commands.add(n, n, n);
     if (n > 1_000 && n % 97 === 0) bytesMax = Math.max(bytesMax, commands.bytes / commands.size);
   }
   expect(bytesMax).toBeLessThanOrEqual(32);
@@ -93,14 +93,14 @@ test('takes at most 32 bytes for each of many commands', () => {
 
 test('stores commit numbers beyond 32 bits', () => {
   const commands = new RecentCommands(undefined, bounds);
-  for (const commit of [2 ** 32 - 1, 2 ** 32, Number.MAX_SAFE_INTEGER]) commands.remember(1, commit, 0);
-  expect(commands.commitsOf(1)).toEqual([Number.MAX_SAFE_INTEGER, 2 ** 32, 2 ** 32 - 1]);
+  for (const commit of [2 ** 32 - 1, 2 ** 32, Number.MAX_SAFE_INTEGER]) commands.add(1, commit, 0);
+  expect(commands.findCommits(1)).toEqual([Number.MAX_SAFE_INTEGER, 2 ** 32, 2 ** 32 - 1]);
 });
 
 test('can be restored from an empty packed form', () => {
   const commands = new RecentCommands(new RecentCommands().packed());
-  commands.remember(1, 5, 0);
-  expect(commands.commitsOf(1)).toEqual([5]);
+  commands.add(1, 5, 0);
+  expect(commands.findCommits(1)).toEqual([5]);
 });
 
 test('command id hashes differ between logs', () => {

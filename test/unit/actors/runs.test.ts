@@ -36,7 +36,7 @@ test('a run begins and ends', async () => {
   await clock.advance(5_000);
   await end(run.id);
   await end(run.id);
-  expect(run.begun).toBe(true);
+  expect(run.startedByThisNode).toBe(true);
   expect(await runs()).toEqual([
     { type: 'RunStarted', runId: run.id, label: 'first', time: startedAt },
     { type: 'RunEnded', runId: run.id, endedAt: startedAt + 5_000, time: startedAt + 5_000 },
@@ -83,7 +83,7 @@ test('when nodes start concurrently, one starts the run and the others join it',
   const { begin, runs } = setUp();
   await begin('dead');
   const begun = await Promise.all(['a', 'b', 'c'].map((label) => begin(label)));
-  expect(begun.filter((run) => run.begun)).toHaveLength(1);
+  expect(begun.filter((run) => run.startedByThisNode)).toHaveLength(1);
   expect(new Set(begun.map((run) => run.id)).size).toBe(1);
   expect((await runs()).map(({ type }) => type)).toEqual(['RunStarted', 'RunEnded', 'RunStarted']);
 });
@@ -100,7 +100,7 @@ test.each([true, false])('an unacknowledged append (written: %s) leaves exactly 
     },
   };
   const run = await begin('only', unreliable);
-  expect(run.begun).toBe(true);
+  expect(run.startedByThisNode).toBe(true);
   failures = 1;
   await end(run.id, unreliable);
   expect((await runs()).map(({ type }) => type)).toEqual(['RunStarted', 'RunEnded']);
@@ -115,7 +115,7 @@ test('a lost append does not make a node join the run of a crashed system', asyn
     append: (...given) => (failures-- > 0 ? Promise.reject(new AppendOutcomeUnknown('lost')) : log.append(...given)),
   };
   const next = await begin('next', unreliable);
-  expect(next.begun).toBe(true);
+  expect(next.startedByThisNode).toBe(true);
   expect(await runs()).toMatchObject([{ label: 'dead' }, { type: 'RunEnded', runId: dead.id }, { label: 'next', runId: next.id }]);
 });
 

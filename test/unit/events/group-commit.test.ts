@@ -24,13 +24,13 @@ function createDisk() {
     last: 0,
     headOf: (stream) => heads.get(stream),
     write: (group) => new Promise((succeed, fail) => void started.push({ group, succeed, fail })),
-    written(group) {
+    onWritten(group) {
       for (const { head, recorded } of group) {
         heads.set(recorded.stream, head);
         written.push(recorded.commit);
       }
     },
-    stopped: (error) => void stopped.push(error),
+    onStopped: (error) => void stopped.push(error),
   });
   const write = (number: number) => eventually(() => started[number], `write ${number} has started`);
   return { appends, write, started, written, stopped };

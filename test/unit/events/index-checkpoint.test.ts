@@ -3,7 +3,12 @@ import type { DomainEvent } from '../../../src/events/event-types.ts';
 import type { NonEmpty } from '../../../src/events/event-log.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
-import { assertReadable, indexedForOlder, indexCheckpointAfter, parseIndexCheckpoint } from '../../../src/events/lmdb/index-checkpoint.ts';
+import {
+  assertReadable,
+  legacyIndexedValue,
+  indexCheckpointAfter,
+  parseIndexCheckpoint,
+} from '../../../src/events/lmdb/index-checkpoint.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 
 const postId = '01928374-0000-7000-8000-000000000001' as PostId;
@@ -15,14 +20,14 @@ const commits = (first: number, ...events: DomainEvent[]) =>
 
 it('gives older versions the full index checkpoint if they can read every event', () => {
   const checkpoint = indexCheckpointAfter(parseIndexCheckpoint(undefined, undefined), commits(1, posted, posted, posted), eventTypes, 3);
-  expect([checkpoint.indexed, indexedForOlder(checkpoint)]).toEqual([3, 3]);
+  expect([checkpoint.indexed, legacyIndexedValue(checkpoint)]).toEqual([3, 3]);
 });
 
 it('makes older versions scan the last commit that needs the newest event generation', () => {
   let checkpoint = indexCheckpointAfter(parseIndexCheckpoint(undefined, 5), commits(6, liked, posted), eventTypes, 7);
-  expect([checkpoint.indexed, indexedForOlder(checkpoint)]).toEqual([7, 5]);
+  expect([checkpoint.indexed, legacyIndexedValue(checkpoint)]).toEqual([7, 5]);
   checkpoint = indexCheckpointAfter(checkpoint, commits(8, posted, suspended, liked, posted), eventTypes, 11);
-  expect([checkpoint.indexed, indexedForOlder(checkpoint)]).toEqual([11, 8]);
+  expect([checkpoint.indexed, legacyIndexedValue(checkpoint)]).toEqual([11, 8]);
 });
 
 it('resumes from a checkpoint that an older version has advanced', () => {

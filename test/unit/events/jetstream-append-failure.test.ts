@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { StreamName } from '../../../src/events/ids.ts';
 import { JetStreamError } from '../../../src/events/jetstream/api.ts';
-import { appendFailure } from '../../../src/events/jetstream/append-failure.ts';
+import { toAppendError } from '../../../src/events/jetstream/append-failure.ts';
 
 const stream = 'user-1' as StreamName;
 
@@ -11,12 +11,12 @@ test.each([
   [10_167, 'too many requests'],
 ])('error %i (%s) is a definite failure, with or without replicas', (code, description) => {
   for (const replicas of [1, 3])
-    expect(appendFailure(new JetStreamError(code, description), stream, 0, replicas)).toMatchObject({ code: 'LOG_UNAVAILABLE' });
+    expect(toAppendError(new JetStreamError(code, description), stream, 0, replicas)).toMatchObject({ code: 'LOG_UNAVAILABLE' });
 });
 
 test.each([
   [10_023, 'insufficient resources'],
   [10_077, 'no space left on device'],
 ])('error %i (%s) leaves the outcome unknown, because replicas may have stored the message', (code, description) => {
-  expect(appendFailure(new JetStreamError(code, description), stream, 0, 3)).toMatchObject({ code: 'APPEND_OUTCOME_UNKNOWN' });
+  expect(toAppendError(new JetStreamError(code, description), stream, 0, 3)).toMatchObject({ code: 'APPEND_OUTCOME_UNKNOWN' });
 });

@@ -9,7 +9,7 @@ import {
 import { createConsumerReport } from '../../../src/events/jetstream/delivery/consumer-report.ts';
 import { placementAttemptsMax } from '../../../src/events/jetstream/delivery/create-consumer.ts';
 import type { DeliveryPorts } from '../../../src/events/jetstream/delivery/options.ts';
-import { oneByOneMs } from '../../../src/events/jetstream/delivery/one-by-one.ts';
+import { pollIntervalMs } from '../../../src/events/jetstream/delivery/one-by-one.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
@@ -99,7 +99,7 @@ describe('a consumer', () => {
     const { clock, taken } = await setUp({ held: new Set([7]) });
     await clock.advance(probeSilentMs - 1);
     expect(taken()).toBe('nothing yet');
-    await clock.advance(heartbeatMs / 2 + oneByOneMs + 1);
+    await clock.advance(heartbeatMs / 2 + pollIntervalMs + 1);
     expect(taken()).toBeUndefined();
   });
 

@@ -2,7 +2,7 @@ import { fc } from '../../support/fast-check.ts';
 import { describe, expect, it } from 'vitest';
 import type { StreamHead } from '../../../src/events/event-log.ts';
 import type { LogId, StreamName } from '../../../src/events/ids.ts';
-import { createStreamHeads, streamHeadsHeldMax, commitsNotIndexedMax } from '../../../src/events/lmdb/stream-heads.ts';
+import { createStreamHeads, bufferedHeadsMax, unindexedCommitsMax } from '../../../src/events/lmdb/stream-heads.ts';
 
 const logId = '00000000-0000-4000-8000-000000000000' as LogId;
 const headOf = (commit: number): StreamHead => ({ version: commit, position: { logId, commit, index: 0 } });
@@ -23,7 +23,7 @@ describe('stream heads', () => {
   it('are buffered in memory up to a limit, and then flushed in sorted slices', () => {
     const table = createTable();
     const heads = table.open();
-    const streams = streamHeadsHeldMax;
+    const streams = bufferedHeadsMax;
     for (let commit = 1; commit <= streams; commit += 1) {
       expect(heads.slice(1)).toBeUndefined();
       heads.record(`s${(commit * 7_919) % streams}` as StreamName, headOf(commit));
@@ -34,7 +34,7 @@ describe('stream heads', () => {
       expect(slice?.heads.length).toBeLessThanOrEqual(200);
       flushed.push(...(slice?.heads ?? []).map(([stream]) => stream));
       table.write(slice);
-      if (slice) heads.written(slice);
+      if (slice) heads.markWritten(slice);
     }
     expect(flushed).toEqual(flushed.toSorted());
     expect([flushed.length, table.indexed()]).toEqual([streams, streams]);
@@ -49,16 +49,16 @@ describe('stream heads', () => {
       return table.disk.get(stream);
     };
     const heads = createStreamHeads({ indexed: 0, headOnDisk });
-    for (let last = 0; last < 2 * streamHeadsHeldMax;) {
-      for (let n = 0; n < streamHeadsHeldMax; n += 1) heads.record(`s${(last += 1)}` as StreamName, headOf(last));
+    for (let last = 0; last < 2 * bufferedHeadsMax;) {
+      for (let n = 0; n < bufferedHeadsMax; n += 1) heads.record(`s${(last += 1)}` as StreamName, headOf(last));
       while (table.indexed() < last) {
         const slice = heads.slice(1_000)!;
         table.write(slice);
-        heads.written(slice);
+        heads.markWritten(slice);
       }
     }
-    const [early, late] = ['s1', `s${2 * streamHeadsHeldMax}`] as StreamName[];
-    expect(heads.get(late!)).toEqual(headOf(2 * streamHeadsHeldMax));
+    const [early, late] = ['s1', `s${2 * bufferedHeadsMax}`] as StreamName[];
+    expect(heads.get(late!)).toEqual(headOf(2 * bufferedHeadsMax));
     expect(diskReads).toEqual([]);
     expect(heads.get(early!)).toEqual(headOf(1));
     expect(diskReads).toEqual([early]);
@@ -67,8 +67,8 @@ describe('stream heads', () => {
 
   it('are also flushed after many commits to few streams', () => {
     const heads = createTable().open();
-    for (let commit = 1; commit <= commitsNotIndexedMax; commit += 1) heads.record('one' as StreamName, headOf(commit));
-    expect(heads.slice(1)).toEqual({ heads: [['one', headOf(commitsNotIndexedMax)]], indexed: commitsNotIndexedMax });
+    for (let commit = 1; commit <= unindexedCommitsMax; commit += 1) heads.record('one' as StreamName, headOf(commit));
+    expect(heads.slice(1)).toEqual({ heads: [['one', headOf(unindexedCommitsMax)]], indexed: unindexedCommitsMax });
   });
 
   it('are always correct, and can be rebuilt after a crash from the unindexed commits', () => {
@@ -85,7 +85,7 @@ describe('stream heads', () => {
           // A group that fails writes neither its commits nor its slice.
           if (lost) continue;
           table.write(slice);
-          if (slice) heads.written(slice);
+          if (slice) heads.markWritten(slice);
           commits.push(name);
           last.set(name, headOf(commits.length));
           heads.record(name, headOf(commits.length));

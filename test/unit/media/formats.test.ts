@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { formatOf, newestFormat } from '../../../src/actors/messages.ts';
+import { requiredFormat, newestFormat } from '../../../src/actors/messages.ts';
 import { readConfig } from '../../../src/config/config.ts';
 import { decodeEnvelope, encodeEvent, generationOf } from '../../../src/events/codec.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
-import { entryOf } from '../../../src/actors/decider.ts';
+import { definitionOf } from '../../../src/actors/decider.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
@@ -12,7 +12,7 @@ const postId = '01890a5d-ac96-774b-bcce-b302099a8057' as PostId;
 const image = { id: 'ab'.repeat(16), width: 4, height: 3, animated: false, blurhash: '00TSUA' };
 const post = (details: object) => ({ type: 'PostCreated', postId, text: '', details }) as const;
 const command = (details: object) => ({ ...post(details), type: 'CreatePost' }) as const;
-const parse = (details: object) => entryOf(command(details), decider).parse(command(details));
+const parse = (details: object) => definitionOf(command(details), decider).parse(command(details));
 const readBack = (event: DomainEvent) =>
   decodeEnvelope([1, 'user', 0, null, 0, null, [encodeEvent(event, eventTypes)]], 1, eventTypes).events[0];
 const supported = [{ visibility: 'followers' }, { poll: { options: ['a', 'b'], endsAt: 1 } }, { answers: 'nobody' }];
@@ -28,7 +28,7 @@ test.each([{ media: [image] }, ...supported, ...unsupported])(
   (details) => {
     expect(encodeEvent(post(details), eventTypes)).toEqual(['PostCreated', 3, postId, '', null, null, details]);
     expect(readBack(post(details))).toEqual(post(details));
-    expect([generationOf(post(details), eventTypes), formatOf([{ command: command(details) }], decider)]).toEqual([4, 6]);
+    expect([generationOf(post(details), eventTypes), requiredFormat([{ command: command(details) }], decider)]).toEqual([4, 6]);
     expect(newestFormat(decider.formats)).toBeGreaterThanOrEqual(6);
   },
 );

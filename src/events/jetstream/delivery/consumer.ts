@@ -5,14 +5,14 @@ import { commitOf } from '../message.ts';
 import { createConsumer } from './create-consumer.ts';
 import type { DeliveryOptions, DeliveryPorts } from './options.ts';
 import { DeliveredMessages } from './delivered.ts';
-import { oneByOneMs } from './one-by-one.ts';
+import { pollIntervalMs } from './one-by-one.ts';
 
 // A JetStream pull consumer delivers messages while it has open pull requests. It reports no error if its server dies, falls behind or
 // drops a message, so a watchdog declares the consumer lost in these cases:
 //   - A message is missing, or the connection was interrupted.
 //   - Nothing arrives for `heartbeatTimeoutMs`, although the server should send a heartbeat every `heartbeatMs`.
 //   - The log has a message that the consumer does not deliver. The watchdog probes a replica for the next message after `probeSilentMs`
-//   without any traffic, or after `probeEmptyMs` with only heartbeats.
+//     without any traffic, or after `probeEmptyMs` with only heartbeats.
 
 /** How long a pull stays open. */
 const pullMs = 20_000;
@@ -127,7 +127,7 @@ export async function openConsumer(ports: DeliveryPorts, options: DeliveryOption
       lastProgressAt = clock.monotonicMs();
       return;
     }
-    await clock.sleep(oneByOneMs, closed.signal);
+    await clock.sleep(pollIntervalMs, closed.signal);
     if (expected === missing) markLost(`commit ${commitOf(missing)} exists but was not delivered`);
   }
 

@@ -3,7 +3,7 @@ import type { StoredMessage } from '../api.ts';
 import type { DeliveryOptions, DeliveryPorts } from './options.ts';
 
 /** The polling interval while there is no consumer. Creating one normally takes much less time than this. */
-export const oneByOneMs = 50;
+export const pollIntervalMs = 50;
 
 const messagesPerBatchMax = 128;
 
@@ -23,7 +23,7 @@ export async function* readOneByOne(
   const stop = AbortSignal.any([opened.signal, signal]);
   let next = from;
   for (;;) {
-    await clock.sleep(oneByOneMs, stop);
+    await clock.sleep(pollIntervalMs, stop);
     const batch: StoredMessage[] = [];
     let bytes = 0;
     while (!stop.aborted && batch.length < messagesPerBatchMax && bytes < bytesPerBatchMax) {

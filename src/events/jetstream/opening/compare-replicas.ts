@@ -32,7 +32,7 @@ export async function assertReplicasAgree({ api, stream, last, replicas, clock }
   if (replicas === 1) return;
 
   async function differs(sequence: number): Promise<boolean> {
-    const reads = Array.from({ length: readsPerMessage }, () => api.messageOfReplica(stream, sequence).catch(() => undefined));
+    const reads = Array.from({ length: readsPerMessage }, () => api.messageFromReplica(stream, sequence).catch(() => undefined));
     // A lagging replica may not have the message yet, which is not a divergence.
     const found = (await Promise.all(reads)).filter((message) => message !== undefined);
     if (found.length === 0) return false;
@@ -42,7 +42,7 @@ export async function assertReplicasAgree({ api, stream, last, replicas, clock }
 
   async function readFromLeader(sequence: number): Promise<StoredMessage | undefined> {
     for (const deadline = clock.monotonicMs() + leaderBehindMs; ;) {
-      const message = await api.messageOfLeader(stream, sequence);
+      const message = await api.messageFromLeader(stream, sequence);
       if (message !== undefined || clock.monotonicMs() > deadline) return message;
       await clock.sleep(leaderPollMs);
     }

@@ -1,6 +1,6 @@
 import { NatsRequestFailed } from '../../../platform/nats/pending-requests.ts';
 import { LogUnavailable } from '../../event-log.ts';
-import { JetStreamError, notFound } from '../api.ts';
+import { JetStreamError, notFoundCodes } from '../api.ts';
 
 const codes = {
   noPeers: 10_005,
@@ -17,11 +17,11 @@ const codes = {
  */
 export function isNotReady(error: unknown): boolean {
   if (error instanceof NatsRequestFailed) return error.why !== 'not-allowed';
-  return error instanceof JetStreamError && [codes.unavailable, codes.noPeers, notFound.stream].includes(error.errorCode);
+  return error instanceof JetStreamError && [codes.unavailable, codes.noPeers, notFoundCodes.stream].includes(error.errorCode);
 }
 
 /** Explains why the log cannot be opened, and how to fix it. */
-export function openFailure(cause: unknown, { space, replicas }: { readonly space: string; readonly replicas: number }): LogUnavailable {
+export function toOpenError(cause: unknown, { space, replicas }: { readonly space: string; readonly replicas: number }): LogUnavailable {
   const message = cause instanceof NatsRequestFailed ? explainRequestError(cause, space) : explainJetStreamError(cause, space, replicas);
   return new LogUnavailable(message, { cause });
 }

@@ -1,7 +1,7 @@
 import type { Clock } from '../../../platform/clock.ts';
 import type { Logger } from '../../../platform/logger.ts';
 import { LogCorrupt, LogUnavailable } from '../../event-log.ts';
-import { JetStreamError, notFound } from '../api.ts';
+import { JetStreamError, notFoundCodes } from '../api.ts';
 import type { JetStreamApi, StreamInfo } from '../api.ts';
 import { assertStreamUsable } from './check-stream.ts';
 import { assertReplicasAgree } from './compare-replicas.ts';
@@ -16,7 +16,7 @@ import {
   subjectOf,
 } from '../message.ts';
 import type { Descriptor } from '../message.ts';
-import { isNotReady, openFailure } from './open-failure.ts';
+import { isNotReady, toOpenError } from './open-failure.ts';
 
 /** How long to wait for servers that are still starting, and the delay between attempts. */
 export const startTimeoutMs = 20_000;
@@ -55,7 +55,7 @@ export async function openLogStream(options: LogStreamOptions): Promise<LogStrea
       return { ...descriptor, replicas, copyUnfinished: descriptor.copyOf !== undefined && metadata?.[copyKey] !== copyComplete };
     } catch (cause) {
       if (cause instanceof LogUnavailable || cause instanceof LogCorrupt) throw cause;
-      if (!isNotReady(cause) || clock.monotonicMs() > deadline) throw openFailure(cause, options);
+      if (!isNotReady(cause) || clock.monotonicMs() > deadline) throw toOpenError(cause, options);
       logger.debug({ err: cause }, 'JetStream is not ready yet');
       await clock.sleep(startRetryMs);
     }
@@ -75,7 +75,7 @@ export async function markCopy(api: JetStreamApi, space: string, unfinished: boo
 async function findOrCreateStream({ api, space, replicas, describeNew }: LogStreamOptions): Promise<StreamInfo> {
   const stream = natsStreamOf(space);
   const found = await api.streamInfo(stream).catch((error: unknown) => {
-    if (error instanceof JetStreamError && error.errorCode === notFound.stream) return undefined;
+    if (error instanceof JetStreamError && error.errorCode === notFoundCodes.stream) return undefined;
     throw error;
   });
   if (found) return found;

@@ -25,7 +25,7 @@ export class JournalAreas {
   #flushing: Area | undefined;
   #pendingFlush: Promise<void> | undefined;
   /** Set when a flush has an unknown outcome. Nothing is written after that. */
-  broken: AppendOutcomeUnknown | undefined;
+  fatalError: AppendOutcomeUnknown | undefined;
 
   constructor(table: CommitStore, journal: Journal) {
     this.#table = table;
@@ -80,7 +80,7 @@ export class JournalAreas {
   }
 
   async #flushOldest(): Promise<void> {
-    if (this.broken) throw this.broken;
+    if (this.fatalError) throw this.fatalError;
     if (this.isEmpty) return;
     if (this.#flushing === undefined) {
       this.#flushing = this.#filling;
@@ -97,7 +97,7 @@ export class JournalAreas {
       // If the table lacks the commits, the flush can be retried, because the journal still has them. If it has them, they may not be
       // durable.
       if (this.#table.last() === commits[0]!.recorded.commit - 1) throw new LogUnavailable(error.message, { cause: error });
-      throw (this.broken = error);
+      throw (this.fatalError = error);
     }
     this.#flushing = undefined;
   }

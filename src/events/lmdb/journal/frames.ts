@@ -15,7 +15,7 @@ const lengthBytes = 4;
 
 /** Consecutive commits in their stored encoding. */
 export interface StoredCommits {
-  /** Number of the first one. */
+  /** The number of the first commit. */
   readonly first: number;
   readonly stored: readonly Uint8Array[];
 }

@@ -35,7 +35,7 @@ export function createJournaledStore(
 
   async function flushAll(): Promise<void> {
     let delayMs = journalFlushDelayMs;
-    while (!areas.isEmpty && !areas.broken) {
+    while (!areas.isEmpty && !areas.fatalError) {
       await clock.sleep(delayMs, closing.signal);
       if (closing.signal.aborted) return;
       delayMs = await areas.flush().then(
@@ -75,11 +75,11 @@ export function createJournaledStore(
         if (areas.isFlushing) await areas.flush();
         else areas.flush().catch(() => {});
       }
-      if (areas.broken) throw areas.broken;
+      if (areas.fatalError) throw areas.fatalError;
       areas.add(group, slice);
       await journal.append({ first, stored });
       last = group.at(-1)!.recorded.commit;
-      if (!areas.isEmpty && !areas.broken) flushing ??= flushAll();
+      if (!areas.isEmpty && !areas.fatalError) flushing ??= flushAll();
       return true;
     },
     async backup(path, copy) {

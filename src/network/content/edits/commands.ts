@@ -1,4 +1,4 @@
-import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
+import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import type { PollsState } from '../polls/commands.ts';
@@ -39,15 +39,15 @@ const editPost: CommandDefinition<EditPost, EditsState & PostsState & PollsState
   type: 'EditPost',
   rateLimit: { charges: ({ text, formerHandles }, author, namespace) => postCharges({ text, formerHandles }, author, namespace) },
   format: 6,
-  newerFormat: ({ details, history }) => (details.poll ?? history) && 7,
+  requiredFormat: ({ details, history }) => (details.poll ?? history) && 7,
   parse(body) {
     const { number, asked, formerHandles, history } = body;
     if (history !== undefined && !isPostHistory(history)) return undefined;
-    const postId = parsed(body['postId'], parsePostId);
-    const text = parsed(body['text'], storableText);
+    const postId = parseString(body['postId'], parsePostId);
+    const text = parseString(body['text'], storableText);
     const details = parseDetails(body['details']);
     if (!postId || text === undefined || !details || typeof number !== 'number' || typeof asked !== 'string') return undefined;
-    if (!Array.isArray(formerHandles) || !formerHandles.every((handle) => parsed(handle, storableText))) return undefined;
+    if (!Array.isArray(formerHandles) || !formerHandles.every((handle) => parseString(handle, storableText))) return undefined;
     return {
       type: 'EditPost',
       postId,

@@ -1,7 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { accept, parsed, reject } from '../../../actors/decider.ts';
+import { accept, parseString, reject } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import type { PostsState } from '../posts/commands.ts';
 import { parsePostId } from '../../model/post-id.ts';
@@ -21,7 +21,7 @@ function definePinCommand<const Type extends string>(type: Type, decide: PinComm
     type,
     format: 6,
     parse(body) {
-      const postId = parsed(body['postId'], parsePostId);
+      const postId = parseString(body['postId'], parsePostId);
       return postId && { type, postId };
     },
     fingerprintFields: ({ postId }) => [postId],

@@ -1,10 +1,10 @@
 import type { PostId } from '../../model/post-id.ts';
-import { eventAbout } from '../../../events/event-types.ts';
+import { defineIdEvent } from '../../../events/event-types.ts';
 
 export type PostPinned = { readonly type: 'PostPinned'; readonly postId: PostId };
 export type PostUnpinned = { readonly type: 'PostUnpinned'; readonly postId: PostId };
 
 export const pinEvents = {
-  PostPinned: eventAbout<PostPinned>('PostPinned', 'postId', 4),
-  PostUnpinned: eventAbout<PostUnpinned>('PostUnpinned', 'postId', 4),
+  PostPinned: defineIdEvent<PostPinned>('PostPinned', 'postId', 4),
+  PostUnpinned: defineIdEvent<PostUnpinned>('PostUnpinned', 'postId', 4),
 };

@@ -1,4 +1,4 @@
-import { accept, parsed, reject } from '../../../actors/decider.ts';
+import { accept, parseString, reject } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
@@ -21,7 +21,7 @@ const vote: CommandDefinition<Vote, PollsState, (typeof rejections)[number]> = {
   type: 'Vote',
   format: 6,
   parse({ postId: id, choices, isLate }) {
-    const postId = parsed(id, parsePostId);
+    const postId = parseString(id, parsePostId);
     const isChoice = (choice: number) => Number.isInteger(choice) && choice >= 0 && choice < limits.pollOptionsMax;
     if (!postId || !Array.isArray(choices) || choices.length === 0 || !choices.every(isChoice)) return undefined;
     return { type: 'Vote', postId, choices, isLate: isLate === true };
@@ -38,7 +38,7 @@ const endPoll: CommandDefinition<EndPoll, PollsState, never> = {
   type: 'EndPoll',
   format: 6,
   parse(body) {
-    const postId = parsed(body['postId'], parsePostId);
+    const postId = parseString(body['postId'], parsePostId);
     return postId && { type: 'EndPoll', postId };
   },
   fingerprintFields: ({ postId }) => [postId],

@@ -1,4 +1,4 @@
-import { defineEvent, eventAbout, isId } from '../../../events/event-types.ts';
+import { defineEvent, defineIdEvent, isId } from '../../../events/event-types.ts';
 import type { PostId } from '../../model/post-id.ts';
 
 /** Appended to the voter's stream. `choices` has zero-based option indexes, and is absent if `log copy --forget` erased it. */
@@ -15,5 +15,5 @@ export const pollEvents = {
     fits: ([postId, choices, ...rest]) => isId(postId) && Array.isArray(choices) && choices.every(Number.isInteger) && rest.length === 0,
     fromFields: ([postId, choices]) => ({ type: 'PollVoted', postId, ...(choices.length > 0 && { choices }) }),
   }),
-  PollEnded: eventAbout<PollEnded>('PollEnded', 'postId', 4),
+  PollEnded: defineIdEvent<PollEnded>('PollEnded', 'postId', 4),
 };

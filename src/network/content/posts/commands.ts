@@ -8,7 +8,7 @@ import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { limits } from '../../../config/limits.ts';
-import { accept, isStorable, parsed, reject, storableText } from '../../../actors/decider.ts';
+import { accept, isStorable, parseString, reject, storableText } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { operatorFlagFormat, parseOperatorFlag } from '../../model/operator-flag.ts';
@@ -56,13 +56,13 @@ const createPost: PostCommandDefinition<CreatePost> = {
   type: 'CreatePost',
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 3,
-  newerFormat: ({ details, closed }) =>
+  requiredFormat: ({ details, closed }) =>
     closed || !isPublicOrUnlisted(details)
       ? 6
       : details && (details.media || details.to || details.answers || details.quote || details.poll ? 6 : 4),
   parse(body) {
-    const postId = parsed(body['postId'], parsePostId);
-    const text = parsed(body['text'], storableText);
+    const postId = parseString(body['postId'], parsePostId);
+    const text = parseString(body['text'], storableText);
     const inReplyTo = body['inReplyTo'] === undefined ? undefined : parseParent(body['inReplyTo']);
     const details = body['details'] === undefined ? undefined : parseDetails(body['details']);
     if (!postId || text === undefined || (body['inReplyTo'] !== undefined && !inReplyTo) || (body['details'] !== undefined && !details))
@@ -136,10 +136,10 @@ const deletePost: PostCommandDefinition<DeletePost> = {
   type: 'DeletePost',
   rateLimit: 'unlimited',
   format: 3,
-  newerFormat: operatorFlagFormat,
+  requiredFormat: operatorFlagFormat,
   parse(body) {
-    const postId = parsed(body['postId'], parsePostId);
-    const authorId = parsed(body['authorId'], parseUserId);
+    const postId = parseString(body['postId'], parsePostId);
+    const authorId = parseString(body['authorId'], parseUserId);
     return postId && authorId && { type: 'DeletePost', postId, authorId, ...parseOperatorFlag(body) };
   },
   fingerprintFields: ({ postId }) => [postId],
@@ -153,9 +153,9 @@ const deletePost: PostCommandDefinition<DeletePost> = {
 
 function parseParent(body: unknown): CreatePost['inReplyTo'] {
   if (!isRecord(body)) return undefined;
-  const postId = parsed(body['postId'], parsePostId);
+  const postId = parseString(body['postId'], parsePostId);
   if (body['authorId'] === undefined) return postId && { postId };
-  const authorId = parsed(body['authorId'], parseUserId);
+  const authorId = parseString(body['authorId'], parseUserId);
   return postId && authorId && { postId, authorId };
 }
 

@@ -1,4 +1,4 @@
-import { accept, parsed, reject } from '../../../actors/decider.ts';
+import { accept, parseString, reject } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import type { PostsState } from '../posts/commands.ts';
@@ -17,7 +17,7 @@ const revokeQuote: CommandDefinition<RevokeQuote, QuotesState & PostsState, 'not
   rateLimit: 'unlimited',
   format: 6,
   parse(body) {
-    const [postId, quotedId] = [parsed(body['postId'], parsePostId), parsed(body['quotedId'], parsePostId)];
+    const [postId, quotedId] = [parseString(body['postId'], parsePostId), parseString(body['quotedId'], parsePostId)];
     return postId && quotedId && { type: 'RevokeQuote', postId, quotedId };
   },
   fingerprintFields: ({ postId }) => [postId],

@@ -3,7 +3,7 @@ import { parsePostId } from '../../model/post-id.ts';
 import { parseUserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { accept, parsed } from '../../../actors/decider.ts';
+import { accept, parseString } from '../../../actors/decider.ts';
 import type { CommandDefinition } from '../../../actors/decider.ts';
 
 // Likes, reposts and bookmarks. No decision depends on them, so they are not part of the actor state: every command appends an event, and
@@ -24,8 +24,8 @@ function defineReactionCommand<const Type extends ReactionType>(
     type,
     format: 4,
     parse(body) {
-      const postId = parsed(body['postId'], parsePostId);
-      const authorId = parsed(body['authorId'], parseUserId);
+      const postId = parseString(body['postId'], parsePostId);
+      const authorId = parseString(body['authorId'], parseUserId);
       return postId && authorId && { type, postId, authorId };
     },
     fingerprintFields: ({ postId }) => [postId],

@@ -1,4 +1,4 @@
-import { defineEvent, eventAbout, isId } from '../../../events/event-types.ts';
+import { defineEvent, defineIdEvent, isId } from '../../../events/event-types.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 
@@ -16,8 +16,8 @@ export const reactionEvents = {
   PostUnliked: defineReactionEvent<PostUnliked>('PostUnliked'),
   PostReposted: defineReactionEvent<PostReposted>('PostReposted'),
   RepostUndone: defineReactionEvent<RepostUndone>('RepostUndone'),
-  PostBookmarked: eventAbout<PostBookmarked>('PostBookmarked', 'postId', 2),
-  BookmarkRemoved: eventAbout<BookmarkRemoved>('BookmarkRemoved', 'postId', 2),
+  PostBookmarked: defineIdEvent<PostBookmarked>('PostBookmarked', 'postId', 2),
+  BookmarkRemoved: defineIdEvent<BookmarkRemoved>('BookmarkRemoved', 'postId', 2),
 };
 
 function defineReactionEvent<Event extends PostLiked | PostUnliked | PostReposted | RepostUndone>(type: Event['type']) {

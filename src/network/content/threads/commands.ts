@@ -1,4 +1,4 @@
-import { accept, parsed, reject } from '../../../actors/decider.ts';
+import { accept, parseString, reject } from '../../../actors/decider.ts';
 import type { CommandDefinition } from '../../../actors/decider.ts';
 import type { PostsState } from '../posts/commands.ts';
 import { parsePostId } from '../../model/post-id.ts';
@@ -25,7 +25,7 @@ const changeReplyRule: ThreadCommandDefinition<PostCommand<'ChangeAnswerRule'> &
   rateLimit: 'own-counter',
   format: 6,
   parse(body) {
-    const [postId, rule] = [parsed(body['postId'], parsePostId), parseReplyRule(body['rule'])];
+    const [postId, rule] = [parseString(body['postId'], parsePostId), parseReplyRule(body['rule'])];
     return postId && rule && { type: 'ChangeAnswerRule', postId, rule };
   },
   fingerprintFields: ({ postId, rule }) => [postId, rule],
@@ -44,7 +44,7 @@ function alwaysAccepted<const Type extends string>(
     type,
     format: 6,
     parse(body) {
-      const postId = parsed(body['postId'], parsePostId);
+      const postId = parseString(body['postId'], parsePostId);
       return postId && { type, postId };
     },
     fingerprintFields: ({ postId }) => [postId],

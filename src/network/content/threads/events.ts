@@ -1,4 +1,4 @@
-import { defineEvent, eventAbout, isId } from '../../../events/event-types.ts';
+import { defineEvent, defineIdEvent, isId } from '../../../events/event-types.ts';
 import type { PostId } from '../../model/post-id.ts';
 
 // A thread's id is the id of its first post. "Answer" in the stored event names means a reply.
@@ -21,8 +21,8 @@ export const threadEvents = {
     fits: ([postId, rule, ...rest]) => isId(postId) && parseReplyRule(rule) !== undefined && rest.length === 0,
     fromFields: ([postId, rule]) => ({ type: 'AnswerRuleChanged', postId, rule }),
   }),
-  AnswerHidden: eventAbout<PostEvent<'AnswerHidden'>>('AnswerHidden', 'postId', 4),
-  AnswerUnhidden: eventAbout<PostEvent<'AnswerUnhidden'>>('AnswerUnhidden', 'postId', 4),
-  ThreadLeft: eventAbout<PostEvent<'ThreadLeft'>>('ThreadLeft', 'postId', 4),
-  ThreadRejoined: eventAbout<PostEvent<'ThreadRejoined'>>('ThreadRejoined', 'postId', 4),
+  AnswerHidden: defineIdEvent<PostEvent<'AnswerHidden'>>('AnswerHidden', 'postId', 4),
+  AnswerUnhidden: defineIdEvent<PostEvent<'AnswerUnhidden'>>('AnswerUnhidden', 'postId', 4),
+  ThreadLeft: defineIdEvent<PostEvent<'ThreadLeft'>>('ThreadLeft', 'postId', 4),
+  ThreadRejoined: defineIdEvent<PostEvent<'ThreadRejoined'>>('ThreadRejoined', 'postId', 4),
 };

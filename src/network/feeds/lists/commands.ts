@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
+import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { parseUserId } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
@@ -31,7 +31,7 @@ type ListCommandDefinition<Command extends { readonly type: string }> = CommandD
 const createList: ListCommandDefinition<WithTitle<'CreateList'> & { readonly replyPolicy?: ReplyPolicy }> = {
   type: 'CreateList',
   format: 6,
-  newerFormat: ({ replyPolicy = defaultReplyPolicy }) => (replyPolicy === defaultReplyPolicy ? undefined : 7),
+  requiredFormat: ({ replyPolicy = defaultReplyPolicy }) => (replyPolicy === defaultReplyPolicy ? undefined : 7),
   parse(body) {
     const list = parseTitled('CreateList', body);
     if (body['replyPolicy'] === undefined) return list;
@@ -66,7 +66,7 @@ const setReplyPolicy: ListCommandDefinition<WithReplyPolicy<'SetListReplyPolicy'
   type: 'SetListReplyPolicy',
   format: 7,
   parse(body) {
-    const [listId, replyPolicy] = [parsed(body['listId'], parseListId), parseReplyPolicy(body['replyPolicy'])];
+    const [listId, replyPolicy] = [parseString(body['listId'], parseListId), parseReplyPolicy(body['replyPolicy'])];
     return listId && replyPolicy && { type: 'SetListReplyPolicy', listId, replyPolicy };
   },
   fingerprintFields: ({ listId, replyPolicy }) => [listId, replyPolicy],
@@ -84,7 +84,7 @@ const deleteList: ListCommandDefinition<{ readonly type: 'DeleteList'; readonly 
   type: 'DeleteList',
   format: 6,
   parse(body) {
-    const listId = parsed(body['listId'], parseListId);
+    const listId = parseString(body['listId'], parseListId);
     return listId && { type: 'DeleteList', listId };
   },
   fingerprintFields: ({ listId }) => [listId],
@@ -133,7 +133,7 @@ function hashTitle(title: string): string {
 }
 
 function parseTitled<const Type extends string>(type: Type, body: Readonly<Record<string, unknown>>): WithTitle<Type> | undefined {
-  const [listId, title] = [parsed(body['listId'], parseListId), parsed(body['title'], storableText)];
+  const [listId, title] = [parseString(body['listId'], parseListId), parseString(body['title'], storableText)];
   return listId && title ? { type, listId, title } : undefined;
 }
 
@@ -145,7 +145,7 @@ function defineMemberCommand<const Type extends string>(
     type,
     format: 6,
     parse(body) {
-      const [listId, memberId] = [parsed(body['listId'], parseListId), parsed(body['memberId'], parseUserId)];
+      const [listId, memberId] = [parseString(body['listId'], parseListId), parseString(body['memberId'], parseUserId)];
       return listId && memberId && { type, listId, memberId };
     },
     fingerprintFields: ({ listId, memberId }) => [listId, memberId],

@@ -1,4 +1,4 @@
-import { defineEvent, eventAbout, isId, isText } from '../../../events/event-types.ts';
+import { defineEvent, defineIdEvent, isId, isText } from '../../../events/event-types.ts';
 import { isTimedId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
 import type { UserId } from '../../../events/ids.ts';
@@ -41,7 +41,7 @@ export const listEvents = {
     fits: ([listId, replyPolicy, ...rest]) => isId(listId) && parseReplyPolicy(replyPolicy) !== undefined && rest.length === 0,
     fromFields: ([listId, replyPolicy]) => ({ type: 'ListReplyPolicyChanged', listId, replyPolicy }),
   }),
-  ListDeleted: eventAbout<ListDeleted>('ListDeleted', 'listId', 4),
+  ListDeleted: defineIdEvent<ListDeleted>('ListDeleted', 'listId', 4),
   ListMemberAdded: defineMemberEvent('ListMemberAdded'),
   ListMemberRemoved: defineMemberEvent('ListMemberRemoved'),
 };

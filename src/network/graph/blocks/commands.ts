@@ -1,6 +1,6 @@
 import { parseUserId } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { accept, parsed, reject } from '../../../actors/decider.ts';
+import { accept, parseString, reject } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import type { FollowState } from '../follows/commands.ts';
 import { IdSet } from '../../../actors/id-set.ts';
@@ -33,7 +33,7 @@ function userCommand<Command extends BlockUser | UnblockUser | MuteUser | Unmute
     type,
     format: 4,
     parse(body) {
-      const otherId = parsed(body['otherId'], parseUserId);
+      const otherId = parseString(body['otherId'], parseUserId);
       return otherId && ({ type, otherId } as Command);
     },
     fingerprintFields: ({ otherId }) => [otherId],
@@ -61,7 +61,7 @@ function muteCommand<Command extends MuteUser | UnmuteUser>(
   );
   return {
     ...plain,
-    newerFormat: ({ term, due }) => ((term ?? due) === undefined ? undefined : 6),
+    requiredFormat: ({ term, due }) => ((term ?? due) === undefined ? undefined : 6),
     parse(body) {
       const [command, timing] = [plain.parse(body), parseMuteTiming(body)];
       return command && timing && { ...command, ...timing };

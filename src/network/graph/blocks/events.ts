@@ -1,4 +1,4 @@
-import { defineEvent, eventAbout, isId } from '../../../events/event-types.ts';
+import { defineEvent, defineIdEvent, isId } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 
 /** A block also removes follows in both directions, and prevents new ones while it lasts. */
@@ -12,10 +12,10 @@ export type UserUnmuted = { readonly type: 'UserUnmuted'; readonly mutedId: User
 export type MuteTimed = { readonly type: 'MuteTimed'; readonly mutedId: UserId; readonly until: number };
 
 export const blockEvents = {
-  UserBlocked: eventAbout<UserBlocked>('UserBlocked', 'blockedId', 2),
-  UserUnblocked: eventAbout<UserUnblocked>('UserUnblocked', 'blockedId', 2),
-  UserMuted: eventAbout<UserMuted>('UserMuted', 'mutedId', 2),
-  UserUnmuted: eventAbout<UserUnmuted>('UserUnmuted', 'mutedId', 2),
+  UserBlocked: defineIdEvent<UserBlocked>('UserBlocked', 'blockedId', 2),
+  UserUnblocked: defineIdEvent<UserUnblocked>('UserUnblocked', 'blockedId', 2),
+  UserMuted: defineIdEvent<UserMuted>('UserMuted', 'mutedId', 2),
+  UserUnmuted: defineIdEvent<UserUnmuted>('UserUnmuted', 'mutedId', 2),
   MuteTimed: defineEvent<MuteTimed, [UserId, number]>({
     version: 1,
     generation: 4,

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
+import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { patternOf } from './patterns.ts';
@@ -24,7 +24,7 @@ function entry<const Type extends string>(type: Type, decide: Entry<Type>['decid
     type,
     format: 6,
     parse(body) {
-      const [word, timing] = [parsed(body['word'], storableText), parseMuteTiming(body)];
+      const [word, timing] = [parseString(body['word'], storableText), parseMuteTiming(body)];
       return word && timing ? { type, word, ...timing } : undefined;
     },
     fingerprintFields: ({ word, term }) => [word, term?.seconds ?? null],

@@ -1,4 +1,4 @@
-import { defineEvent, eventAbout, isText } from '../../../events/event-types.ts';
+import { defineEvent, defineIdEvent, isText } from '../../../events/event-types.ts';
 import type { EventType } from '../../../events/event-types.ts';
 import { areFilterContexts, isFilterAction, isFilterId } from './filter.ts';
 import type { FilterAction, FilterContext, FilterSettings, Keyword } from './filter.ts';
@@ -47,7 +47,7 @@ export const filterEvents = {
     fromFields: ([filterId, title, action, contexts, expiresAt]) => ({ type: 'FilterSaved', filterId, title, action, contexts, expiresAt }),
   }),
 
-  FilterDeleted: eventAbout<FilterDeleted>('FilterDeleted', 'filterId', 5),
+  FilterDeleted: defineIdEvent<FilterDeleted>('FilterDeleted', 'filterId', 5),
 
   FilterKeywordSaved: defineEvent<FilterKeywordSaved, [string, string, string, boolean]>({
     version: 1,

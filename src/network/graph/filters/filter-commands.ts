@@ -1,4 +1,4 @@
-import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
+import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { isFilterId } from './filter.ts';
@@ -38,7 +38,7 @@ const createFilter: Entry<CreateFilter> = {
   format: 7,
   parse({ inputHash, ...body }) {
     const filter = parseFilter(body['filter']);
-    const replacedWords = parseList(body['replacedWords'], (word) => parsed(word, storableText));
+    const replacedWords = parseList(body['replacedWords'], (word) => parseString(word, storableText));
     return filter && replacedWords && typeof inputHash === 'string'
       ? { type: 'CreateFilter', filter, replacedWords, inputHash }
       : undefined;

@@ -1,4 +1,4 @@
-import { parsed, storableText } from '../../../actors/decider.ts';
+import { parseString, storableText } from '../../../actors/decider.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { limits } from '../../../config/limits.ts';
 import { areFilterContexts, isFilterAction, isFilterId } from './filter.ts';
@@ -16,7 +16,7 @@ export function parseFilter(json: unknown): Filter | undefined {
 export function parseSettings(json: unknown): FilterSettings | undefined {
   if (!isRecord(json)) return undefined;
   const { action, contexts, expiresAt } = json;
-  const title = parsed(json['title'], parseTitle);
+  const title = parseString(json['title'], parseTitle);
   const isExpiry = expiresAt === null || (typeof expiresAt === 'number' && new Date(expiresAt).getTime() === expiresAt);
   if (!title || !isFilterAction(action) || !areFilterContexts(contexts) || !isExpiry) return undefined;
   return { title, action, contexts: [...new Set(contexts)], expiresAt };
@@ -30,7 +30,7 @@ export function parseTitle(input: string): string | undefined {
 export function parseKeyword(json: unknown): Keyword | undefined {
   if (!isRecord(json)) return undefined;
   const { id, wholeWord } = json;
-  const valid = parseMutedWord(parsed(json['keyword'], storableText) ?? '');
+  const valid = parseMutedWord(parseString(json['keyword'], storableText) ?? '');
   return isFilterId(id) && typeof valid !== 'string' && typeof wholeWord === 'boolean' ? { id, keyword: valid.word, wholeWord } : undefined;
 }
 

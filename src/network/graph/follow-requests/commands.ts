@@ -1,4 +1,4 @@
-import { accept, parsed, reject } from '../../../actors/decider.ts';
+import { accept, parseString, reject } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { parseUserId } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
@@ -26,7 +26,7 @@ function followerCommand<const Type extends string>(
     type,
     format: 6,
     parse(body) {
-      const followerId = parsed(body['followerId'], parseUserId);
+      const followerId = parseString(body['followerId'], parseUserId);
       return followerId && { type, followerId };
     },
     fingerprintFields: ({ followerId }) => [followerId],

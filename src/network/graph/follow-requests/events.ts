@@ -1,4 +1,4 @@
-import { bareEvent, eventAbout } from '../../../events/event-types.ts';
+import { defineEmptyEvent, defineIdEvent } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 
 // These events are appended to the followee's stream. The follower's stream has `UserFollowed`, for both a follow and a follow request.
@@ -13,8 +13,8 @@ type FollowerAccepted = { readonly type: 'FollowerAccepted'; readonly followerId
 type FollowerRemoved = { readonly type: 'FollowerRemoved'; readonly followerId: UserId };
 
 export const followRequestEvents = {
-  AccountLocked: bareEvent<AccountLocked>('AccountLocked', 4),
-  AccountUnlocked: bareEvent<AccountUnlocked>('AccountUnlocked', 4),
-  FollowerAccepted: eventAbout<FollowerAccepted>('FollowerAccepted', 'followerId', 4),
-  FollowerRemoved: eventAbout<FollowerRemoved>('FollowerRemoved', 'followerId', 4),
+  AccountLocked: defineEmptyEvent<AccountLocked>('AccountLocked', 4),
+  AccountUnlocked: defineEmptyEvent<AccountUnlocked>('AccountUnlocked', 4),
+  FollowerAccepted: defineIdEvent<FollowerAccepted>('FollowerAccepted', 'followerId', 4),
+  FollowerRemoved: defineIdEvent<FollowerRemoved>('FollowerRemoved', 'followerId', 4),
 };

@@ -1,5 +1,5 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
-import { userOfStream } from '../../../events/ids.ts';
+import { streamOwner } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { packEventPosition } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
@@ -16,7 +16,7 @@ function* transitionsOf(schema: SchemaName, commits: readonly RecordedCommit[]):
   for (const { stream, events } of commits) {
     for (const event of events) {
       if (event.type === 'UserFollowed') followed.add(event.followeeId);
-      else if (event.type === 'FollowerAccepted' || event.type === 'AccountUnlocked') accepting.add(userOfStream(stream)!);
+      else if (event.type === 'FollowerAccepted' || event.type === 'AccountUnlocked') accepting.add(streamOwner(stream)!);
     }
   }
   const statement = (name: string, sql: string, ...values: string[]) => ({

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
+import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { keyOfTag } from './events.ts';
@@ -21,7 +21,7 @@ function entry<const Type extends string>(type: Type, decide: Entry<Type>['decid
     type,
     format: 6,
     parse(body) {
-      const tag = parsed(body['tag'], storableText);
+      const tag = parseString(body['tag'], storableText);
       return tag ? { type, tag } : undefined;
     },
     fingerprintFields: ({ tag }) => [tag],

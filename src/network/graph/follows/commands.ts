@@ -1,6 +1,6 @@
 import { parseUserId } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { accept, parsed, reject } from '../../../actors/decider.ts';
+import { accept, parseString, reject } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 
@@ -32,7 +32,7 @@ const followUser: Entry<FollowUser> = {
   rateLimit: 'follows',
   format: 3,
   parse(body) {
-    const followeeId = parsed(body['followeeId'], parseUserId);
+    const followeeId = parseString(body['followeeId'], parseUserId);
     return followeeId && { type: 'FollowUser', followeeId, ...(body['again'] === true && { again: true }) };
   },
   fingerprintFields: ({ followeeId }) => [followeeId],
@@ -52,7 +52,7 @@ const unfollowUser: Entry<UnfollowUser> = {
   rateLimit: 'unlimited',
   format: 3,
   parse(body) {
-    const followeeId = parsed(body['followeeId'], parseUserId);
+    const followeeId = parseString(body['followeeId'], parseUserId);
     return followeeId && { type: 'UnfollowUser', followeeId };
   },
   fingerprintFields: ({ followeeId }) => [followeeId],

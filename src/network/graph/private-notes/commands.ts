@@ -1,4 +1,4 @@
-import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
+import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
 import type { ActorState, EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
@@ -19,8 +19,8 @@ const setPrivateNote: CommandDefinition<SetPrivateNote, PrivateNotesState & Acto
   type: 'SetPrivateNote',
   format: 7,
   parse(body) {
-    const otherId = parsed(body['otherId'], parseUserId);
-    const text = parsed(body['text'], storableText);
+    const otherId = parseString(body['otherId'], parseUserId);
+    const text = parseString(body['text'], storableText);
     return otherId && text !== undefined ? { type: 'SetPrivateNote', otherId, text } : undefined;
   },
   fingerprintFields: ({ otherId, text }) => [otherId, text],

@@ -1,4 +1,4 @@
-import { defineEvent, eventAbout, isId, isText } from '../../../events/event-types.ts';
+import { defineEvent, defineIdEvent, isId, isText } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 
 /** Replaces any earlier note about the same user. */
@@ -14,5 +14,5 @@ export const privateNoteEvents = {
     fits: (fields) => fields.length === 2 && isId(fields[0]) && isText(fields[1]),
     fromFields: ([otherId, text]) => ({ type: 'PrivateNoteSaved', otherId, text }),
   }),
-  PrivateNoteCleared: eventAbout<PrivateNoteCleared>('PrivateNoteCleared', 'otherId', 5),
+  PrivateNoteCleared: defineIdEvent<PrivateNoteCleared>('PrivateNoteCleared', 'otherId', 5),
 };

@@ -1,7 +1,7 @@
 import type { Handle } from '../../../platform/handle.ts';
 import { parseHandle, userIdOf } from '../../../events/ids.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
-import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
+import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { operatorFlagFormat, parseOperatorFlag } from '../../model/operator-flag.ts';
 import { areProfileImages } from './events.ts';
@@ -55,12 +55,12 @@ const registerUser: Entry<RegisterUser> = {
   type: 'RegisterUser',
   rateLimit: 'unlimited',
   format: 3,
-  newerFormat: ({ identity }) => (identity === undefined ? undefined : 6),
+  requiredFormat: ({ identity }) => (identity === undefined ? undefined : 6),
   parse(body) {
-    const handle = parsed(body['handle'], parseHandle);
-    const name = parsed(body['name'], storableText);
-    const passwordHash = parsed(body['passwordHash'], parsePasswordHash);
-    const identity = parsed(body['identity'], parseDigest);
+    const handle = parseString(body['handle'], parseHandle);
+    const name = parseString(body['name'], storableText);
+    const passwordHash = parseString(body['passwordHash'], parsePasswordHash);
+    const identity = parseString(body['identity'], parseDigest);
     if (!handle || name === undefined || !passwordHash) return undefined;
     if (name.length > nameLengthMax || typeof identity !== typeof body['identity']) return undefined;
     return { type: 'RegisterUser', handle, name, passwordHash, ...(identity && { identity }) };
@@ -81,8 +81,8 @@ const updateProfile: Entry<UpdateProfile> = {
   rateLimit: 'profile',
   format: 4,
   parse(body) {
-    const name = body['name'] === undefined ? undefined : parsed(body['name'], storableText);
-    const bio = body['bio'] === undefined ? undefined : parsed(body['bio'], storableText);
+    const name = body['name'] === undefined ? undefined : parseString(body['name'], storableText);
+    const bio = body['bio'] === undefined ? undefined : parseString(body['bio'], storableText);
     if (typeof body['name'] !== typeof name || typeof body['bio'] !== typeof bio) return undefined;
     if ((name?.length ?? 0) > nameLengthMax || (bio?.length ?? 0) > bioLengthMax) return undefined;
     return { type: 'UpdateProfile', ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) };
@@ -122,10 +122,10 @@ const changePassword: Entry<ChangePassword> = {
   type: 'ChangePassword',
   rateLimit: 'unlimited',
   format: 4,
-  newerFormat: (command) => (command.keptSession === undefined ? operatorFlagFormat(command) : 5),
+  requiredFormat: (command) => (command.keptSession === undefined ? operatorFlagFormat(command) : 5),
   parse(body) {
-    const passwordHash = parsed(body['passwordHash'], parsePasswordHash);
-    const keptSession = parsed(body['keptSession'], parseDigest);
+    const passwordHash = parseString(body['passwordHash'], parsePasswordHash);
+    const keptSession = parseString(body['keptSession'], parseDigest);
     if (!passwordHash || typeof keptSession !== typeof body['keptSession']) return undefined;
     return { type: 'ChangePassword', passwordHash, ...(keptSession !== undefined && { keptSession }), ...parseOperatorFlag(body) };
   },

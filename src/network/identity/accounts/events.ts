@@ -1,4 +1,4 @@
-import { bareEvent, defineEvent, isId, isText } from '../../../events/event-types.ts';
+import { defineEmptyEvent, defineEvent, isId, isText } from '../../../events/event-types.ts';
 import { isOperatorField, operatorField } from '../../model/operator-flag.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
 import type { Handle } from '../../../platform/handle.ts';
@@ -91,11 +91,11 @@ export const accountEvents = {
     fits: (fields) => fields.length === 1 && isText(fields[0]),
     fromFields: ([codeHash]) => ({ type: 'RecoveryCodeMade', codeHash }),
   }),
-  RecoveryCodeUsed: bareEvent<RecoveryCodeUsed>('RecoveryCodeUsed', 4),
+  RecoveryCodeUsed: defineEmptyEvent<RecoveryCodeUsed>('RecoveryCodeUsed', 4),
 
-  SessionsEnded: bareEvent<SessionsEnded>('SessionsEnded', 3),
-  AccountSuspended: bareEvent<AccountSuspended>('AccountSuspended', 3),
-  AccountRestored: bareEvent<AccountRestored>('AccountRestored', 3),
+  SessionsEnded: defineEmptyEvent<SessionsEnded>('SessionsEnded', 3),
+  AccountSuspended: defineEmptyEvent<AccountSuspended>('AccountSuspended', 3),
+  AccountRestored: defineEmptyEvent<AccountRestored>('AccountRestored', 3),
 
   AccountDeleted: defineEvent<AccountDeleted, [true?]>({
     version: 1,

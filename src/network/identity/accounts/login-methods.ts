@@ -1,4 +1,4 @@
-import { accept, parsed, reject } from '../../../actors/decider.ts';
+import { accept, parseString, reject } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition, Decision } from '../../../actors/decider.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
 import { parseOperatorFlag } from '../../model/operator-flag.ts';
@@ -45,7 +45,7 @@ const removePassword: LoginMethodCommand<RemovePassword> = {
   type: 'RemovePassword',
   format: 6,
   parse(body) {
-    const keptSession = parsed(body['keptSession'], parseDigest);
+    const keptSession = parseString(body['keptSession'], parseDigest);
     return keptSession ? { type: 'RemovePassword', keptSession } : undefined;
   },
   fingerprintFields: () => [],
@@ -58,7 +58,7 @@ const makeRecoveryCode: LoginMethodCommand<MakeRecoveryCode> = {
   type: 'MakeRecoveryCode',
   format: 6,
   parse(body) {
-    const codeHash = parsed(body['codeHash'], parseDigest);
+    const codeHash = parseString(body['codeHash'], parseDigest);
     return codeHash ? { type: 'MakeRecoveryCode', codeHash } : undefined;
   },
   fingerprintFields: () => [],
@@ -71,8 +71,8 @@ const recoverAccount: LoginMethodCommand<RecoverAccount> = {
   rateLimit: 'unlimited',
   format: 6,
   parse(body) {
-    const codeHash = parsed(body['codeHash'], parseDigest);
-    const passwordHash = parsed(body['passwordHash'], parsePasswordHash);
+    const codeHash = parseString(body['codeHash'], parseDigest);
+    const passwordHash = parseString(body['passwordHash'], parsePasswordHash);
     return codeHash && passwordHash ? { type: 'RecoverAccount', codeHash, passwordHash } : undefined;
   },
   fingerprintFields: () => [],
@@ -93,9 +93,9 @@ const resetLoginMethods: LoginMethodCommand<ResetWaysIn> = {
   format: 6,
   parse(body) {
     const { kept, keepsIdentity } = body;
-    const passwordHash = parsed(body['passwordHash'], parsePasswordHash);
+    const passwordHash = parseString(body['passwordHash'], parsePasswordHash);
     if (!passwordHash || typeof keepsIdentity !== 'boolean') return undefined;
-    if (!Array.isArray(kept) || !kept.every((id) => parsed(id, parseDigest))) return undefined;
+    if (!Array.isArray(kept) || !kept.every((id) => parseString(id, parseDigest))) return undefined;
     return { type: 'ResetWaysIn', passwordHash, kept: kept as string[], keepsIdentity, ...parseOperatorFlag(body) };
   },
   fingerprintFields: () => [],

@@ -1,4 +1,4 @@
-import { accept, parsed } from '../../../actors/decider.ts';
+import { accept, parseString } from '../../../actors/decider.ts';
 import type { EventHandlers } from '../../../actors/decider.ts';
 import { parseDigest } from '../accounts/commands.ts';
 import { removeUnlessLast } from '../accounts/login-methods.ts';
@@ -9,7 +9,7 @@ const linkIdentity: LoginMethodCommand<{ readonly type: 'LinkIdentity'; readonly
   type: 'LinkIdentity',
   format: 6,
   parse(body) {
-    const identity = parsed(body['identity'], parseDigest);
+    const identity = parseString(body['identity'], parseDigest);
     return identity ? { type: 'LinkIdentity', identity } : undefined;
   },
   fingerprintFields: ({ identity }) => [identity],

@@ -1,4 +1,4 @@
-import { bareEvent, defineEvent, isText } from '../../../events/event-types.ts';
+import { defineEmptyEvent, defineEvent, isText } from '../../../events/event-types.ts';
 
 /** `identity` is a hash of the `iss` and `sub` claims. It replaces any previously linked identity. */
 export type IdentityLinked = { readonly type: 'IdentityLinked'; readonly identity: string };
@@ -13,5 +13,5 @@ export const identityEvents = {
     fits: (fields) => fields.length === 1 && isText(fields[0]),
     fromFields: ([identity]) => ({ type: 'IdentityLinked', identity }),
   }),
-  IdentityUnlinked: bareEvent<IdentityUnlinked>('IdentityUnlinked', 4),
+  IdentityUnlinked: defineEmptyEvent<IdentityUnlinked>('IdentityUnlinked', 4),
 };

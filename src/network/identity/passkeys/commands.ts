@@ -1,4 +1,4 @@
-import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
+import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
 import type { EventHandlers } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { parseDigest } from '../accounts/commands.ts';
@@ -13,9 +13,9 @@ export const addPasskey: LoginMethodCommand<{ readonly type: 'AddPasskey' } & Pa
   type: 'AddPasskey',
   format: 6,
   parse(body) {
-    const keyId = parsed(body['keyId'], parseDigest);
+    const keyId = parseString(body['keyId'], parseDigest);
     const [credentialId, publicKey, domain, name] = ['credentialId', 'publicKey', 'domain', 'name'].map((part) =>
-      parsed(body[part], (text) => (text.length <= partLengthMax ? storableText(text) : undefined)),
+      parseString(body[part], (text) => (text.length <= partLengthMax ? storableText(text) : undefined)),
     );
     if (!keyId || !credentialId || !publicKey || !domain || !name) return undefined;
     return { type: 'AddPasskey', keyId, credentialId, publicKey, domain, name };
@@ -33,7 +33,7 @@ const removePasskey: LoginMethodCommand<{ readonly type: 'RemovePasskey'; readon
   rateLimit: 'unlimited',
   format: 6,
   parse(body) {
-    const keyId = parsed(body['keyId'], parseDigest);
+    const keyId = parseString(body['keyId'], parseDigest);
     return keyId ? { type: 'RemovePasskey', keyId } : undefined;
   },
   fingerprintFields: ({ keyId }) => [keyId],

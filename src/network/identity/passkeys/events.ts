@@ -1,4 +1,4 @@
-import { defineEvent, isText, isId, eventAbout } from '../../../events/event-types.ts';
+import { defineEvent, isText, isId, defineIdEvent } from '../../../events/event-types.ts';
 
 export interface Passkey {
   /** A hash of the credential's id, which may be long. */
@@ -30,5 +30,5 @@ export const passkeyEvents = {
       name,
     }),
   }),
-  PasskeyRemoved: eventAbout<PasskeyRemoved>('PasskeyRemoved', 'keyId', 4),
+  PasskeyRemoved: defineIdEvent<PasskeyRemoved>('PasskeyRemoved', 'keyId', 4),
 };

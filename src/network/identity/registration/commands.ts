@@ -1,4 +1,4 @@
-import { accept, parsed } from '../../../actors/decider.ts';
+import { accept, parseString } from '../../../actors/decider.ts';
 import type { CommandDefinition } from '../../../actors/decider.ts';
 import { parseUserId } from '../../../events/ids.ts';
 import { isAdmission } from './events.ts';
@@ -10,7 +10,7 @@ const recordAdmission: CommandDefinition<{ readonly type: 'RecordAdmission' } & 
   rateLimit: 'unlimited',
   format: 7,
   parse({ kind, by, count, until }) {
-    const fields = { kind, by: parsed(by, parseUserId), count, until };
+    const fields = { kind, by: parseString(by, parseUserId), count, until };
     return isAdmission(fields) ? { type: 'RecordAdmission', ...fields } : undefined;
   },
   // Without `by`, so that two moderators who approve the same application leave one entry.

@@ -58,7 +58,7 @@ export async function sweep(
   const [cutoff] = await database.query<{ now: string }>({ text: 'select now()::text' });
   const end = (await log.tail())?.position;
   if (end === undefined || !(await caughtUp.waitFor(['network'], end, limits.caughtUpTimeoutMs, true))) return;
-  const spared = await database.transaction({ unlimited: true }, async (db) => {
+  const spared = await database.transaction({ noTimeout: true }, async (db) => {
     // Concurrent sweepers could deadlock by locking rows in different orders.
     await db.query({ text: `select pg_advisory_xact_lock(hashtext('starling.sweeper'))` });
     await updateLeases(db);

@@ -30,7 +30,8 @@ export function enforceRateLimits<Concern extends { readonly commands: readonly 
 function enforcing(entry: Entry): Entry {
   return {
     ...entry,
-    newerFormat: (command) => (command.overRate ? Math.max(6, entry.newerFormat?.(command) ?? entry.format) : entry.newerFormat?.(command)),
+    requiredFormat: (command) =>
+      command.overRate ? Math.max(6, entry.requiredFormat?.(command) ?? entry.format) : entry.requiredFormat?.(command),
     parse(body) {
       const command = entry.parse(body);
       return command && body['overRate'] === true ? { ...command, overRate: true } : command;

@@ -1,4 +1,4 @@
-import { entryOf } from '../../../actors/decider.ts';
+import { definitionOf } from '../../../actors/decider.ts';
 import type { Command, Decider } from '../../../actors/decider.ts';
 import type { RateName } from '../../../config/rate-settings.ts';
 import type { UserId } from '../../../events/ids.ts';
@@ -29,7 +29,7 @@ declare module '../../../actors/decider.ts' {
 }
 
 export function policyOf(command: Command, decider: Decider): RateLimitPolicy<Command> {
-  return entryOf(command, decider).rateLimit ?? 'commands';
+  return definitionOf(command, decider).rateLimit ?? 'commands';
 }
 
 export function chargesOf(policy: RateLimitPolicy<Command>, command: Command, user: UserId, namespace: string): Charge[] {

@@ -3,7 +3,7 @@ import { generationOf } from '../../../events/codec.ts';
 import { LogUnavailable } from '../../../events/event-log.ts';
 import type { EventLog } from '../../../events/event-log.ts';
 import type { EventTypes } from '../../../events/event-types.ts';
-import { userOfStream } from '../../../events/ids.ts';
+import { streamOwner } from '../../../events/ids.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 
@@ -53,7 +53,7 @@ export async function predatesRateLimits(log: EventLog, eventTypes: EventTypes):
     for await (const batch of log.subscribe(after, done.signal)) {
       const events = batch.flatMap((commit) => commit.events);
       if (events.some((event) => generationOf(event, eventTypes) >= firstGenerationWithRateLimits)) return false;
-      hasUsers ||= batch.some(({ stream }) => userOfStream(stream) !== undefined);
+      hasUsers ||= batch.some(({ stream }) => streamOwner(stream) !== undefined);
       if (batch.at(-1)!.commit >= tail.commit) return hasUsers;
     }
     throw new LogUnavailable('the log was closed while it was read');

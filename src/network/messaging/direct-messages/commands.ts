@@ -1,4 +1,4 @@
-import { accept, isStorable, parsed, reject, storableText } from '../../../actors/decider.ts';
+import { accept, isStorable, parseString, reject, storableText } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
@@ -41,10 +41,10 @@ const sendMessage: CommandDefinition<SendMessage, MessagesState, Rejection> = {
   type: 'SendMessage',
   rateLimit: { charges: chargesOfMessage },
   format: 6,
-  newerFormat: (command) => detailsOfMessage(command) && 7,
+  requiredFormat: (command) => detailsOfMessage(command) && 7,
   parse({ to, media = [], contentWarning, sensitive, inReplyTo, ...body }) {
-    const messageId = parsed(body['messageId'], parseMessageId);
-    const text = parsed(body['text'], storableText);
+    const messageId = parseString(body['messageId'], parseMessageId);
+    const text = parseString(body['text'], storableText);
     const standing = conversationStatuses.find((each) => each === body['standing']);
     if (!messageId || text === undefined || !standing || !areRecipients(to)) return undefined;
     if (!Array.isArray(media) || !media.every(isImage) || !isWithinMediaLimits(media)) return undefined;
@@ -75,7 +75,7 @@ const deleteMessage: CommandDefinition<DeleteMessage, MessagesState, Rejection> 
   rateLimit: 'unlimited',
   format: 6,
   parse(body) {
-    const messageId = parsed(body['messageId'], parseMessageId);
+    const messageId = parseString(body['messageId'], parseMessageId);
     return messageId && { type: 'DeleteMessage', messageId };
   },
   fingerprintFields: ({ messageId }) => [messageId],
@@ -90,8 +90,8 @@ const likeMessage: CommandDefinition<LikeMessage, MessagesState, never> = {
   type: 'LikeMessage',
   format: 7,
   parse(body) {
-    const messageId = parsed(body['messageId'], parseMessageId);
-    const senderId = parsed(body['senderId'], parseUserId);
+    const messageId = parseString(body['messageId'], parseMessageId);
+    const senderId = parseString(body['senderId'], parseUserId);
     return messageId && senderId && { type: 'LikeMessage', messageId, senderId };
   },
   fingerprintFields: ({ messageId }) => [messageId],
@@ -104,7 +104,7 @@ const unlikeMessage: CommandDefinition<UnlikeMessage, MessagesState, never> = {
   type: 'UnlikeMessage',
   format: 7,
   parse(body) {
-    const messageId = parsed(body['messageId'], parseMessageId);
+    const messageId = parseString(body['messageId'], parseMessageId);
     return messageId && { type: 'UnlikeMessage', messageId };
   },
   fingerprintFields: ({ messageId }) => [messageId],
@@ -126,7 +126,7 @@ function areStorable({ contentWarning = '', inReplyTo }: MessageDetails): boolea
 }
 
 function areRecipients(to: unknown): to is UserId[] {
-  return Array.isArray(to) && to.length > 0 && to.length < limits.conversationPeopleMax && to.every((id) => parsed(id, parseUserId));
+  return Array.isArray(to) && to.length > 0 && to.length < limits.conversationPeopleMax && to.every((id) => parseString(id, parseUserId));
 }
 
 const changes: EventHandlers<MessagesState> = {

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { defineEvent, eventAbout, isId, isText } from '../../../events/event-types.ts';
+import { defineEvent, defineIdEvent, isId, isText } from '../../../events/event-types.ts';
 import { isTimedId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
 import type { UserId } from '../../../events/ids.ts';
@@ -55,7 +55,7 @@ export const messageEvents = {
     upcasters: { 1: (fields) => fields },
   }),
 
-  MessageDeleted: eventAbout<MessageDeleted>('MessageDeleted', 'messageId', 4),
+  MessageDeleted: defineIdEvent<MessageDeleted>('MessageDeleted', 'messageId', 4),
 
   MessageLiked: defineEvent<MessageLiked, [MessageId, UserId]>({
     version: 1,
@@ -66,7 +66,7 @@ export const messageEvents = {
     fromFields: ([messageId, senderId]) => ({ type: 'MessageLiked', messageId, senderId }),
   }),
 
-  MessageUnliked: eventAbout<MessageUnliked>('MessageUnliked', 'messageId', 5),
+  MessageUnliked: defineIdEvent<MessageUnliked>('MessageUnliked', 'messageId', 5),
 };
 
 /** Picks the details out of an event or command. Returns undefined if it has none. */

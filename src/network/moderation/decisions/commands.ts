@@ -1,4 +1,4 @@
-import { accept, isStorable, parsed, reject } from '../../../actors/decider.ts';
+import { accept, isStorable, parseString, reject } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
 import { parseUserId } from '../../../events/ids.ts';
@@ -48,16 +48,16 @@ const decide: Entry<'Decide', Decide> = {
   ...common,
   type: 'Decide',
   rateLimit: 'unlimited',
-  newerFormat: ({ measures }) => (removesImages(measures) ? 7 : undefined),
+  requiredFormat: ({ measures }) => (removesImages(measures) ? 7 : undefined),
   parse: parserOf('Decide', {
     decisionId: isDecision,
     by: isUser,
-    postId: (id) => id === null || parsed(id, parsePostId) !== undefined,
+    postId: (id) => id === null || parseString(id, parsePostId) !== undefined,
     measures: areMeasures,
     rule: isModerationText,
     words: isModerationText,
     until: (time) => time === null || Number.isSafeInteger(time),
-    reportIds: (ids) => Array.isArray(ids) && ids.every((id) => parsed(id, parseReportId)),
+    reportIds: (ids) => Array.isArray(ids) && ids.every((id) => parseString(id, parseReportId)),
     seen: (id) => id === null || isDecision(id),
   }),
   fingerprintFields: ({ by, postId, measures, rule, words, seen }) => [by, postId, measures, rule, words, seen],
@@ -236,11 +236,11 @@ function parserOf<Parsed extends { readonly type: string }>(
 }
 
 function isDecision(value: unknown): boolean {
-  return parsed(value, parseDecisionId) !== undefined;
+  return parseString(value, parseDecisionId) !== undefined;
 }
 
 function isUser(value: unknown): boolean {
-  return parsed(value, parseUserId) !== undefined;
+  return parseString(value, parseUserId) !== undefined;
 }
 
 function isBoolean(value: unknown): boolean {

@@ -1,4 +1,4 @@
-import { bareEvent, defineEvent, eventAbout, isId, isText } from '../../../events/event-types.ts';
+import { defineEmptyEvent, defineEvent, defineIdEvent, isId, isText } from '../../../events/event-types.ts';
 import { isTimedId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
 import type { UserId } from '../../../events/ids.ts';
@@ -116,9 +116,9 @@ export const moderationEvents = {
     fromFields: ([by]) => ({ type: 'ResetLinkGiven', by }),
   }),
 
-  MeasuresEnded: eventAbout<MeasuresEnded>('MeasuresEnded', 'decisionId', 4),
-  AccountLimited: bareEvent<AccountLimited>('AccountLimited', 4),
-  AccountUnlimited: bareEvent<AccountUnlimited>('AccountUnlimited', 4),
+  MeasuresEnded: defineIdEvent<MeasuresEnded>('MeasuresEnded', 'decisionId', 4),
+  AccountLimited: defineEmptyEvent<AccountLimited>('AccountLimited', 4),
+  AccountUnlimited: defineEmptyEvent<AccountUnlimited>('AccountUnlimited', 4),
 };
 
 export function areMeasures(value: unknown): value is readonly Measure[] {

@@ -8,7 +8,7 @@ import type { VersionRange } from './events.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { limits } from '../../../config/limits.ts';
-import { accept, parsed, storableText } from '../../../actors/decider.ts';
+import { accept, parseString, storableText } from '../../../actors/decider.ts';
 import type { CommandDefinition } from '../../../actors/decider.ts';
 
 // No command depends on earlier reports, so they are not part of the actor state. The gateway checks that the reported user or post exists.
@@ -29,12 +29,12 @@ const makeReport: CommandDefinition<MakeReport, object, never> = {
   type: 'MakeReport',
   rateLimit: 'unlimited',
   format: 5,
-  newerFormat: ({ versions }) => (versions === undefined ? undefined : 7),
+  requiredFormat: ({ versions }) => (versions === undefined ? undefined : 7),
   parse(body) {
-    const reportId = parsed(body['reportId'], parseReportId);
-    const userId = parsed(body['userId'], parseUserId);
-    const postId = parsed(body['postId'], parsePostId);
-    const reason = parsed(body['reason'], storableText);
+    const reportId = parseString(body['reportId'], parseReportId);
+    const userId = parseString(body['userId'], parseUserId);
+    const postId = parseString(body['postId'], parsePostId);
+    const reason = parseString(body['reason'], storableText);
     if (!reportId || !userId || reason === undefined || reason.length > limits.reportReasonBytesMax) return undefined;
     if (body['postId'] !== undefined && !postId) return undefined;
     const { versions } = body;
@@ -50,7 +50,7 @@ const closeReport: CommandDefinition<CloseReport, object, never> = {
   type: 'CloseReport',
   format: 5,
   parse(body) {
-    const reportId = parsed(body['reportId'], parseReportId);
+    const reportId = parseString(body['reportId'], parseReportId);
     return reportId && { type: 'CloseReport', reportId, byOperator: true };
   },
   fingerprintFields: ({ reportId }) => [reportId],

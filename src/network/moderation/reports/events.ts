@@ -1,6 +1,6 @@
 import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { defineEvent, eventAbout, isId, isText } from '../../../events/event-types.ts';
+import { defineEvent, defineIdEvent, isId, isText } from '../../../events/event-types.ts';
 import { isRecord } from '../../../platform/json.ts';
 import type { ReportId } from '../../model/report-id.ts';
 
@@ -50,7 +50,7 @@ export const reportEvents = {
     upcasters: { 1: (fields) => fields },
   }),
 
-  ReportClosed: eventAbout<ReportClosed>('ReportClosed', 'reportId', 3),
+  ReportClosed: defineIdEvent<ReportClosed>('ReportClosed', 'reportId', 3),
 };
 
 export function isVersionRange(value: unknown): value is VersionRange {

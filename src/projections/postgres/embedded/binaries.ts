@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { installedPostgres, postgresIn } from './installed-binaries.ts';
+import { installedPostgres, probePostgres } from './installed-binaries.ts';
 import type { InstalledPostgres } from './installed-binaries.ts';
-import { findPackagedPostgres, linkPackagedPostgres, packageOfPrograms, platform } from './packaged-binaries.ts';
+import { findPackagedPostgres, linkPackagedPostgres, findContainingPackage, platform } from './packaged-binaries.ts';
 import { dataLossWarning } from './run-binaries.ts';
 import type { PostgresBinaries } from './run-binaries.ts';
 
@@ -23,13 +23,13 @@ export async function findPostgresBinaries(
   const isCompatible = (major: number) => (clusterVersion === undefined ? major >= postgresMajorMin : String(major) === clusterVersion);
 
   const folder = environment['STARLING_POSTGRES_BIN'];
-  const chosenPackage = folder ? await packageOfPrograms(folder) : undefined;
+  const chosenPackage = folder ? await findContainingPackage(folder) : undefined;
   if (chosenPackage !== undefined && isCompatible(chosenPackage.major)) return linkPackagedPostgres(chosenPackage, libraries);
-  const chosen = chosenPackage === undefined ? await chosenPostgres(folder) : undefined;
-  if (chosen !== undefined && isCompatible(chosen.major)) return binariesOf(chosen);
+  const chosen = chosenPackage === undefined ? await findConfiguredPostgres(folder) : undefined;
+  if (chosen !== undefined && isCompatible(chosen.major)) return toBinaries(chosen);
   const others: string[] = [];
   for await (const installed of installedPostgres(environment['PATH'], root)) {
-    if (isCompatible(installed.major)) return binariesOf(installed);
+    if (isCompatible(installed.major)) return toBinaries(installed);
     others.push(`${installed.major} in ${installed.folder}`);
   }
   const packaged = await findPackagedPostgres();
@@ -49,9 +49,9 @@ export async function findPostgresBinaries(
 }
 
 /** @throws {Error} if the folder is unusable. The operator chose it explicitly, so there is no fallback. */
-async function chosenPostgres(folder: string | undefined): Promise<InstalledPostgres | undefined> {
+async function findConfiguredPostgres(folder: string | undefined): Promise<InstalledPostgres | undefined> {
   if (!folder) return undefined;
-  const found = await postgresIn(folder);
+  const found = await probePostgres(folder);
   if (found === undefined)
     throw new Error(
       `STARLING_POSTGRES_BIN=${folder} does not contain a working PostgreSQL: set it to the folder that contains postgres and initdb`,
@@ -61,6 +61,6 @@ async function chosenPostgres(folder: string | undefined): Promise<InstalledPost
   return found;
 }
 
-function binariesOf({ folder, major }: InstalledPostgres): PostgresBinaries {
+function toBinaries({ folder, major }: InstalledPostgres): PostgresBinaries {
   return { major, initdb: join(folder, 'initdb'), postgres: join(folder, 'postgres'), libraryPath: undefined };
 }

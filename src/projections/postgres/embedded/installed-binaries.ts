@@ -22,7 +22,7 @@ const installLocations = [
 /** Yields the installations on PATH in order, then those from system packages, newest first. `root` is the file system root to search. */
 export async function* installedPostgres(path = '', root = '/'): AsyncGenerator<InstalledPostgres> {
   for (const entry of path.split(delimiter).filter(Boolean)) {
-    const found = await postgresIn(entry);
+    const found = await probePostgres(entry);
     if (found !== undefined) yield found;
   }
   const found = await Promise.all(
@@ -38,7 +38,7 @@ export async function* installedPostgres(path = '', root = '/'): AsyncGenerator<
 }
 
 /** Runs `postgres --version` in a folder. Returns undefined if there is no working binary. */
-export async function postgresIn(name: string): Promise<InstalledPostgres | undefined> {
+export async function probePostgres(name: string): Promise<InstalledPostgres | undefined> {
   const folder = resolve(name);
   if (!(await hasPrograms(folder))) return undefined;
   try {

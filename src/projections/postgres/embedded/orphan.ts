@@ -14,7 +14,7 @@ const postgresStopMs = 10_000;
  */
 export async function stopOrphan(cluster: string, socketFolder: string, options: { clock: Clock; logger: Logger }): Promise<void> {
   for (const lockFile of [join(cluster, 'postmaster.pid'), join(socketFolder, '.s.PGSQL.5432.lock')]) {
-    const pid = await pidIn(lockFile);
+    const pid = await readPid(lockFile);
     if (pid === undefined || !isAlive(pid)) continue;
     if (await runsIn(pid, cluster)) {
       options.logger.warn({ pid }, 'stopping a PostgreSQL that an earlier process left behind');
@@ -39,7 +39,7 @@ export async function stopPostmaster(pid: number, clock: Clock, exited: () => bo
 }
 
 /** Reads the pid from the first line of a PostgreSQL lock file. It may be negated in a socket's lock file. */
-async function pidIn(lockFile: string): Promise<number | undefined> {
+async function readPid(lockFile: string): Promise<number | undefined> {
   const text = await readFile(lockFile, 'utf8').catch(() => '');
   const pid = Math.abs(Number.parseInt(text, 10));
   return Number.isSafeInteger(pid) && pid > 1 ? pid : undefined;

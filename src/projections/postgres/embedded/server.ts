@@ -14,8 +14,8 @@ import { collectOutput, explainFailure, spawnUnprivileged } from './run-binaries
 export const postgresHealthyAfterMs = 10_000;
 
 /** The initial delay of the exponential backoff for a server that keeps crashing, as it does on a full disk. */
-export const postgresRestartPauseMs = 1_000;
-const postgresRestartPauseMaxMs = 30_000;
+export const restartBackoffMsMin = 1_000;
+const restartBackoffMsMax = 30_000;
 
 /** The startup timeout, which includes time for crash recovery. */
 const postgresStartMs = 60_000;
@@ -136,7 +136,7 @@ export async function startEmbeddedPostgres(options: {
 
 /** The first restart is immediate, and later ones back off exponentially. */
 function backoffMs(failures: number): number {
-  return failures === 0 ? 0 : Math.min(postgresRestartPauseMs * 2 ** (failures - 1), postgresRestartPauseMaxMs);
+  return failures === 0 ? 0 : Math.min(restartBackoffMsMin * 2 ** (failures - 1), restartBackoffMsMax);
 }
 
 /** Returns the connection settings for a server that another process runs in `directory`, or undefined if it has no cluster. */

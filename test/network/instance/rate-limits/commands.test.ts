@@ -43,7 +43,7 @@ const namespace = '0c0c0c0c-0000-5000-8000-000000000003';
 const cyd = userIdOf('cyd' as Handle, namespace);
 
 const commandsWith = (policy: RateLimitPolicy<Command>) =>
-  [...decider.entries.values()].filter(({ rateLimit }) => rateLimit === policy).map(({ type }) => type);
+  [...decider.definitions.values()].filter(({ rateLimit }) => rateLimit === policy).map(({ type }) => type);
 const chargesFor = (command: Command) => chargesOf(policyOf(command, decider), command, ann, namespace);
 
 test.each([

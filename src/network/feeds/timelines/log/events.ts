@@ -1,5 +1,5 @@
 import type { RecordedCommit } from '../../../../events/event-log.ts';
-import { userOfStream } from '../../../../events/ids.ts';
+import { streamOwner } from '../../../../events/ids.ts';
 import type { LogId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { EventType } from '../../../../events/event-types.ts';
@@ -68,7 +68,7 @@ const relevantEvents: ReadonlySet<EventType> = new Set([
 export function extractEvents(logId: LogId, commits: readonly RecordedCommit[]): EnrichedEvent[] {
   const found: EnrichedEvent[] = [];
   for (const { commit, stream, time, events } of commits) {
-    const user = userOfStream(stream);
+    const user = streamOwner(stream);
     if (user === undefined) continue;
     for (const [index, event] of events.entries()) {
       if (!relevantEvents.has(event.type)) continue;

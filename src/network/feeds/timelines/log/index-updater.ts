@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { RecordedCommit } from '../../../../events/event-log.ts';
-import { userOfStream } from '../../../../events/ids.ts';
+import { streamOwner } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import { Entry } from '../entry.ts';
 import { toNewPostRow } from '../../../content/posts/new-row.ts';
@@ -90,7 +90,7 @@ export class IndexUpdater {
     if (cache === undefined) return;
     const logId = this.#ports.log.id;
     for (const { commit, stream, time, events } of commits) {
-      const user = userOfStream(stream);
+      const user = streamOwner(stream);
       const isValid = user && events.every((event, index) => cache.apply(event, user, { logId, commit, index }, time));
       if (!isValid) this.cache = undefined;
     }

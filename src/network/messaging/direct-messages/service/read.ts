@@ -1,5 +1,5 @@
 import DataLoader from 'dataloader';
-import { userOfStream } from '../../../../events/ids.ts';
+import { streamOwner } from '../../../../events/ids.ts';
 import { unpackPosition, parseNumericId } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { Edge, connectionOf, pageRange } from '../../../../gateway/connections.ts';
@@ -94,7 +94,7 @@ export async function loadOwnMessageFromLog(
   const viewerId = viewerOf(context);
   const commit = await context.services.evidenceLog.commitAt(position);
   const event = commit?.events[position.index];
-  if (!commit || event?.type !== 'MessageSent' || userOfStream(commit.stream) !== viewerId) return undefined;
+  if (!commit || event?.type !== 'MessageSent' || streamOwner(commit.stream) !== viewerId) return undefined;
   const conversation = await conversationWith(context.services.database, viewerId, event.to);
   const { messageId: id, text, media = [], contentWarning = null, sensitive = false, inReplyTo = null } = event;
   const content = { text, media, contentWarning, sensitive, inReplyTo, likerIds: [] };

@@ -1,5 +1,5 @@
 import type { EventLog, RecordedCommit } from '../../../../events/event-log.ts';
-import { userOfStream } from '../../../../events/ids.ts';
+import { streamOwner } from '../../../../events/ids.ts';
 import { lastPositionOf, packPosition, unpackPosition } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { BatchBuilder } from '../message.ts';
@@ -31,7 +31,7 @@ export function ownPosts(log: EventLog, untilReadable: (position: Position, sign
 function batchOf(commits: readonly RecordedCommit[], cursor: string): Batch {
   const batch = new BatchBuilder();
   for (const { stream, time, events } of commits) {
-    const author = userOfStream(stream);
+    const author = streamOwner(stream);
     for (const event of events) {
       if (event.type === 'PostDeleted') batch.delete(event.postId);
       if (event.type === 'AccountDeleted' && author !== undefined) batch.deleteAuthor(author);
