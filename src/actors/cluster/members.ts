@@ -57,7 +57,7 @@ export interface Membership {
 /** The part of `Membership` that is needed to send commands. */
 export type MembersView = Pick<
   Membership,
-  'members' | 'ownerOf' | 'isPartitioned' | 'isReachable' | 'lossesOf' | 'supportedVersions' | 'onChange' | 'nextChange'
+  'members' | 'ownerOf' | 'isPartitioned' | 'isReachable' | 'disconnectCount' | 'supportedVersions' | 'onChange' | 'nextChange'
 >;
 
 export interface Load {

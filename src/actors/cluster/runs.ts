@@ -31,7 +31,7 @@ export async function beginRun(ports: {
   clock: Clock;
   random: Random;
   label: string;
-  membership: Pick<Membership, 'nodeId' | 'members' | 'joinRun'>;
+  membership: Pick<Membership, 'nodeId' | 'members' | 'setRun'>;
 }): Promise<Run> {
   const { membership } = ports;
   const id = newRunId(ports.clock, ports.random);
@@ -73,7 +73,7 @@ export async function endRun(ports: {
   log: EventLog;
   clock: Clock;
   run: RunId;
-  membership: Pick<Membership, 'nodeId' | 'members' | 'joinRun'>;
+  membership: Pick<Membership, 'nodeId' | 'members' | 'setRun'>;
 }): Promise<void> {
   const { log, clock, run, membership } = ports;
   membership.setRun(null);

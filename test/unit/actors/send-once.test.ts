@@ -38,7 +38,7 @@ function setUp(respond: () => Promise<Message> = () => Promise.resolve(encodedRe
     ...fixedMembership(clock),
     ownerOf: () => seen.owner,
     isReachable: () => seen.alive,
-    lossesOf: () => seen.losses,
+    disconnectCount: () => seen.losses,
     onChange: (listener: () => void) => {
       changed = listener;
       return () => {};

@@ -77,9 +77,9 @@ const editPost: CommandDefinition<EditPost, EditsState & PostsState & PollsState
   },
 };
 
-const changes: EventHandlers<EditsState> = {
+const handlers: EventHandlers<EditsState> = {
   PostEdited: (state, { postId, number }) => void ((state.editCounts ??= {})[postId] = number),
   PostDeleted: (state, { postId }) => void delete state.editCounts?.[postId],
 };
 
-export const editCommands = { initial: { editCounts: null } as EditsState, rejections, commands: [editPost], changes } as const;
+export const editCommands = { initial: { editCounts: null } as EditsState, rejections, commands: [editPost], handlers } as const;

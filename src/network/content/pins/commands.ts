@@ -42,10 +42,10 @@ const unpinPost = definePinCommand('UnpinPost', ({ postId }, state) =>
   state.pins?.has(postId) ? accept({ type: 'PostUnpinned', postId }) : accept(),
 );
 
-const changes: EventHandlers<PinsState> = {
+const handlers: EventHandlers<PinsState> = {
   PostPinned: (state, { postId }) => (state.pins ??= new IdSet()).add(postId),
   PostUnpinned: (state, { postId }) => state.pins?.delete(postId),
   PostDeleted: (state, { postId }) => state.pins?.delete(postId),
 };
 
-export const pinCommands = { initial: { pins: undefined } as PinsState, rejections, commands: [pinPost, unpinPost], changes } as const;
+export const pinCommands = { initial: { pins: undefined } as PinsState, rejections, commands: [pinPost, unpinPost], handlers } as const;

@@ -46,7 +46,7 @@ const endPoll: CommandDefinition<EndPoll, PollsState, never> = {
   decide: ({ postId }, state) => (state.openPolls?.has(postId) ? accept({ type: 'PollEnded', postId }) : accept()),
 };
 
-const changes: EventHandlers<PollsState> = {
+const handlers: EventHandlers<PollsState> = {
   PostCreated: changeIfPostHas('poll', (state, { postId }) => (state.openPolls ??= new IdSet()).add(postId)),
   PostDeleted: (state, { postId }) => state.openPolls?.delete(postId),
   PollEnded: (state, { postId }) => state.openPolls?.delete(postId),
@@ -57,5 +57,5 @@ export const pollCommands = {
   initial: { openPolls: undefined, votedIn: undefined } as PollsState,
   rejections,
   commands: [vote, endPoll],
-  changes,
+  handlers,
 } as const;

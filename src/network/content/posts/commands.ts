@@ -173,7 +173,7 @@ function isSupported(details: PostDetails): boolean {
   return isPublicOrUnlisted(details) || details.visibility === 'followers';
 }
 
-const changes: EventHandlers<PostsState> = {
+const handlers: EventHandlers<PostsState> = {
   PostCreated(state, { postId }) {
     (state.posts ??= new IdSet()).add(postId);
   },
@@ -187,5 +187,5 @@ export const postCommands = {
   initial: { posts: undefined, deletedPosts: undefined } as PostsState,
   rejections,
   commands: [createPost, importPost, deletePost],
-  changes,
+  handlers,
 } as const;

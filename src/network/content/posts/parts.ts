@@ -32,7 +32,7 @@ export function rowsIfPostHas<Name extends Part, Rows>(
   };
 }
 
-/** Like `rowsIfPostHas`, for an actor's `changes`. */
+/** Like `rowsIfPostHas`, for an actor's `handlers`. */
 export function changeIfPostHas<State>(name: Part, change: (state: State, post: PostCreated) => void): typeof change {
   return (state, post) => postParts[name](post) !== undefined && change(state, post);
 }

@@ -28,11 +28,11 @@ const revokeQuote: CommandDefinition<RevokeQuote, QuotesState & PostsState, 'not
   },
 };
 
-const changes: EventHandlers<QuotesState> = { QuoteRevoked: (state, { postId }) => (state.revokedQuotes ??= new IdSet()).add(postId) };
+const handlers: EventHandlers<QuotesState> = { QuoteRevoked: (state, { postId }) => (state.revokedQuotes ??= new IdSet()).add(postId) };
 
 export const quoteCommands = {
   initial: { revokedQuotes: undefined } as QuotesState,
   rejections: ['not-quoted'],
   commands: [revokeQuote],
-  changes,
+  handlers,
 } as const;

@@ -45,5 +45,5 @@ export const reactionCommands = {
     defineReactionCommand('BookmarkPost', ({ postId }) => ({ type: 'PostBookmarked', postId })),
     defineReactionCommand('RemoveBookmark', ({ postId }) => ({ type: 'BookmarkRemoved', postId })),
   ],
-  changes: {},
+  handlers: {},
 } as const;

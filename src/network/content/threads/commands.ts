@@ -63,5 +63,5 @@ export const threadCommands = {
     { ...alwaysAccepted('LeaveThread', 'ThreadLeft'), rateLimit: 'own-counter' },
     alwaysAccepted('RejoinThread', 'ThreadRejoined'),
   ],
-  changes: {},
+  handlers: {},
 } as const;

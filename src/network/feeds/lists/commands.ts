@@ -106,7 +106,7 @@ const removeFromList = defineMemberCommand('RemoveFromList', ({ listId, memberId
   return members.includes(memberId) ? accept({ type: 'ListMemberRemoved', listId, memberId }) : accept();
 });
 
-const changes: EventHandlers<ListsState> = {
+const handlers: EventHandlers<ListsState> = {
   ListCreated: (state, { listId, title }) => ((state.lists ??= {})[listId] = { titleHash: hashTitle(title), members: [] }),
   ListRenamed: (state, { listId, title }) => (state.lists![listId]!.titleHash = hashTitle(title)),
   ListReplyPolicyChanged: (state, { listId, replyPolicy }) => (state.lists![listId]!.replyPolicy = replyPolicy),
@@ -121,7 +121,7 @@ export const listCommands = {
   initial: { lists: null } as ListsState,
   rejections,
   commands: [createList, renameList, setReplyPolicy, deleteList, addToList, removeFromList],
-  changes,
+  handlers,
 } as const;
 
 function removeMember(memberId: UserId, from: readonly ListState[]): void {

@@ -81,7 +81,7 @@ const unmuteUser = muteCommand<UnmuteUser>('UnmuteUser', ({ otherId: mutedId, du
   due === undefined || due === muteEnds?.[mutedId] ? accept({ type: 'UserUnmuted', mutedId }) : accept(),
 );
 
-const changes: EventHandlers<BlocksState & FollowState> = {
+const handlers: EventHandlers<BlocksState & FollowState> = {
   UserBlocked(state, { blockedId }) {
     (state.blocked ??= new IdSet()).add(blockedId);
     state.followees?.delete(blockedId);
@@ -98,5 +98,5 @@ export const blockCommands = {
   initial: { blocked: undefined, muteEnds: null } as BlocksState,
   rejections,
   commands: [{ ...blockUser, rateLimit: 'unlimited' }, unblockUser, { ...muteUser, rateLimit: 'own-counter' }, unmuteUser],
-  changes,
+  handlers,
 } as const;

@@ -45,7 +45,7 @@ const unmuteWord = entry('UnmuteWord', ({ word, due }, { mutedWords }) => {
   return until === undefined || (due !== undefined && due !== until) ? accept() : accept({ type: 'WordUnmuted', word });
 });
 
-const changes: EventHandlers<MutedWordsState> = {
+const handlers: EventHandlers<MutedWordsState> = {
   WordMuted: (state, { word, until }) => ((state.mutedWords ??= {})[keyOf(word)] = until),
   WordUnmuted: (state, { word }) => delete state.mutedWords?.[keyOf(word)],
 };
@@ -54,5 +54,5 @@ export const wordMuteCommands = {
   initial: { mutedWords: null } as MutedWordsState,
   rejections,
   commands: [{ ...muteWord, rateLimit: 'own-counter' }, unmuteWord],
-  changes,
+  handlers,
 } as const;

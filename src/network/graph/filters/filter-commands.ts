@@ -96,7 +96,7 @@ const deleteFilter: Entry<{ readonly type: 'DeleteFilter'; readonly filterId: st
 
 const countKeywords = (state: FiltersState): number => Object.values(state.filters ?? {}).flat().length;
 
-const changes: EventHandlers<FiltersState> = {
+const handlers: EventHandlers<FiltersState> = {
   FilterSaved: (state, { filterId }) => ((state.filters ??= {})[filterId] ??= []),
   FilterDeleted: (state, { filterId }) => delete state.filters![filterId],
   FilterKeywordSaved(state, { filterId, id }) {
@@ -110,5 +110,5 @@ export const filterCommands = {
   initial: { filters: null } as FiltersState,
   rejections,
   commands: [createFilter, updateFilter, deleteFilter],
-  changes,
+  handlers,
 } as const;

@@ -35,7 +35,7 @@ function followerCommand<const Type extends string>(
   };
 }
 
-const changes: EventHandlers<LockState> = {
+const handlers: EventHandlers<LockState> = {
   AccountLocked: (state) => (state.locked = true),
   AccountUnlocked: (state) => (state.locked = false),
 };
@@ -48,5 +48,5 @@ export const followRequestCommands = {
     followerCommand('AcceptFollower', 'FollowerAccepted'),
     { ...followerCommand('RemoveFollower', 'FollowerRemoved'), rateLimit: 'own-counter' },
   ],
-  changes,
+  handlers,
 } as const;

@@ -41,7 +41,7 @@ const unfollowTag = entry('UnfollowTag', ({ tag }, state) =>
   state.followedTags?.[hashOf(tag)] ? accept({ type: 'TagUnfollowed', tag }) : accept(),
 );
 
-const changes: EventHandlers<TagsState> = {
+const handlers: EventHandlers<TagsState> = {
   TagFollowed: (state, { tag }) => ((state.followedTags ??= {})[hashOf(tag)] = true),
   TagUnfollowed: (state, { tag }) => delete state.followedTags?.[hashOf(tag)],
 };
@@ -50,5 +50,5 @@ export const followedTagCommands = {
   initial: { followedTags: null } as TagsState,
   rejections,
   commands: [followTag, unfollowTag],
-  changes,
+  handlers,
 } as const;

@@ -64,7 +64,7 @@ const unfollowUser: Entry<UnfollowUser> = {
   },
 };
 
-const changes: EventHandlers<FollowState> = {
+const handlers: EventHandlers<FollowState> = {
   UserFollowed(state, { followeeId }) {
     (state.followees ??= new IdSet()).add(followeeId);
   },
@@ -77,5 +77,5 @@ export const followCommands = {
   initial: { followees: undefined } as FollowState,
   rejections,
   commands: [followUser, unfollowUser],
-  changes,
+  handlers,
 } as const;

@@ -37,9 +37,9 @@ const setPrivateNote: CommandDefinition<SetPrivateNote, PrivateNotesState & Acto
 
 const initial: PrivateNotesState = { notedUsers: undefined };
 
-const changes: EventHandlers<PrivateNotesState> = {
+const handlers: EventHandlers<PrivateNotesState> = {
   PrivateNoteSaved: (state, { otherId }) => (state.notedUsers ??= new IdSet()).add(otherId),
   PrivateNoteCleared: (state, { otherId }) => state.notedUsers?.delete(otherId),
 };
 
-export const privateNoteCommands = { initial, rejections, commands: [setPrivateNote], changes } as const;
+export const privateNoteCommands = { initial, rejections, commands: [setPrivateNote], handlers } as const;

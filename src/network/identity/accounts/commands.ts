@@ -183,7 +183,7 @@ export function checkAccountStatus(command: { readonly type: string } & Operator
   return standing === 'suspended' && !command.byOperator ? 'account-suspended' : undefined;
 }
 
-const changes: EventHandlers<AccountState> = {
+const handlers: EventHandlers<AccountState> = {
   UserRegistered(state) {
     state.registered = true;
   },
@@ -202,5 +202,5 @@ export const accountCommands = {
   initial: { registered: false, standing: 'active' } as AccountState,
   rejections,
   commands: [registerUser, updateProfile, changeProfileImages, changePassword, endSessions, deleteAccount, suspendAccount, restoreAccount],
-  changes,
+  handlers,
 } as const;

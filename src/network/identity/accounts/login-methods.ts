@@ -108,7 +108,7 @@ const resetLoginMethods: LoginMethodCommand<ResetWaysIn> = {
   },
 };
 
-const changes: EventHandlers<LoginMethodsState> = {
+const handlers: EventHandlers<LoginMethodsState> = {
   UserRegistered: (state, { passwordHash }) => void (state.hasPassword = passwordHash !== noPassword),
   PasswordChanged: (state, { passwordHash }) => void (state.hasPassword = passwordHash !== noPassword),
   RecoveryCodeMade: (state, { codeHash }) => void (state.recoveryCode = codeHash),
@@ -119,5 +119,5 @@ export const loginMethodCommands = {
   initial: { hasPassword: false, passkeys: [], hasIdentity: false, recoveryCode: null } as LoginMethodsState,
   rejections,
   commands: [removePassword, makeRecoveryCode, recoverAccount, resetLoginMethods],
-  changes,
+  handlers,
 } as const;

@@ -27,7 +27,7 @@ const unlinkIdentity: LoginMethodCommand<{ readonly type: 'UnlinkIdentity' }> = 
   decide: (_, state) => (state.hasIdentity ? removeUnlessLast(state, { type: 'IdentityUnlinked' }) : accept()),
 };
 
-const changes: EventHandlers<LoginMethodsState> = {
+const handlers: EventHandlers<LoginMethodsState> = {
   IdentityLinked: (state) => void (state.hasIdentity = true),
   IdentityUnlinked: (state) => void (state.hasIdentity = false),
 };
@@ -36,5 +36,5 @@ export const identityCommands = {
   initial: {},
   rejections: [],
   commands: [linkIdentity, unlinkIdentity],
-  changes,
+  handlers,
 } as const;

@@ -41,7 +41,7 @@ const removePasskey: LoginMethodCommand<{ readonly type: 'RemovePasskey'; readon
   decide: ({ keyId }, state) => (state.passkeys.includes(keyId) ? removeUnlessLast(state, { type: 'PasskeyRemoved', keyId }) : accept()),
 };
 
-const changes: EventHandlers<LoginMethodsState> = {
+const handlers: EventHandlers<LoginMethodsState> = {
   PasskeyAdded: (state, { keyId }) => void (state.passkeys = [...state.passkeys, keyId]),
   PasskeyRemoved: (state, { keyId }) => void (state.passkeys = state.passkeys.filter((id) => id !== keyId)),
 };
@@ -50,5 +50,5 @@ export const passkeyCommands = {
   initial: {},
   rejections: ['too-many-passkeys'],
   commands: [addPasskey, removePasskey],
-  changes,
+  handlers,
 } as const;

@@ -42,4 +42,4 @@ const chooseDefaultVisibility: CommandDefinition<ChooseDefaultVisibility, object
   decide: ({ visibility, whileLocked }) => accept({ type: 'DefaultVisibilityChosen', visibility, whileLocked }),
 };
 
-export const privacyCommands = { initial: {}, rejections: [], commands: [changePrivacy, chooseDefaultVisibility], changes: {} } as const;
+export const privacyCommands = { initial: {}, rejections: [], commands: [changePrivacy, chooseDefaultVisibility], handlers: {} } as const;

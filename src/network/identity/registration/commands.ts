@@ -19,4 +19,4 @@ const recordAdmission: CommandDefinition<{ readonly type: 'RecordAdmission' } & 
   decide: ({ kind, by, count, until }) => accept({ type: 'AdmissionRecorded', kind, by, count, until }),
 };
 
-export const admissionCommands = { initial: {}, rejections: [], commands: [recordAdmission], changes: {} } as const;
+export const admissionCommands = { initial: {}, rejections: [], commands: [recordAdmission], handlers: {} } as const;

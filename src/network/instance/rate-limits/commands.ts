@@ -20,7 +20,7 @@ const setExemption: CommandDefinition<SetRateLimitExemption, object, never> = {
   decide: ({ exempt }) => accept({ type: 'RateLimitExemptionSet', exempt }),
 };
 
-export const rateCommands = { initial: {}, rejections: ['too-fast'], commands: [setExemption], changes: {} } as const;
+export const rateCommands = { initial: {}, rejections: ['too-fast'], commands: [setExemption], handlers: {} } as const;
 
 /** Makes the rate-limited commands of a concern respect `overRate`. */
 export function enforceRateLimits<Concern extends { readonly commands: readonly Entry[] }>(concern: Concern): Concern {

@@ -129,7 +129,7 @@ function areRecipients(to: unknown): to is UserId[] {
   return Array.isArray(to) && to.length > 0 && to.length < limits.conversationPeopleMax && to.every((id) => parseString(id, parseUserId));
 }
 
-const changes: EventHandlers<MessagesState> = {
+const handlers: EventHandlers<MessagesState> = {
   MessageSent: (state, { messageId }) => (state.messages ??= new IdSet()).add(messageId),
   MessageDeleted(state, { messageId }) {
     state.messages?.delete(messageId);
@@ -143,5 +143,5 @@ export const messageCommands = {
   initial: { messages: undefined, deletedMessages: undefined, likedMessages: undefined } as MessagesState,
   rejections,
   commands: [sendMessage, deleteMessage, likeMessage, unlikeMessage],
-  changes,
+  handlers,
 } as const;

@@ -175,7 +175,7 @@ function unlessDeleted({ standing }: State, event: UserEvent) {
   return standing === 'deleted' ? reject('account-deleted') : accept(event);
 }
 
-const changes: EventHandlers<ModerationState> = {
+const handlers: EventHandlers<ModerationState> = {
   ModerationDecided: (state, { decisionId, measures }) =>
     change(state, ({ appealable = [] }) => ({
       lastDecision: decisionId,
@@ -209,7 +209,7 @@ export const moderationCommands = {
   initial: { moderated: {} } as ModerationState,
   rejections,
   commands: [decide, endMeasures, appeal, resolveAppeal, addNote, setRole, recordResetLink, deleteSuspendedAccount],
-  changes,
+  handlers,
   // These commands reach suspended and deleted accounts too, and handle them themselves.
   guard: (command: { readonly type: string }, state: AccountState) =>
     state.standing === 'active' ? checkAccountStatus(command, state) : undefined,

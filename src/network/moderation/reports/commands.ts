@@ -62,5 +62,5 @@ export const reportCommands = {
   initial: {},
   rejections: [],
   commands: [makeReport, closeReport],
-  changes: {},
+  handlers: {},
 } as const;

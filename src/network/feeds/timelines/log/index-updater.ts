@@ -120,7 +120,7 @@ export class IndexUpdater {
     const buffered: EnrichedEvent[] = (this.#buffered = []);
     await reader.waitForReadModel(from);
     if (reader.isClosed) return;
-    const snapshot = { isolation: 'repeatable read', readOnly: true, unlimited: true } as const;
+    const snapshot = { isolation: 'repeatable read', readOnly: true, noTimeout: true } as const;
     const index = await database.transaction(snapshot, (db) => loadTimelineIndex(reader.whileOpen(db), log, bytesMax, { postsBytesMax }));
     if (from.commit > 0) checkNotBehind(index.position, [{ position: from }]);
     while (buffered.length > 0 && !reader.isClosed) {
