@@ -1,4 +1,5 @@
 import type { Clock } from '../../../platform/clock.ts';
+import { createLogLimiter } from '../../../platform/log-limiter.ts';
 import type { Logger } from '../../../platform/logger.ts';
 import { DatabaseUnavailable } from '../../../projections/postgres/database.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
@@ -29,6 +30,7 @@ export function startTrackerWorker(ports: {
   readonly keepDays: number;
 }): TrackerWorker {
   const { node, database, clock, logger } = ports;
+  const limitLog = createLogLimiter(clock);
   const stopping = new AbortController();
   const running = new Map<string, Promise<void>>();
 
@@ -93,7 +95,8 @@ export function startTrackerWorker(ports: {
           task.at = clock.monotonicMs() + task.everyMs;
         }
       } catch (error) {
-        logger.debug({ error: String(error) }, 'tracker worker is waiting for the database');
+        if (error instanceof DatabaseUnavailable) logger.debug({ error: String(error) }, 'tracker worker is waiting for the database');
+        else limitLog((skipped) => logger.warn({ error: String(error), skipped }, 'tracker worker failed; retrying'));
       }
       await clock.sleep(pollMs, stopping.signal);
     }
