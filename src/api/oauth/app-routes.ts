@@ -4,7 +4,7 @@ import { findAppToken, registerApp } from '../../network/identity/oauth/apps.ts'
 import type { App } from '../../network/identity/oauth/apps.ts';
 import { isRedirectUri } from '../../network/identity/oauth/request.ts';
 import { covers, knownScopes, parseScopes } from '../../network/identity/oauth/scopes.ts';
-import { getAppOfToken, registerThroughApp } from '../../network/identity/oauth/service.ts';
+import { getAppByToken, registerThroughApp } from '../../network/identity/oauth/service.ts';
 import type { Context } from '../../network/model/context.ts';
 import type { UserError, UserErrorCode } from '../../network/model/user-errors.ts';
 import { route } from '../mastodon/route.ts';
@@ -22,7 +22,7 @@ export const appRoutes = [
 
   route('GET apps/verify_credentials', null, async (call) => {
     const { context } = call;
-    const app = await getAppOfToken(context, bearerOf(call));
+    const app = await getAppByToken(context, bearerOf(call));
     if (!app) throw invalidToken();
     return applicationOf(app, context);
   }),

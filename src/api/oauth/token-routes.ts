@@ -2,7 +2,7 @@ import { unescape } from 'node:querystring';
 import { findApp, createAppToken } from '../../network/identity/oauth/apps.ts';
 import type { App } from '../../network/identity/oauth/apps.ts';
 import { redeemCode } from '../../network/identity/oauth/codes.ts';
-import type { Granted } from '../../network/identity/oauth/codes.ts';
+import type { IssuedToken } from '../../network/identity/oauth/codes.ts';
 import { parseScopes } from '../../network/identity/oauth/scopes.ts';
 import { revokeToken } from '../../network/identity/oauth/service.ts';
 import type { Context } from '../../network/model/context.ts';
@@ -28,11 +28,11 @@ export const tokenRoutes = [
   }),
 ];
 
-export function tokenOf({ token, scopes }: Granted, { services }: Context) {
+export function tokenOf({ token, scopes }: IssuedToken, { services }: Context) {
   return { access_token: token, token_type: 'Bearer', scope: scopes.join(' '), created_at: Math.floor(services.clock.now() / 1_000) };
 }
 
-async function grantByCode({ context, params }: Call, app: App): Promise<Granted> {
+async function grantByCode({ context, params }: Call, app: App): Promise<IssuedToken> {
   const granted = await redeemCode(context, {
     code: params.text('code')?.trim() ?? '',
     appId: app.id,
@@ -47,7 +47,7 @@ async function grantByCode({ context, params }: Call, app: App): Promise<Granted
   );
 }
 
-async function grantToApp({ context, params }: Call, app: App): Promise<Granted> {
+async function grantToApp({ context, params }: Call, app: App): Promise<IssuedToken> {
   const scopes = parseScopes(params.text('scope') ?? app.scopes.join(' '), app.scopes);
   if (scopes === undefined) throw oauthError(400, 'invalid_scope', `The app is registered only for these scopes: ${app.scopes.join(' ')}.`);
   return { token: await createAppToken(context, { ...app, scopes }), scopes };

@@ -4,7 +4,7 @@ import { attachmentsOf, postUrl } from '../../network/content/posts/presentation
 import { getQuote } from '../../network/content/quotes/service.ts';
 import { imageUrl } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';
-import { timeOfPost } from '../../network/model/post-id.ts';
+import { postTime } from '../../network/model/post-id.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
 import { html } from '../../platform/html.ts';
 import type { Html } from '../../platform/html.ts';
@@ -23,7 +23,7 @@ async function article(context: Context, language: Language, post: PostRow): Pro
     getQuote(context, post),
     entry?.repostedBy && context.loaders.shownUser(entry.repostedBy),
   ]);
-  const createdAt = new Date(timeOfPost(post.id, post.createdAt));
+  const createdAt = new Date(postTime(post.id, post.createdAt));
   const media = attachmentsOf(post);
   const words = [post.text, ...(post.poll?.options ?? [])].join('\n○ ');
   const quoted = quote?.post && postUrl(context, quote.post);

@@ -1,6 +1,6 @@
 import { attachmentsOf, visibilityOf } from '../../network/content/posts/presentation.ts';
 import type { Context } from '../../network/model/context.ts';
-import { timeOfPost } from '../../network/model/post-id.ts';
+import { postTime } from '../../network/model/post-id.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
 import { formatMedia, mediaExample } from './media.ts';
 import { formatUser, userExample } from './users.ts';
@@ -18,7 +18,7 @@ export function formatTweet(context: Context, post: PostRow): object {
     tweet_id: post.id,
     ...formatUser(context, post.author),
     tweet: post.text,
-    created_at: new Date(timeOfPost(post.id, post.createdAt)).toISOString(),
+    created_at: new Date(postTime(post.id, post.createdAt)).toISOString(),
     media: attachmentsOf(post).map((image) => formatMedia(context, image)),
     ...(visibilityOf(post) === 'FOLLOWERS' && { visibility: 'followers' }),
   };

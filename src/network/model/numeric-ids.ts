@@ -6,13 +6,13 @@ const hexDigits = 14;
 /**
  * Derives a numeric id for an object that has a random id and no log position. 56 bits are enough, because lookups are scoped to one owner.
  */
-export function numberOfHex(id: string): string {
+export function hexToNumericId(id: string): string {
   return String(start + BigInt(`0x${id.replaceAll('-', '').slice(0, hexDigits)}`));
 }
 
-export const numberOfText = (text: string): string => numberOfHex(hash('sha256', text));
+export const hashToNumericId = (text: string): string => hexToNumericId(hash('sha256', text));
 
 /** Recovers the first hex digits of the original id. */
-export function hexOfNumber(number: string): string | undefined {
+export function numericIdToHex(number: string): string | undefined {
   return /^1\d{17}$/.test(number) ? (BigInt(number) - start).toString(16).padStart(hexDigits, '0') : undefined;
 }

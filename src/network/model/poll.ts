@@ -36,9 +36,4 @@ export function isValidPoll({ options, imported }: Pick<Poll, 'options' | 'impor
 }
 
 /** Omits `endsAt`, which differs between retries of the same command. */
-export const fingerprintFieldsOfPoll = ({ options, seconds = 0, multiple, hidesTotals }: Poll) => [
-  options,
-  seconds,
-  !multiple,
-  !hidesTotals,
-];
+export const pollFingerprintFields = ({ options, seconds = 0, multiple, hidesTotals }: Poll) => [options, seconds, !multiple, !hidesTotals];

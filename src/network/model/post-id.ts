@@ -15,25 +15,25 @@ export function newPostId(clock: Clock, random: Random): PostId {
 }
 
 /** The placeholder timestamp in the ids of posts that were imported without a date. */
-export const timeOfUndatedPosts = Date.UTC(2020, 0, 1);
+export const undatedPostTime = Date.UTC(2020, 0, 1);
 
 /**
  * When a post was written, in milliseconds since the epoch. This is the commit time, unless the id's timestamp is much older, which means
  * that the post was imported.
  */
-export function timeOfPost(id: PostId, committedAt: number): number {
-  const idTime = timestampOfId(id);
-  return idTime === timeOfUndatedPosts || committedAt - idTime < clockSkewMaxMs ? committedAt : idTime;
+export function postTime(id: PostId, committedAt: number): number {
+  const idTime = idTimestamp(id);
+  return idTime === undatedPostTime || committedAt - idTime < clockSkewMsMax ? committedAt : idTime;
 }
 
 export function isJustWritten(id: PostId, committedAt: number): boolean {
-  return Math.abs(committedAt - timestampOfId(id)) < justWrittenMs;
+  return Math.abs(committedAt - idTimestamp(id)) < justWrittenMs;
 }
 
 /** The largest clock skew assumed for the node that generated an id. */
-export const clockSkewMaxMs = 24 * 3_600_000;
+export const clockSkewMsMax = 24 * 3_600_000;
 
 /** Longer than a command usually takes, but too short for an import to add both a post and a reply to it. */
 export const justWrittenMs = 2_000;
 
-export const timestampOfId = (id: PostId) => Number.parseInt(id.slice(0, 8) + id.slice(9, 13), 16);
+export const idTimestamp = (id: PostId) => Number.parseInt(id.slice(0, 8) + id.slice(9, 13), 16);

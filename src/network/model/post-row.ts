@@ -50,7 +50,7 @@ export interface PostAndAuthorCounts {
   readonly author: UserCounts;
 }
 
-/** True even if the parent was deleted, or never was on this server. */
+/** True even if the parent was deleted, or was never on this server. */
 export function isReply({ inReplyTo, history }: PostRow): boolean {
   return inReplyTo !== null || history?.parentUnavailable === true;
 }

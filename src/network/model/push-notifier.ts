@@ -15,5 +15,5 @@ export interface PushMessage {
 /** Lets any feature send a Web Push notification. */
 export interface PushNotifier {
   /** Queues a message for each device on which these users have enabled Web Push, in that device's language. */
-  push(users: readonly UserId[], messageOf: (t: Translate) => PushMessage): Promise<void>;
+  push(users: readonly UserId[], buildMessage: (t: Translate) => PushMessage): Promise<void>;
 }

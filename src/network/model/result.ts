@@ -23,7 +23,7 @@ export interface Failure {
 }
 
 /** The input of a use case that is safe to retry: repeating a `commandId` returns the original result. */
-export interface Idempotent {
+export interface IdempotentInput {
   readonly commandId?: string | null;
 }
 
@@ -33,14 +33,14 @@ export function fail(code: UserErrorCode, ...field: string[]): Failure {
 }
 
 /** Converts an actor's reply. A rejection is attributed to the input's `field`, and `value` is added to a success. */
-export function resultOf(reply: CommandResult, field: string): Result;
-export function resultOf<Value extends object>(reply: CommandResult, field: string, value: Value): Result<Value>;
-export function resultOf(reply: CommandResult, field: string, value?: object): Result {
+export function toResult(reply: CommandResult, field: string): Result;
+export function toResult<Value extends object>(reply: CommandResult, field: string, value: Value): Result<Value>;
+export function toResult(reply: CommandResult, field: string, value?: object): Result {
   const { commandId } = reply;
   if (reply.accepted) return { ok: true, commandId, position: reply.position, ...value };
-  return failureOf(reply, field);
+  return toFailure(reply, field);
 }
 
-export function failureOf({ commandId, rejection }: Extract<CommandResult, { accepted: false }>, field: string): Failure {
+export function toFailure({ commandId, rejection }: Extract<CommandResult, { accepted: false }>, field: string): Failure {
   return { commandId, ...fail(rejection, rejection === 'command-id-reused' ? 'commandId' : field) };
 }

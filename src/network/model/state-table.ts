@@ -1,4 +1,4 @@
-/** What backups, account deletion and retention do with a table that cannot be rebuilt from the log. */
+/** Declares how backups, account deletion and retention treat a table that cannot be rebuilt from the log. */
 export interface StateTable {
   /** Qualified with the schema. */
   readonly name: string;
@@ -11,12 +11,17 @@ export interface StateTable {
   readonly backup: 'all' | 'none' | { readonly where: string; readonly description: string };
   /** The column that holds the owner's user id, if the cleanup job should delete the rows of deleted accounts. */
   readonly onAccountDeletion: { readonly deleteBy: string } | 'by-feature' | 'keep';
-  /** With `by-feature`: the column that holds the owner's user id. `log copy --forget` leaves out the rows of deleted accounts by it. */
+  /** With `by-feature`: the column that holds the owner's user id. `log copy --forget` uses it to omit the rows of deleted accounts. */
   readonly owner?: string;
-  /** For rows that have no owner column: they are left out with the row of `table` whose column `key` equals their column `by`. */
+  /**
+   * For rows without an owner column: `log copy --forget` omits a row if it omits its parent. The column `by` references the column `key`
+   * of `table`.
+   */
   readonly parent?: { readonly table: string; readonly key: string; readonly by: string };
   /** The column by which the cleanup job finds expired rows: a `timestamptz`, or a `bigint` of milliseconds since the epoch. */
   readonly expiry: { readonly timestamp: string } | { readonly epochMs: string } | 'by-feature' | 'never';
-  /** Set if the rows, or rows that they reference, contain log positions. They are invalid beside a copy of the log that has other positions. */
+  /**
+   * Set if the rows, or rows that they reference, contain log positions. Such rows become invalid if copying the log changes its positions.
+   */
   readonly dependsOnPositions?: true;
 }

@@ -2,7 +2,7 @@ import { setRegistrationMode, getRegistrationMode } from '../../network/identity
 import { registrationModes } from '../../network/identity/registration/mode-cache.ts';
 import { booleanArg, oneOf, integerArg, textArg, job, optional } from '../jobs/job.ts';
 import { limits } from '../../config/limits.ts';
-import { linkOf } from '../../network/identity/registration/invitations.ts';
+import { invitationUrl } from '../../network/identity/registration/invitations.ts';
 import {
   invite,
   listIssuerHandles,
@@ -26,7 +26,7 @@ export const createInvitationJob = job(
       throw new JobFailed('URL_UNKNOWN', 'this node has no gateway, so the URL of the site is unknown: pass it with --public-url');
     const caller = asOperator(node, context);
     const invitation = await invite(caller, { uses, days, note: sanitizeLine(note) });
-    return { code: invitation.code, url: linkOf(invitation, publicUrl), isClosed: (await getRegistrationMode(caller)) === 'CLOSED' };
+    return { code: invitation.code, url: invitationUrl(invitation, publicUrl), isClosed: (await getRegistrationMode(caller)) === 'CLOSED' };
   },
 );
 

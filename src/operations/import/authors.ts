@@ -1,7 +1,7 @@
 import { hash as hashOf } from 'node:crypto';
 import type { CommandId } from '../../events/ids.ts';
 import type { PostId } from '../../network/model/post-id.ts';
-import { parsePostId, timeOfUndatedPosts } from '../../network/model/post-id.ts';
+import { parsePostId, undatedPostTime } from '../../network/model/post-id.ts';
 import { seededRandom } from '../../platform/random.ts';
 import type { Population } from './population.ts';
 import type { Post } from './posts-file.ts';
@@ -58,7 +58,7 @@ export function createFingerprints(): (text: string) => Buffer {
 }
 
 /** Returns a UUIDv7 whose random bits are a hash. `time` is the post's original timestamp in milliseconds, if the file has one. */
-export function importedPostId(author: string, fingerprint: Buffer, time: number = timeOfUndatedPosts): PostId {
+export function importedPostId(author: string, fingerprint: Buffer, time: number = undatedPostTime): PostId {
   const bytes = Buffer.alloc(16);
   bytes.writeUIntBE(time, 0, 6);
   hash('post-id', author, fingerprint.toString('latin1')).copy(bytes, 6, 0, 10);

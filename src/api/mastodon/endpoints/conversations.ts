@@ -16,7 +16,7 @@ import type { Context } from '../../../network/model/context.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import { accountOf } from '../entities/account.ts';
 import { conversationOf, directStatusOf } from '../entities/direct.ts';
-import { hexOfNumber } from '../../../network/model/numeric-ids.ts';
+import { numericIdToHex } from '../../../network/model/numeric-ids.ts';
 import { messageAt } from '../messages.ts';
 import { respondWithPage } from '../pagination.ts';
 import { fromPages, mergeReaders } from '../readers.ts';
@@ -100,7 +100,7 @@ function timeline(call: Call) {
 }
 
 async function requireConversationId({ params, context }: Call): Promise<ConversationId> {
-  return orNotFound(await expandConversationId(context, orNotFound(hexOfNumber(params.required('id')))));
+  return orNotFound(await expandConversationId(context, orNotFound(numericIdToHex(params.required('id')))));
 }
 
 /** Apps build a tree from the context and may drop what does not attach to it. So here each message replies to the one before it. */

@@ -3,7 +3,7 @@ import type { FilterInput, KeywordInput } from '../../../network/graph/filters/a
 import { isUpgrading } from '../../../network/graph/filters/during-upgrade.ts';
 import { areFilterContexts, filterContexts, isFilterAction } from '../../../network/graph/filters/filter.ts';
 import type { Filter, FilterContext, Keyword } from '../../../network/graph/filters/filter.ts';
-import { patternOf } from '../../../network/graph/filters/patterns.ts';
+import { toPattern } from '../../../network/graph/filters/patterns.ts';
 import { createFilter, deleteFilter, updateFilter, getFilters } from '../../../network/graph/filters/service/manage.ts';
 import { filterOf, keywordOf, v1FilterOf } from '../entities/filter.ts';
 import { route } from '../route.ts';
@@ -77,8 +77,8 @@ async function removeKeyword(call: Call, filter: Filter, { id }: Keyword): Promi
 }
 
 function findSaved({ keywords }: Filter, input: KeywordInput): Keyword {
-  const pattern = patternOf(input.keyword ?? '');
-  return orNotFound(keywords.find(({ id }) => id === input.id) ?? keywords.find(({ keyword }) => patternOf(keyword) === pattern));
+  const pattern = toPattern(input.keyword ?? '');
+  return orNotFound(keywords.find(({ id }) => id === input.id) ?? keywords.find(({ keyword }) => toPattern(keyword) === pattern));
 }
 
 async function createV1(call: Call): Promise<object> {

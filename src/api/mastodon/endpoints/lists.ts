@@ -12,7 +12,7 @@ import {
 } from '../../../network/feeds/lists/service/manage.ts';
 import { getListTimeline, getLists, listMembers } from '../../../network/feeds/lists/service/read.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { numberOfHex } from '../../../network/model/numeric-ids.ts';
+import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
 import { accountOf } from '../entities/account.ts';
 import { userAt, requireUser } from '../ids.ts';
 import { respondWithPage } from '../pagination.ts';
@@ -65,7 +65,7 @@ const requireList = async ({ params, context }: Call) => orNotFound(await listAt
 
 /** The numeric id uses the end of the UUID, which is its random part. */
 function listOf({ id, title, replyPolicy }: Omit<ListRow, 'memberCount'>) {
-  return { id: numberOfHex(id.slice(-15)), title, replies_policy: replyPolicy, exclusive: false };
+  return { id: hexToNumericId(id.slice(-15)), title, replies_policy: replyPolicy, exclusive: false };
 }
 
 function parseSettings({ params }: Call): { title: string | undefined; replyPolicy: ReplyPolicy | undefined } {

@@ -1,6 +1,6 @@
 import { comparePositions, toNumericId } from '../../../events/position.ts';
 import { getReadMarker, markNotificationsRead } from '../../../network/feeds/notifications/service.ts';
-import { appStateOf } from '../../../network/identity/oauth/app-state.ts';
+import { createAppStateStore } from '../../../network/identity/oauth/app-state.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { timeOf } from '../entities/time.ts';
 import { parseBound } from '../pagination.ts';
@@ -9,7 +9,7 @@ import type { Call } from '../route.ts';
 
 /** The default marker. Elk fails if one is missing. */
 const neverRead = { last_read_id: '0', version: 0, updated_at: timeOf(0) };
-const markers = appStateOf<typeof neverRead>('marker');
+const markers = createAppStateStore<typeof neverRead>('marker');
 const timelines = ['home', 'notifications'];
 
 export const markerRoutes = [

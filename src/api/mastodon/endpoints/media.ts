@@ -9,7 +9,7 @@ import { isImageId } from '../../../network/model/image.ts';
 import type { Image, Purpose } from '../../../network/model/image.ts';
 import { uploadImage, deleteUpload, describeUpload, getUpload, keepForRedraft } from '../../../network/instance/media/service/uploads.ts';
 import { attachmentOf, redraftAttachmentOf } from '../entities/attachment.ts';
-import { hexOfNumber, numberOfHex } from '../../../network/model/numeric-ids.ts';
+import { numericIdToHex, hexToNumericId } from '../../../network/model/numeric-ids.ts';
 import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
 import type { Params } from '../transport/params.ts';
@@ -51,7 +51,7 @@ export function resolveMedia(call: Call, attached: readonly Image[] = []): Promi
   const captions = call.params.records('media_attributes');
   return Promise.all(
     parseIds(call, limits.mediaPerPostMax, 'media_ids').map(async (number) => {
-      const image = attached.find(({ id }) => numberOfHex(id) === number) ?? (await uploadAt(number, call.context))?.picture;
+      const image = attached.find(({ id }) => hexToNumericId(id) === number) ?? (await uploadAt(number, call.context))?.picture;
       if (image === undefined) throw invalid(mediaErrors['media-not-found'].message);
       const caption = captions.find((each) => each.text('id') === number);
       return { id: image.id, ...(caption && parseCaptionParams(caption, image)) };
@@ -62,7 +62,7 @@ export function resolveMedia(call: Call, attached: readonly Image[] = []): Promi
 async function upload(call: Call) {
   const id = call.params.text('file') ?? '';
   if (!isImageId(id)) throw new MediaError('media-file-missing');
-  return describe(orNotFound(await uploadAt(numberOfHex(id), call.context)), call);
+  return describe(orNotFound(await uploadAt(hexToNumericId(id), call.context)), call);
 }
 
 async function describe(before: Upload, { params, context }: Call) {
@@ -87,6 +87,6 @@ function parseCaptionParams(params: Params, before: Image) {
 const requireUpload = async ({ params, context }: Call) => orNotFound(await uploadAt(params.required('id'), context));
 
 async function uploadAt(number: string, context: Context): Promise<Upload | undefined> {
-  const idPrefix = hexOfNumber(number);
+  const idPrefix = numericIdToHex(number);
   return idPrefix === undefined ? undefined : getUpload(context, idPrefix);
 }

@@ -3,7 +3,7 @@ import { comparePositions, toNumericId, parseNumericId } from '../../../events/p
 import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
 import { getNotification, getReadMarker, listNotifications, markNotificationsRead } from '../../../network/feeds/notifications/service.ts';
 import { mastodonTypeByKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
-import { appStateOf } from '../../../network/identity/oauth/app-state.ts';
+import { createAppStateStore } from '../../../network/identity/oauth/app-state.ts';
 import { changePrivacySettings, getPrivacySettings } from '../../../network/identity/privacy/service.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
 import type { Context } from '../../../network/model/context.ts';
@@ -22,7 +22,7 @@ import { commit } from '../commit.ts';
 type NotificationSource = NotificationRow | MessageRow;
 
 /** Dismissed notifications by id. The key "all" holds the id up to which everything was cleared. The website still shows them. */
-const dismissals = appStateOf<string>('dismissed');
+const dismissals = createAppStateStore<string>('dismissed');
 
 const fixedPolicy = {
   for_not_followers: 'accept',

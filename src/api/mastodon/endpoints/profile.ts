@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import { setAccountLocked } from '../../../network/graph/follow-requests/service.ts';
 import { ownUserConnection } from '../../../network/graph/relationships/service.ts';
 import { getViewer, updateProfile } from '../../../network/identity/accounts/service/profile.ts';
-import { appStateOf } from '../../../network/identity/oauth/app-state.ts';
+import { createAppStateStore } from '../../../network/identity/oauth/app-state.ts';
 import { chooseDefaultVisibility, readDefaultVisibility } from '../../../network/identity/privacy/default-visibility.ts';
 import type { DefaultVisibility } from '../../../network/identity/privacy/events.ts';
 import { changePrivacySettings, getPrivacySettings } from '../../../network/identity/privacy/service.ts';
@@ -16,7 +16,7 @@ import { commit } from '../commit.ts';
 import { imageUploadHandler } from './media.ts';
 
 /** The defaults for an app's composer. */
-const postingDefaults = appStateOf<string | boolean | null>('posting');
+const postingDefaults = createAppStateStore<string | boolean | null>('posting');
 
 export const profileRoutes = [
   route('GET accounts/verify_credentials', 'profile', ({ context }) => credentialsOf(context)),

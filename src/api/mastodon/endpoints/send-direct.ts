@@ -1,7 +1,7 @@
 import type { Position } from '../../../events/position.ts';
 import { normalizeText } from '../../../network/content/posts/input.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
-import { loadConversationOf } from '../../../network/messaging/direct-messages/service/conversations.ts';
+import { loadMessageConversation } from '../../../network/messaging/direct-messages/service/conversations.ts';
 import { loadMessage, loadOwnMessageFromLog } from '../../../network/messaging/direct-messages/service/read.ts';
 import { sendMessage } from '../../../network/messaging/direct-messages/service/write.ts';
 import type { Context } from '../../../network/model/context.ts';
@@ -48,7 +48,7 @@ async function mentioned(handles: readonly string[], context: Context) {
 
 /** A mention in a reply adds no recipient, but removing a member's mention leaves that member out. */
 async function recipientsOfReply(handles: readonly string[], parent: MessageRow, context: Context) {
-  const { id, otherIds } = orNotFound(await loadConversationOf(context, parent));
+  const { id, otherIds } = orNotFound(await loadMessageConversation(context, parent));
   const others = await awaitNonNull(otherIds.map((user) => context.loaders.users.load(user)));
   const to = others.map(({ handle }) => handle).filter((handle) => handles.includes(handle));
   if (handles.length > 0 && to.length === 0)

@@ -6,7 +6,7 @@ import { getAccountSummaries } from '../../../network/content/posts/service/acco
 import type { AccountSummary } from '../../../network/content/posts/account-summary-queries.ts';
 import { imageUrl } from '../../../network/instance/media/urls.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { numberOfHex } from '../../../network/model/numeric-ids.ts';
+import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
 import { numberOfPlace } from '../ids.ts';
 import { htmlOf } from './html.ts';
@@ -28,7 +28,7 @@ export async function unavailableAccountOf(id: UserId, context: Context): Promis
   const t = translatorOf((await context.services.about.read()).language);
   const counts = { followerCount: 0, followingCount: 0, postCount: 0 };
   const user: UserRow = { id, handle: '-' as Handle, name: t('profile.unavailable'), bio: '', createdAt: 0, ...counts };
-  return { ...serialize(user, { place: '0', locked: false, posted_at: null }, context), id: numberOfHex(id) };
+  return { ...serialize(user, { place: '0', locked: false, posted_at: null }, context), id: hexToNumericId(id) };
 }
 
 function serialize(user: UserRow, summary: AccountSummary, context: Context) {

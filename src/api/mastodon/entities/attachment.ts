@@ -1,7 +1,7 @@
 import type { Context } from '../../../network/model/context.ts';
-import { forRedraft, imageUrl } from '../../../network/instance/media/urls.ts';
+import { redraftSigningInput, imageUrl } from '../../../network/instance/media/urls.ts';
 import type { Image } from '../../../network/model/image.ts';
-import { numberOfHex } from '../../../network/model/numeric-ids.ts';
+import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
 import type { Attachment } from '../../../network/instance/media/urls.ts';
 
 /** Pixels on the longer side of `Media.previewUrl`. */
@@ -11,7 +11,7 @@ export function attachmentOf(image: Attachment, context: Context) {
   const { id, width, height, description = null, focus = { x: 0, y: 0 }, blurhash } = image;
   const shrunk = (side: number) => Math.max(1, Math.round(side * Math.min(1, previewSideMax / Math.max(width, height))));
   return {
-    id: numberOfHex(id),
+    id: hexToNumericId(id),
     // Animated images also use this type, because `gifv` means a video file.
     type: 'image',
     url: imageUrl(context, image, 'original'),
@@ -26,7 +26,7 @@ export function attachmentOf(image: Attachment, context: Context) {
 /** For the owner of an image whose post was deleted. All other URLs of the image have stopped working by then. */
 export function redraftAttachmentOf(image: Image, context: Context) {
   const attachment = attachmentOf(image, context);
-  const query = `?signature=${context.services.images.signatures.sign(forRedraft(image.id))}`;
+  const query = `?signature=${context.services.images.signatures.sign(redraftSigningInput(image.id))}`;
   return { ...attachment, url: attachment.url + query, preview_url: attachment.preview_url + query };
 }
 

@@ -2,10 +2,10 @@ import { toNumericId } from '../../../events/position.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { ConversationRow } from '../../../network/messaging/direct-messages/queries/conversations.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
-import { loadConversationOf, loadMembers } from '../../../network/messaging/direct-messages/service/conversations.ts';
+import { loadMessageConversation, loadMembers } from '../../../network/messaging/direct-messages/service/conversations.ts';
 import { loadLastMessage, loadParent } from '../../../network/messaging/direct-messages/service/read.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { numberOfHex } from '../../../network/model/numeric-ids.ts';
+import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
 import { numberOfPlace } from '../ids.ts';
 import { awaitNonNull } from '../pagination.ts';
 import { orNotFound } from '../transport/errors.ts';
@@ -20,7 +20,7 @@ export async function directStatusOf(message: MessageRow, context: Context, conv
   const root = context.clientInfo.publicUrl;
   const [account, { otherIds, muted }, parent] = await Promise.all([
     accountOf(message.sender, context),
-    conversation ?? loadConversationOf(context, message).then(orNotFound),
+    conversation ?? loadMessageConversation(context, message).then(orNotFound),
     loadParent(context, message),
   ]);
   const parentAuthor = parent && (await context.loaders.users.load(parent.authorId));
@@ -78,7 +78,7 @@ export async function conversationOf(conversation: ConversationRow, context: Con
   // Without placeholders, a group could look like a conversation of two.
   const placeholders = conversation.otherIds.length > 1 ? unavailableIds.map((id) => unavailableAccountOf(id, context)) : [];
   return {
-    id: numberOfHex(conversation.id),
+    id: hexToNumericId(conversation.id),
     unread: conversation.unread > 0 && !conversation.muted,
     accounts: await Promise.all([...members.map((user) => accountOf(user, context)), ...placeholders]),
     last_status: last ? await directStatusOf(last, context) : null,

@@ -15,7 +15,7 @@ import { tagLinkOf } from './tag.ts';
 import { attachmentsOf, postUrl } from '../../../network/content/posts/presentation.ts';
 import { listMentionedUsers, getPostSummary } from '../../../network/content/posts/service/read.ts';
 import { getQuote } from '../../../network/content/quotes/service.ts';
-import { timeOfPost } from '../../../network/model/post-id.ts';
+import { postTime } from '../../../network/model/post-id.ts';
 import { getPostPositions } from '../../../network/content/posts/service/positions.ts';
 import { getRepostTime } from '../../../network/content/reactions/service.ts';
 
@@ -40,7 +40,7 @@ export async function originalOf(post: PostRow, context: Context, isQuoted = fal
   const id = toNumericId(post.position);
   return {
     id,
-    created_at: timeOf(timeOfPost(post.id, post.createdAt)),
+    created_at: timeOf(postTime(post.id, post.createdAt)),
     edited_at: timeOrNull(post.edited?.at),
     account,
     content: htmlOf(post.text, clientInfo.publicUrl, (handle) => mentions.some(({ acct }) => acct === handle)) + (quoted?.line ?? ''),

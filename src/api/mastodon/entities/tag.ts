@@ -1,6 +1,6 @@
 import { followsTag } from '../../../network/graph/followed-tags/service.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { numberOfText } from '../../../network/model/numeric-ids.ts';
+import { hashToNumericId } from '../../../network/model/numeric-ids.ts';
 import { parseHashtag } from '../../../text/entities.ts';
 
 export const tagLinkOf = (name: string, { clientInfo }: Context) => ({
@@ -10,5 +10,5 @@ export const tagLinkOf = (name: string, { clientInfo }: Context) => ({
 
 export async function tagOf(name: string, context: Context) {
   const following = await followsTag(context, { tag: name });
-  return { id: numberOfText(parseHashtag(name)?.key ?? name), ...tagLinkOf(name, context), history: [], following };
+  return { id: hashToNumericId(parseHashtag(name)?.key ?? name), ...tagLinkOf(name, context), history: [], following };
 }

@@ -2,7 +2,7 @@ import type { EventLog } from '../../../events/event-log.ts';
 import { unpackPosition } from '../../../events/position.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
-import { timeOfPost } from '../../model/post-id.ts';
+import { postTime } from '../../model/post-id.ts';
 import type { PostDetails } from '../posts/details.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Attachment } from '../../instance/media/urls.ts';
@@ -45,7 +45,7 @@ async function readVersionAt({ evidenceLog: log }: Sources, place: string): Prom
   return {
     ...event.details,
     text: event.text,
-    createdAt: event.type === 'PostEdited' ? (event.history?.editedAt ?? commit.time) : timeOfPost(event.postId, commit.time),
+    createdAt: event.type === 'PostEdited' ? (event.history?.editedAt ?? commit.time) : postTime(event.postId, commit.time),
   };
 }
 

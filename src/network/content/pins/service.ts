@@ -5,7 +5,7 @@ import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
 import { findPost } from '../../model/lookups.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { fail, resultOf } from '../../model/result.ts';
+import { fail, toResult } from '../../model/result.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { findPins } from './queries.ts';
 import type { PostActionInput } from '../posts/input.ts';
@@ -33,7 +33,7 @@ async function changePin(context: Context, type: 'PinPost' | 'UnpinPost', { id, 
   viewerOf(context);
   const post = await findPost(id, context);
   if (post === undefined) return fail('post-not-found', 'id');
-  return resultOf(await sendCommand(context, { type, postId: post.id }, commandId), 'id', { postId: post.id });
+  return toResult(await sendCommand(context, { type, postId: post.id }, commandId), 'id', { postId: post.id });
 }
 
 function loadPins({ loaders, services }: Context, userId: UserId): Promise<PostId[]> {

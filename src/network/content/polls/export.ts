@@ -1,5 +1,5 @@
-import { batchesOf } from '../../model/export/batches.ts';
-import { collectionOf } from '../../model/export/activity-streams.ts';
+import { readBatches } from '../../model/export/batches.ts';
+import { toCollectionFile } from '../../model/export/activity-streams.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { exportedPostUrl } from '../posts/export-links.ts';
 import { live } from '../../model/live-schema.ts';
@@ -14,7 +14,7 @@ const ownVotes = `select votes.place, choices, posts.poll::json, author.handle, 
   where votes.user_id = $1 and ${canViewPost('$1')}`;
 
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
-  yield collectionOf('votes.json', batchesOf<Vote>(source, ownVotes), ({ choices, poll, handle, post_place }) => ({
+  yield toCollectionFile('votes.json', readBatches<Vote>(source, ownVotes), ({ choices, poll, handle, post_place }) => ({
     inReplyTo: exportedPostUrl(source, handle, post_place),
     choices: poll.options.filter((_, index) => isChosen(choices, index)),
   }));

@@ -6,7 +6,7 @@ import type { Context } from '../../model/context.ts';
 import { findPost } from '../../model/lookups.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../model/result.ts';
+import { fail, toResult } from '../../model/result.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { PostActionInput } from '../posts/input.ts';
 import type { PostResult } from '../posts/result.ts';
@@ -28,7 +28,7 @@ export async function voteInPoll(context: Context, input: VoteInput): Promise<Po
   const choices = parseChoices(input.choices, post.poll);
   const isLate = context.services.clock.now() >= post.poll.endsAt;
   const outcome = await sendCommand(context, { type: 'Vote', postId: post.id, choices, isLate }, input.commandId);
-  const result = resultOf(outcome, 'id', { postId: post.id });
+  const result = toResult(outcome, 'id', { postId: post.id });
   if (!result.ok) return result;
   // The vote counts only if it precedes the end of the poll in the log, which the voter's actor cannot know.
   await waitForAtLeast(context, ['network'], result.position);

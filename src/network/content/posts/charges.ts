@@ -3,7 +3,7 @@ import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { entitiesOf } from '../../../text/entities.ts';
-import { bystanderCharge, chargeOf, directCharge } from '../../instance/rate-limits/charges.ts';
+import { bystanderCharge, createCharge, directCharge } from '../../instance/rate-limits/charges.ts';
 import type { Charge } from '../../instance/rate-limits/charges.ts';
 import type { PostDetails } from './details.ts';
 
@@ -27,8 +27,8 @@ export function postCharges({ text, inReplyTo, details, formerHandles = [] }: Ch
   // A reply to one's own post is aimed at the other participants, so it is charged as if it addressed them directly.
   const participantCharge = inReplyTo?.authorId === author ? directCharge : bystanderCharge;
   return [
-    chargeOf('posts', author),
-    ...(addressed.size > 0 ? [chargeOf('mentions', author, addressed.size)] : []),
+    createCharge('posts', author),
+    ...(addressed.size > 0 ? [createCharge('mentions', author, addressed.size)] : []),
     ...[...addressed].map((other) => directCharge(author, other)),
     ...participants.map((other) => participantCharge(author, other)),
   ];

@@ -12,7 +12,7 @@ import { accept, isStorable, parseString, reject, storableText } from '../../../
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { operatorFlagFormat, parseOperatorFlag } from '../../model/operator-flag.ts';
-import { isValidPoll, fingerprintFieldsOfPoll } from '../../model/poll.ts';
+import { isValidPoll, pollFingerprintFields } from '../../model/poll.ts';
 import type { LockState } from '../../graph/follow-requests/commands.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { isWithinMediaLimits } from '../../model/image.ts';
@@ -84,7 +84,7 @@ const createPost: PostCommandDefinition<CreatePost> = {
     if (details === undefined || Object.keys(details).join() === 'to') return baseFields;
     const { contentWarning = null, sensitive = null, language = null, visibility = null } = details;
     const images = details.media?.map(({ id, description = null, focus }) => [id, description, focus?.x ?? null, focus?.y ?? null]) ?? [];
-    const optionalFields = [details.answers, details.quote?.postId, details.poll && fingerprintFieldsOfPoll(details.poll)].filter(
+    const optionalFields = [details.answers, details.quote?.postId, details.poll && pollFingerprintFields(details.poll)].filter(
       (each) => each !== undefined,
     );
     return [...baseFields, contentWarning, sensitive, language, visibility, ...images, ...optionalFields];

@@ -1,7 +1,7 @@
 import { textParts } from '../../../text/text-parts.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Image } from '../../model/image.ts';
-import { timeOfPost } from '../../model/post-id.ts';
+import { postTime } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Poll } from '../../model/poll.ts';
 import { toPollResults } from '../polls/results.ts';
@@ -11,11 +11,11 @@ import { toQuestion } from '../polls/question.ts';
 import { html } from '../../../platform/html.ts';
 import type { Content } from '../../../platform/html.ts';
 import { hrefOf, linkedText } from '../../model/linked-text.ts';
-import { renderPages, dateFormatOf } from '../../model/export/pages.ts';
-import { batchesOf } from '../../model/export/batches.ts';
-import { collectionOf } from '../../model/export/activity-streams.ts';
+import { renderPages, createDateFormat } from '../../model/export/pages.ts';
+import { readBatches } from '../../model/export/batches.ts';
+import { toCollectionFile } from '../../model/export/activity-streams.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
-import { imageOf, imageTagOf } from '../../model/export/images.ts';
+import { toImageObject, renderImage } from '../../model/export/images.ts';
 import { visiblePosts, otherColumns, selectActions, exportedPostUrl, targetPostUrl } from './export-links.ts';
 import type { ExportedAction } from './export-links.ts';
 
@@ -48,23 +48,23 @@ const ownPosts = `select post.id, post.place, post.created_at::float8 as time, $
 const publicAudience = 'https://www.w3.org/ns/activitystreams#Public';
 
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
-  const dates = dateFormatOf(source);
+  const dates = createDateFormat(source);
   yield* renderPages(source, 'posts', source.t('posts.title'), readPosts(source), (post) => renderPost(source, post, dates));
   async function* activities(): AsyncGenerator<(Post | ExportedAction)[]> {
     yield* readPosts(source);
-    yield* batchesOf<ExportedAction>(source, selectActions('reposts'));
+    yield* readBatches<ExportedAction>(source, selectActions('reposts'));
   }
-  yield collectionOf('outbox.json', activities(), (entry) => toActivity(source, entry));
+  yield toCollectionFile('outbox.json', activities(), (entry) => toActivity(source, entry));
 }
 
 export async function* images(source: ExportSource): AsyncGenerator<Image> {
   const withMedia = `select place, media::json from ${live}.posts where author_id = $1 and media is not null`;
-  for await (const rows of batchesOf<{ media: Image[] }>(source, withMedia)) yield* rows.flatMap(({ media }) => media);
+  for await (const rows of readBatches<{ media: Image[] }>(source, withMedia)) yield* rows.flatMap(({ media }) => media);
 }
 
 /** Imported posts are exported with their original date. */
 async function* readPosts(source: ExportSource): AsyncGenerator<Post[]> {
-  for await (const rows of batchesOf<Post>(source, ownPosts)) yield rows.map((post) => ({ ...post, time: timeOfPost(post.id, post.time) }));
+  for await (const rows of readBatches<Post>(source, ownPosts)) yield rows.map((post) => ({ ...post, time: postTime(post.id, post.time) }));
 }
 
 function renderPost(source: ExportSource, post: Post, dates: Intl.DateTimeFormat): Content {
@@ -83,7 +83,7 @@ function renderPost(source: ExportSource, post: Post, dates: Intl.DateTimeFormat
       html`<p>
         ❝ <a href="${exportedPostUrl(source, ...post.quoted)}"><bdi>@${post.quoted[0]}</bdi></a>
       </p>`,
-    post.media?.map((image) => imageTagOf(source, image)),
+    post.media?.map((image) => renderImage(source, image)),
   ];
 }
 
@@ -117,7 +117,7 @@ function toActivity(source: ExportSource, entry: Post | ExportedAction): object 
     sensitive: entry.sensitive,
     content,
     ...(entry.language !== null && { contentMap: { [entry.language]: content } }),
-    attachment: entry.media?.flatMap((image) => imageOf(source, image) ?? []) ?? [],
+    attachment: entry.media?.flatMap((image) => toImageObject(source, image) ?? []) ?? [],
     tag: textParts(entry.text).flatMap((part) =>
       part.type === 'mention' || part.type === 'hashtag'
         ? { type: part.type === 'mention' ? 'Mention' : 'Hashtag', name: part.text, href: hrefOf(part, publicUrl) }

@@ -1,8 +1,8 @@
 import { isRecord } from '../../../platform/json.ts';
-import { timeOfUndatedPosts } from '../../model/post-id.ts';
+import { undatedPostTime } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostHistory } from '../../model/post-row.ts';
-import { timestampOfId } from '../../model/post-id.ts';
+import { idTimestamp } from '../../model/post-id.ts';
 
 export function isPostHistory(history: unknown): history is PostHistory {
   if (!isRecord(history)) return false;
@@ -13,5 +13,5 @@ export function isPostHistory(history: unknown): history is PostHistory {
 
 /** The creation time that read models store: the commit time, or the original date for imported history. */
 export function createdAtOf(postId: PostId, history: PostHistory | undefined, committedAt: number): number {
-  return history && timestampOfId(postId) !== timeOfUndatedPosts ? Math.min(timestampOfId(postId), committedAt) : committedAt;
+  return history && idTimestamp(postId) !== undatedPostTime ? Math.min(idTimestamp(postId), committedAt) : committedAt;
 }

@@ -5,7 +5,7 @@ import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import { checkStorable } from '../../model/storable.ts';
-import type { Idempotent } from '../../model/result.ts';
+import type { IdempotentInput } from '../../model/result.ts';
 import type { PostDetails } from './details.ts';
 
 export type PostVisibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
@@ -58,6 +58,6 @@ export function normalizeText(input: string, { clientInfo }: Pick<Context, 'clie
 }
 
 /** The input of a use case that acts on an existing post. */
-export interface PostActionInput extends Idempotent {
+export interface PostActionInput extends IdempotentInput {
   readonly id: string;
 }

@@ -3,7 +3,7 @@ import { entitiesOf } from '../../../text/entities.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { timeOfPost } from '../../model/post-id.ts';
+import { postTime } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { replyRuleByName } from '../threads/reply-rule.ts';
@@ -33,7 +33,7 @@ export const resolvers = {
 
   Post: {
     url: (post, _, context) => postUrl(context, post),
-    createdAt: ({ id, createdAt }) => timeOfPost(id, createdAt),
+    createdAt: ({ id, createdAt }) => postTime(id, createdAt),
     visibility: visibilityOf,
     media: attachmentsOf,
     hashtags: ({ text }) => entitiesOf(text).hashtags.map(({ name }) => name),

@@ -4,7 +4,7 @@ import type { Context } from '../../model/context.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { loadOrWait } from '../../model/read-your-writes.ts';
 import { fail } from '../../model/result.ts';
-import type { Failure, Idempotent, Result } from '../../model/result.ts';
+import type { Failure, IdempotentInput, Result } from '../../model/result.ts';
 import { findReplyAddressees } from '../threads/addressees.ts';
 import { loadThreadState } from '../threads/state.ts';
 import type { CreatePost } from './commands.ts';
@@ -26,7 +26,7 @@ interface ReplyTarget extends Target<CreatePost['inReplyTo']> {
   readonly followersOnly?: true | undefined;
 }
 
-interface ReplyInput extends Idempotent {
+interface ReplyInput extends IdempotentInput {
   readonly inReplyTo?: string | null;
   readonly without?: readonly string[] | null;
 }

@@ -12,7 +12,7 @@ import { createPageLoader } from '../../model/page-loader.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../model/result.ts';
+import { fail, toResult } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { PostActionInput } from '../posts/input.ts';
@@ -35,7 +35,7 @@ export async function revokeQuote(context: Context, { id, commandId }: PostActio
   const visible = await findPost(id, context);
   const quotedId = visible ? visible.quotedId : await findOwnQuotedPost(context.services.database, viewerId, postId);
   if (!quotedId) return fail(visible ? 'not-quoted' : 'post-not-found', 'id');
-  return resultOf(await sendCommand(context, { type: 'RevokeQuote', postId, quotedId }, commandId), 'id', { postId });
+  return toResult(await sendCommand(context, { type: 'RevokeQuote', postId, quotedId }, commandId), 'id', { postId });
 }
 
 /** Like `revokeQuote`, for callers that identify the quoting post by its log position. */

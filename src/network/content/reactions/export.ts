@@ -1,7 +1,7 @@
 import { html } from '../../../platform/html.ts';
-import { renderPages, dateFormatOf } from '../../model/export/pages.ts';
-import { batchesOf, linesOf } from '../../model/export/batches.ts';
-import { collectionOf } from '../../model/export/activity-streams.ts';
+import { renderPages, createDateFormat } from '../../model/export/pages.ts';
+import { readBatches, toLines } from '../../model/export/batches.ts';
+import { toCollectionFile } from '../../model/export/activity-streams.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { selectActions, targetPostUrl } from '../posts/export-links.ts';
 import type { ExportedAction } from '../posts/export-links.ts';
@@ -9,14 +9,14 @@ import type { ExportedAction } from '../posts/export-links.ts';
 /** Only URLs are exported, so that other people can still delete what they wrote. */
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   const { t } = source;
-  const dates = dateFormatOf(source);
-  const read = (table: string) => batchesOf<ExportedAction>(source, selectActions(table));
+  const dates = createDateFormat(source);
+  const read = (table: string) => readBatches<ExportedAction>(source, selectActions(table));
   const link = (entry: ExportedAction) => targetPostUrl(source, entry)!;
   const renderRow = (entry: ExportedAction) =>
     html`<a href="${link(entry)}"><bdi>@${entry.other_handle}</bdi> · ${dates.format(entry.time)}</a>`;
   for (const [table, title] of Object.entries({ reposts: t('posts.reposts'), likes: t('posts.likes'), bookmarks: t('posts.bookmarks') }))
     yield* renderPages(source, table, title, read(table), renderRow);
-  yield collectionOf('likes.json', read('likes'), link);
-  yield collectionOf('bookmarks.json', read('bookmarks'), link);
-  yield { name: 'bookmarks.csv', content: linesOf(read('bookmarks'), link) };
+  yield toCollectionFile('likes.json', read('likes'), link);
+  yield toCollectionFile('bookmarks.json', read('bookmarks'), link);
+  yield { name: 'bookmarks.csv', content: toLines(read('bookmarks'), link) };
 }

@@ -11,7 +11,7 @@ import { findPost } from '../../model/lookups.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../model/result.ts';
+import { fail, toResult } from '../../model/result.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import type { ViewerReactions } from '../../model/viewer-state.ts';
@@ -83,7 +83,7 @@ async function react(context: Context, type: ReactionType, { id, commandId }: Po
   const post = await findPost(id, context);
   if (post === undefined) return fail('post-not-found', 'id');
   if (type === 'Repost' && post.followersOnly) return fail('post-closed', 'id');
-  return resultOf(await sendCommand(context, { type, postId: post.id, authorId: post.author.id }, commandId), 'id', { postId: post.id });
+  return toResult(await sendCommand(context, { type, postId: post.id, authorId: post.author.id }, commandId), 'id', { postId: post.id });
 }
 
 async function listReactedPosts(

@@ -1,5 +1,5 @@
 import { csvCell } from '../../model/export/csv.ts';
-import { batchesOf, linesOf } from '../../model/export/batches.ts';
+import { readBatches, toLines } from '../../model/export/batches.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { live } from '../../model/live-schema.ts';
 import { findLists, activeMembersOf } from './queries.ts';
@@ -7,13 +7,13 @@ import { findLists, activeMembersOf } from './queries.ts';
 /** One line per member, in the format that Mastodon imports. */
 export function* files(source: ExportSource): Generator<ExportedFile> {
   const { host } = new URL(source.publicUrl);
-  const members = batchesOf<{ title: string; handle: string }>(
+  const members = readBatches<{ title: string; handle: string }>(
     source,
     `select listed.place, title, handle from ${live}.lists
       cross join lateral (select place, member_id ${activeMembersOf('$1', 'lists.id')}) listed
       join ${live}.users on users.id = member_id where lists.owner_id = $1`,
   );
-  yield { name: 'lists.csv', content: linesOf(members, ({ title, handle }) => `${csvCell(title)},${handle}@${host}`) };
+  yield { name: 'lists.csv', content: toLines(members, ({ title, handle }) => `${csvCell(title)},${handle}@${host}`) };
 }
 
 export async function privateData({ database, user }: ExportSource): Promise<object> {

@@ -1,7 +1,7 @@
 import { readModelTable } from '../../model/table.ts';
 import { rowsIfPostHas } from '../../content/posts/parts.ts';
 import type { PostContent } from '../../content/posts/events.ts';
-import { patternOfPost } from '../../graph/filters/patterns.ts';
+import { postPattern } from '../../graph/filters/patterns.ts';
 
 /** The normalized text of posts that can cause a notification, so that SQL can apply muted words to notification lists and counts. */
 export const postPatterns = readModelTable({
@@ -11,9 +11,9 @@ export const postPatterns = readModelTable({
   addedBy: {
     PostCreated: rowsIfPostHas(['parent', 'addressees', 'quote', 'mention', 'poll'], ({ postId, text, details }) => ({
       post_id: postId,
-      pattern: patternOfPost({ ...details, text, poll: undefined }),
+      pattern: postPattern({ ...details, text, poll: undefined }),
     })),
-    PostEdited: ({ postId, text, details }) => ({ post_id: postId, pattern: patternOfPost({ ...details, text, poll: undefined }) }),
+    PostEdited: ({ postId, text, details }) => ({ post_id: postId, pattern: postPattern({ ...details, text, poll: undefined }) }),
   },
   removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
@@ -21,7 +21,7 @@ export const postPatterns = readModelTable({
 });
 
 const toPollPatternRow = ({ postId, details }: PostContent) =>
-  details?.poll ? { post_id: postId, pattern: patternOfPost({ text: '', poll: details.poll }) } : [];
+  details?.poll ? { post_id: postId, pattern: postPattern({ text: '', poll: details.poll }) } : [];
 
 /** Poll options have their own row, because an edit repeats them only if it changes them. */
 export const pollPatterns = readModelTable({

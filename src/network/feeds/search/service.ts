@@ -11,7 +11,7 @@ import type { Page, PageRange } from '../../../projections/pages.ts';
 import { parseHashtagPrefix } from '../../../text/entities.ts';
 import { searchWordsOf } from '../../../text/search-words.ts';
 import { withoutMutedWords } from '../../graph/filters/muted-words.ts';
-import { patternOf } from '../../graph/filters/patterns.ts';
+import { toPattern } from '../../graph/filters/patterns.ts';
 import { hidesIn, matchRules } from '../../graph/filters/rules.ts';
 import type { Context } from '../../model/context.ts';
 import { postEdge } from '../../model/edges.ts';
@@ -57,7 +57,7 @@ export async function searchForHashtags(context: Context, input: SearchInput): P
   const { rows, position } = await searchHashtags(database, logId, parseHashtagPrefix(text.replaceAll(/\s/g, '')) ?? null, popular);
   const rules = await mutedWords.rulesFor(context.viewerId, position ?? undefined);
   const isMuted = (pattern: string) => hidesIn('public', matchRules(rules, pattern, clock.now()));
-  return rankedConnection({ rows: rows.filter(({ tag }) => !isMuted(patternOf(`#${tag}`))), position }, kind, range, logId);
+  return rankedConnection({ rows: rows.filter(({ tag }) => !isMuted(toPattern(`#${tag}`))), position }, kind, range, logId);
 }
 
 async function prepareSearch(context: Context, type: SearchType, args: SearchInput) {

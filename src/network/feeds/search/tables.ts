@@ -2,7 +2,7 @@ import { readModelTable } from '../../model/table.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { createdAtOf } from '../../content/posts/history.ts';
 import { isPublic } from '../../content/posts/details.ts';
-import { timeOfPost } from '../../model/post-id.ts';
+import { postTime } from '../../model/post-id.ts';
 import type { PostContent, PostCreated } from '../../content/posts/events.ts';
 import { wordsOf } from '../../../text/search-words.ts';
 import { authorWord, dateTerms, propertyTerms } from './terms.ts';
@@ -111,7 +111,7 @@ function toWordRows(post: PostCreated, eventContext: EventContext) {
   const { postId, inReplyTo, details, history } = post;
   const isReply = Boolean(inReplyTo ?? history?.parentUnavailable);
   const properties = propertyTerms({ isReply, hasPoll: Boolean(details?.poll), hasQuote: Boolean(details?.quote) });
-  const fixed = [...dateTerms(timeOfPost(postId, createdAtOf(postId, history, eventContext.time))), ...properties].join(' ');
+  const fixed = [...dateTerms(postTime(postId, createdAtOf(postId, history, eventContext.time))), ...properties].join(' ');
   return editableWords(post, eventContext).map((row) => ({ fixed_terms: fixed, poll_words: '', ...row }));
 }
 

@@ -9,8 +9,8 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { newlyMentioned } from '../../content/edits/events.ts';
 import { findAppRecipients } from './apps/recipients.ts';
 import type { AppPushPorts } from './apps/recipients.ts';
-import { timeOfMessage } from '../../messaging/direct-messages/events.ts';
-import { timeOfPost } from '../../model/post-id.ts';
+import { messageTime } from '../../messaging/direct-messages/events.ts';
+import { postTime } from '../../model/post-id.ts';
 import { addresseesOf } from '../timelines/subscriptions/delivery-event.ts';
 import { pushTtlSeconds } from './queue.ts';
 
@@ -86,9 +86,9 @@ async function advance(ports: Ports, from: Position, to: Position, commits: read
 
 /** A post or message that was written long before its commit is imported, and notifies nobody. */
 function recipientsOf(event: DomainEvent, committedAt: number, namespace: string): readonly UserId[] {
-  if (event.type === 'MessageSent') return timeOfMessage(event.messageId, committedAt) === committedAt ? event.to : [];
+  if (event.type === 'MessageSent') return messageTime(event.messageId, committedAt) === committedAt ? event.to : [];
   // Only the read model knows whether this is a follow request.
   if (event.type === 'UserFollowed') return [event.followeeId];
   if (event.type === 'PostEdited') return newlyMentioned(event, namespace);
-  return event.type === 'PostCreated' && timeOfPost(event.postId, committedAt) === committedAt ? addresseesOf(event, namespace) : [];
+  return event.type === 'PostCreated' && postTime(event.postId, committedAt) === committedAt ? addresseesOf(event, namespace) : [];
 }

@@ -11,7 +11,7 @@ import type { AttemptResult, Lease } from '../../instance/delivery/queue.ts';
 import { startDeliveryWorker, WorkerStopping } from '../../instance/delivery/worker.ts';
 import { openAccessToken } from './apps/access-token.ts';
 import { buildAppPayload } from './apps/payload.ts';
-import { pushOfMessage } from '../../messaging/direct-messages/push.ts';
+import { buildDirectMessagePush } from '../../messaging/direct-messages/push.ts';
 import { collect } from './collect.ts';
 import { buildPushMessage, buildBrowserPayload } from './message.ts';
 import type { Reads } from './message.ts';
@@ -89,7 +89,7 @@ export function startWebPush(ports: Ports, ownServices: readonly string[]): WebP
       return buildAppPayload(ports, { recipient, position }, subscription, t, accessToken);
     }
     let message = await buildPushMessage(ports, { recipient, position }, subscription, t);
-    if (subscription.messages) message ??= await pushOfMessage(database, recipient, position, t);
+    if (subscription.messages) message ??= await buildDirectMessagePush(database, recipient, position, t);
     return message && buildBrowserPayload(message, language);
   }
 

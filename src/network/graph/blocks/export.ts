@@ -1,4 +1,4 @@
-import { linesOf } from '../../model/export/batches.ts';
+import { toLines } from '../../model/export/batches.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { renderPages } from '../../model/export/pages.ts';
 import { live } from '../../model/live-schema.ts';
@@ -11,8 +11,8 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
   const muted = () => relatedUsers(source, 'mutes', 'muter', 'muted');
   yield* renderPages(source, 'blocked', t('blocks.blocked'), blocked(), userLink(source));
   yield* renderPages(source, 'muted', t('mutes.muted'), muted(), userLink(source));
-  yield { name: 'blocked_accounts.csv', content: linesOf(blocked(), addressLine(source)) };
-  yield { name: 'muted_accounts.csv', content: linesOf(muted(), addressLine(source, ',true'), 'Account address,Hide notifications') };
+  yield { name: 'blocked_accounts.csv', content: toLines(blocked(), addressLine(source)) };
+  yield { name: 'muted_accounts.csv', content: toLines(muted(), addressLine(source, ',true'), 'Account address,Hide notifications') };
 }
 
 export async function privateData({ database, user }: ExportSource): Promise<object> {

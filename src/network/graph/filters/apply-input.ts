@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { limits } from '../../../config/limits.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import type { Random } from '../../../platform/random.ts';
-import { numberOfHex } from '../../model/numeric-ids.ts';
+import { hexToNumericId } from '../../model/numeric-ids.ts';
 import { fail } from '../../model/result.ts';
 import type { Failure } from '../../model/result.ts';
 import { checkStorable } from '../../model/storable.ts';
@@ -11,7 +11,7 @@ import { filterContexts, upsert } from './filter.ts';
 import type { Filter, FilterAction, FilterContext, Keyword } from './filter.ts';
 import { parseTitle } from './parse-filter.ts';
 import { parseMutedWord } from './parse-word.ts';
-import { patternOf } from './patterns.ts';
+import { toPattern } from './patterns.ts';
 
 type Optional<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | null | undefined };
 
@@ -29,7 +29,7 @@ export type FilterInput = Optional<{
   commandId: string;
 }>;
 
-export const newId = (random: Random): string => numberOfHex(Buffer.from(random.bytes(8)).toString('hex'));
+export const newId = (random: Random): string => hexToNumericId(Buffer.from(random.bytes(8)).toString('hex'));
 
 /** Validates the input and returns the updated filter. @throws BAD_USER_INPUT */
 export function applyInput(
@@ -56,23 +56,23 @@ function applyKeywords(
 ): readonly Keyword[] | UserError['code'] {
   if (inputs.length > limits.filterKeywordsMax) return 'too-many-filter-keywords';
   let keywords = before;
-  const byPattern = new Map(before.map((keyword) => [patternOf(keyword.keyword), keyword]));
+  const byPattern = new Map(before.map((keyword) => [toPattern(keyword.keyword), keyword]));
   for (const input of inputs) {
     const byId = keywords.find(({ id }) => id === input.id);
     const text = input.keyword ?? byId?.keyword ?? '';
     checkStorable(text, 'keyword');
     const valid = parseMutedWord(text);
     if (typeof valid === 'string') return valid;
-    const old = byId ?? byPattern.get(patternOf(valid.word));
+    const old = byId ?? byPattern.get(toPattern(valid.word));
     const saved = { id: old?.id ?? newId(random), keyword: valid.word, wholeWord: input.wholeWord ?? old?.wholeWord ?? true };
-    if (old) byPattern.delete(patternOf(old.keyword));
-    byPattern.set(patternOf(valid.word), saved);
+    if (old) byPattern.delete(toPattern(old.keyword));
+    byPattern.set(toPattern(valid.word), saved);
     keywords = upsert(keywords, saved);
   }
   return keywords;
 }
 
-export function hashOfInput({ title, action, contexts, seconds, keywords, removeKeywordIds }: FilterInput): string {
+export function hashInput({ title, action, contexts, seconds, keywords, removeKeywordIds }: FilterInput): string {
   const keywordFields = keywords?.map(({ id, keyword, wholeWord }) => [id, keyword, wholeWord]);
   return hash('sha256', JSON.stringify([title, action, contexts, String(seconds), keywordFields, removeKeywordIds]), 'base64url');
 }

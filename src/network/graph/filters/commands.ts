@@ -2,24 +2,27 @@ import { hash } from 'node:crypto';
 import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
-import { patternOf } from './patterns.ts';
+import { toPattern } from './patterns.ts';
 import { parseMuteTiming } from '../relationships/mute-term.ts';
 import type { MuteTiming } from '../relationships/mute-term.ts';
 
 interface MutedWordsState {
-  /** The expiry time of each muted word, keyed by `keyOf`. Null means never. */
+  /** The expiry time of each muted word, keyed by `hashWord`. Null means never. */
   mutedWords: Record<string, number | null> | null;
 }
 
 type WordCommand<Type> = { readonly type: Type; readonly word: string } & MuteTiming;
 
 const rejections = ['too-many-muted-words'] as const;
-type Entry<Type extends string> = CommandDefinition<WordCommand<Type>, MutedWordsState, (typeof rejections)[number]>;
+type WordCommandDefinition<Type extends string> = CommandDefinition<WordCommand<Type>, MutedWordsState, (typeof rejections)[number]>;
 
 /** Words are hashed, so that actor state and snapshots contain no user text. */
-const keyOf = (word: string): string => hash('sha256', patternOf(word), 'base64url').slice(0, 16);
+const hashWord = (word: string): string => hash('sha256', toPattern(word), 'base64url').slice(0, 16);
 
-function entry<const Type extends string>(type: Type, decide: Entry<Type>['decide']): Entry<Type> {
+function defineWordCommand<const Type extends string>(
+  type: Type,
+  decide: WordCommandDefinition<Type>['decide'],
+): WordCommandDefinition<Type> {
   return {
     type,
     format: 6,
@@ -34,20 +37,20 @@ function entry<const Type extends string>(type: Type, decide: Entry<Type>['decid
   };
 }
 
-const muteWord = entry('MuteWord', ({ word, term }, { mutedWords }) => {
-  const [before, until] = [mutedWords?.[keyOf(word)], term?.until ?? null];
+const muteWord = defineWordCommand('MuteWord', ({ word, term }, { mutedWords }) => {
+  const [before, until] = [mutedWords?.[hashWord(word)], term?.until ?? null];
   if (before === undefined && Object.keys(mutedWords ?? {}).length >= limits.mutedWordsMax) return reject('too-many-muted-words');
   return before === until ? accept() : accept({ type: 'WordMuted', word, until });
 });
 
-const unmuteWord = entry('UnmuteWord', ({ word, due }, { mutedWords }) => {
-  const until = mutedWords?.[keyOf(word)];
+const unmuteWord = defineWordCommand('UnmuteWord', ({ word, due }, { mutedWords }) => {
+  const until = mutedWords?.[hashWord(word)];
   return until === undefined || (due !== undefined && due !== until) ? accept() : accept({ type: 'WordUnmuted', word });
 });
 
 const handlers: EventHandlers<MutedWordsState> = {
-  WordMuted: (state, { word, until }) => ((state.mutedWords ??= {})[keyOf(word)] = until),
-  WordUnmuted: (state, { word }) => delete state.mutedWords?.[keyOf(word)],
+  WordMuted: (state, { word, until }) => ((state.mutedWords ??= {})[hashWord(word)] = until),
+  WordUnmuted: (state, { word }) => delete state.mutedWords?.[hashWord(word)],
 };
 
 export const wordMuteCommands = {

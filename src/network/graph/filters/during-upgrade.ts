@@ -4,14 +4,14 @@ import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { ClusterView } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
-import { resultOf } from '../../model/result.ts';
+import { toResult } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
 import { filterEvents } from './events.ts';
 import { filterContexts } from './filter.ts';
 import type { Filter } from './filter.ts';
 import { exclusiveWordsOf } from './list-filters.ts';
 import type { ListedFilter } from './list-filters.ts';
-import { deleteWordGroup, idOfWord, saveWordGroup } from './word-groups.ts';
+import { deleteWordGroup, mutedWordId, saveWordGroup } from './word-groups.ts';
 
 // Filter events cannot be appended until every node in the cluster can read them. During a rolling upgrade, the filters that older nodes
 // support are stored as word groups (see `word-groups.ts`).
@@ -35,9 +35,9 @@ export async function saveAsWordGroup(
   if (!before && all.length >= limits.filtersMax) return { ok: false, error: { code: 'too-many-filters', field: [] } };
   const { expiresAt: until } = filter;
   const timing = until === null ? {} : { term: { until, seconds: Math.ceil((until - clock.now()) / 1_000) } };
-  const keywords = filter.keywords.map((each) => ({ ...each, id: idOfWord(each.keyword) }));
+  const keywords = filter.keywords.map((each) => ({ ...each, id: mutedWordId(each.keyword) }));
   const remainingIds = new Set(keywords.map(({ id }) => id));
-  const dropped = (before ? exclusiveWordsOf(before, all) : []).filter((word) => !remainingIds.has(idOfWord(word)));
+  const dropped = (before ? exclusiveWordsOf(before, all) : []).filter((word) => !remainingIds.has(mutedWordId(word)));
   const mutes = keywords
     .filter(({ keyword }) => before?.expiresAt !== until || !before.mutedWords.includes(keyword))
     .map(({ keyword }): Command => ({ type: 'MuteWord', word: keyword, ...timing }));
@@ -59,7 +59,7 @@ const unmute = (word: string): Command => ({ type: 'UnmuteWord', word });
 async function sendAll(context: Context, commands: readonly Command[]): Promise<Result> {
   let result: Result = { ok: true };
   for (const command of commands) {
-    result = resultOf(await sendCommand(context, command, null), 'keywords');
+    result = toResult(await sendCommand(context, command, null), 'keywords');
     if (!result.ok) break;
   }
   return result;

@@ -69,4 +69,4 @@ export const filterEvents = {
   }),
 };
 
-export const changesMutedWords = Object.keys(filterEvents) as readonly EventType[];
+export const filterEventTypes = Object.keys(filterEvents) as readonly EventType[];

@@ -5,11 +5,11 @@ import { repeat } from '../../../platform/repeat.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { isUpgrading } from './during-upgrade.ts';
-import { conversionOf, listFilters } from './list-filters.ts';
-import { secondsMin } from '../relationships/mute-duration.ts';
+import { conversionCommand, listFilters } from './list-filters.ts';
+import { muteSecondsMin } from '../relationships/mute-duration.ts';
 
 const firstCheckMs = 5_000;
-const pauseMs = 1_000;
+const delayMsMin = 1_000;
 
 type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'> & { readonly cluster: Pick<ClusterView, 'nodes'> };
 
@@ -17,7 +17,7 @@ type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'>
 export function startMuteExpiry(ports: Ports): () => Promise<void> {
   const failure = 'could not end expired mutes; retrying every minute';
   // The interval is the minimum mute duration, so a mute created between two checks cannot expire before the second.
-  return repeat(ports, { firstMs: firstCheckMs, everyMs: secondsMin * 1_000, failure }, (signal) => expireDue(ports, signal));
+  return repeat(ports, { firstMs: firstCheckMs, everyMs: muteSecondsMin * 1_000, failure }, (signal) => expireDue(ports, signal));
 }
 
 /** Skips inactive accounts, whose actors would reject the command. Their mutes end once the account is restored. */
@@ -34,12 +34,12 @@ async function expireDue(ports: Ports, signal: AbortSignal): Promise<number> {
   const expiries = await database.query<{ owner: UserId; muted: UserId | null; word: string; until: string }>({ text: nextExpiries });
   for (const { owner, muted, word, until } of expiries) {
     const due = Number(until);
-    if (due > clock.now() || signal.aborted) return Math.max(due - clock.now(), pauseMs);
+    if (due > clock.now() || signal.aborted) return Math.max(due - clock.now(), delayMsMin);
     if (muted === null && !isUpgrading(ports)) await convertWordGroups(ports, owner);
     const command: Command = muted === null ? { type: 'UnmuteWord', word, due } : { type: 'UnmuteUser', otherId: muted, due };
     await commands.send(owner, command);
   }
-  return expiries.length > 0 ? pauseMs : Infinity;
+  return expiries.length > 0 ? delayMsMin : Infinity;
 }
 
 /**
@@ -48,7 +48,7 @@ async function expireDue(ports: Ports, signal: AbortSignal): Promise<number> {
 async function convertWordGroups({ database, commands }: Ports, owner: UserId): Promise<void> {
   let remaining = await listFilters(database, owner);
   for (const group of remaining.filter(({ storedAs }) => storedAs === 'word group')) {
-    const { reply } = await commands.send(owner, conversionOf(group, remaining));
+    const { reply } = await commands.send(owner, conversionCommand(group, remaining));
     if (reply.outcome === 'accepted') remaining = remaining.filter((each) => each !== group);
     else if (reply.outcome !== 'rejected') throw new Error(`a filter could not be converted: ${reply.outcome}`);
   }

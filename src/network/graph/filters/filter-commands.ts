@@ -22,7 +22,7 @@ export type CreateFilter = {
 type UpdateFilter = {
   readonly type: 'UpdateFilter';
   readonly filterId: string;
-  /** Null leaves them unchanged. */
+  /** Null leaves the settings unchanged. */
   readonly settings: FilterSettings | null;
   readonly savedKeywords: readonly Keyword[];
   readonly removedKeywordIds: readonly string[];
@@ -30,9 +30,13 @@ type UpdateFilter = {
 };
 
 const rejections = ['filter-not-found', 'too-many-filters', 'too-many-filter-keywords'] as const;
-type Entry<Command extends { readonly type: string }> = CommandDefinition<Command, FiltersState, (typeof rejections)[number]>;
+type FilterCommandDefinition<Command extends { readonly type: string }> = CommandDefinition<
+  Command,
+  FiltersState,
+  (typeof rejections)[number]
+>;
 
-const createFilter: Entry<CreateFilter> = {
+const createFilter: FilterCommandDefinition<CreateFilter> = {
   type: 'CreateFilter',
   rateLimit: 'own-counter',
   format: 7,
@@ -58,7 +62,7 @@ const createFilter: Entry<CreateFilter> = {
   replyFields: ({ filter }, recorded) => ({ filterId: recorded.find((event) => event.type === 'FilterSaved')?.filterId ?? filter.id }),
 };
 
-const updateFilter: Entry<UpdateFilter> = {
+const updateFilter: FilterCommandDefinition<UpdateFilter> = {
   type: 'UpdateFilter',
   rateLimit: 'own-counter',
   format: 7,
@@ -85,7 +89,7 @@ const updateFilter: Entry<UpdateFilter> = {
   },
 };
 
-const deleteFilter: Entry<{ readonly type: 'DeleteFilter'; readonly filterId: string }> = {
+const deleteFilter: FilterCommandDefinition<{ readonly type: 'DeleteFilter'; readonly filterId: string }> = {
   type: 'DeleteFilter',
   format: 7,
   parse: ({ filterId }) => (isFilterId(filterId) ? { type: 'DeleteFilter', filterId } : undefined),

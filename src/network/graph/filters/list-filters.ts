@@ -1,12 +1,12 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { numberOfText } from '../../model/numeric-ids.ts';
+import { hashToNumericId } from '../../model/numeric-ids.ts';
 import { filterContexts } from './filter.ts';
 import type { Filter } from './filter.ts';
 import type { CreateFilter } from './filter-commands.ts';
 import { findRules } from './queries.ts';
 import type { MutedWord } from './rules.ts';
-import { findWordGroups, idOfWord } from './word-groups.ts';
+import { findWordGroups, mutedWordId } from './word-groups.ts';
 import type { WordGroup } from './word-groups.ts';
 
 export interface ListedFilter extends Filter {
@@ -23,12 +23,12 @@ export async function listFilters(db: Queryable, user: UserId): Promise<ListedFi
   // Groups are read first: a converted one is deleted only after its filter is in the read model.
   const groups = await findWordGroups(db, user);
   const { words, filters } = await findRules(db, user);
-  const wordsById = new Map(words.map((word) => [idOfWord(word.word), word]));
+  const wordsById = new Map(words.map((word) => [mutedWordId(word.word), word]));
   const membersOf = (group: WordGroup) => group.words.flatMap((id) => wordsById.get(id) ?? []);
   const filterIds = new Set(filters.map(({ id }) => id));
   const keywordIds = new Set(filters.flatMap(({ keywords }) => keywords.map(({ id }) => id)));
 
-  const present = (
+  const toListedFilter = (
     storedAs: ListedFilter['storedAs'],
     { id, title, until }: Omit<WordGroup, 'words'>,
     members: readonly MutedWord[],
@@ -38,16 +38,16 @@ export async function listFilters(db: Queryable, user: UserId): Promise<ListedFi
     action: 'hide',
     contexts: filterContexts,
     expiresAt: until === null ? null : Math.floor(until),
-    keywords: members.map(({ word }) => ({ id: claimId(idOfWord(word), keywordIds), keyword: word, wholeWord: true })),
+    keywords: members.map(({ word }) => ({ id: claimId(mutedWordId(word), keywordIds), keyword: word, wholeWord: true })),
     storedAs,
     mutedWords: members.filter((member) => (member.until ?? Infinity) <= (until ?? Infinity) + expirySkewMs).map(({ word }) => word),
   });
 
-  const groupFilters = groups.filter(({ id }) => !filterIds.has(id)).map((group) => present('word group', group, membersOf(group)));
+  const groupFilters = groups.filter(({ id }) => !filterIds.has(id)).map((group) => toListedFilter('word group', group, membersOf(group)));
   const grouped = new Set(groupFilters.flatMap(({ mutedWords }) => mutedWords));
   const wordFilters = words
     .filter(({ word }) => !grouped.has(word))
-    .map((muted) => present('muted word', { id: idOfWord(muted.word), title: muted.word, until: muted.until }, [muted]));
+    .map((muted) => toListedFilter('muted word', { id: mutedWordId(muted.word), title: muted.word, until: muted.until }, [muted]));
   return [...filters.map((filter): ListedFilter => ({ ...filter, storedAs: 'filter', mutedWords: [] })), ...groupFilters, ...wordFilters];
 }
 
@@ -56,7 +56,7 @@ export async function listFilters(db: Queryable, user: UserId): Promise<ListedFi
  * again.
  */
 function claimId(preferred: string, taken: Set<string>): string {
-  if (taken.has(preferred)) return claimId(numberOfText(preferred), taken);
+  if (taken.has(preferred)) return claimId(hashToNumericId(preferred), taken);
   taken.add(preferred);
   return preferred;
 }
@@ -67,8 +67,8 @@ export function exclusiveWordsOf(filter: ListedFilter, all: readonly ListedFilte
   return filter.mutedWords.filter((word) => !needed.has(word));
 }
 
-/** Turns a word group or a muted word into a real filter with the same ids. Sending it twice is harmless. */
-export function conversionOf(filter: ListedFilter, all: readonly ListedFilter[]): CreateFilter {
+/** Builds the command that turns a word group or a muted word into a real filter with the same ids. The command is idempotent. */
+export function conversionCommand(filter: ListedFilter, all: readonly ListedFilter[]): CreateFilter {
   return { type: 'CreateFilter', filter: plainFilter(filter), replacedWords: exclusiveWordsOf(filter, all), inputHash: filter.id };
 }
 

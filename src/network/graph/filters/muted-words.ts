@@ -8,11 +8,11 @@ import { LargeMap } from '../../../platform/collections/large-collections.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostRow } from '../../model/post-row.ts';
-import { changesMutedWords } from './events.ts';
+import { filterEventTypes } from './events.ts';
 import type { FilterContext } from './filter.ts';
 import { filterPage } from './filter-page.ts';
 import type { Posts, ReadPosts } from './filter-page.ts';
-import { patternOfPost } from './patterns.ts';
+import { postPattern } from './patterns.ts';
 import { findRules, findRulesAfter } from './queries.ts';
 import { evolveRules, hidesIn, isEmpty, matchRules, noRules } from './rules.ts';
 import type { Rules } from './rules.ts';
@@ -57,7 +57,7 @@ export class MutedWords {
     if (isEmpty(rules) || post.author.id === viewer) return noRules;
     if (this.#patterns.size >= patternsMax) this.#patterns.clear();
     const version = post.edited ? `${post.id} ${post.edited.count}` : post.id;
-    const pattern = this.#patterns.get(version) ?? patternOfPost(post);
+    const pattern = this.#patterns.get(version) ?? postPattern(post);
     this.#patterns.set(version, pattern);
     return matchRules(rules, pattern, this.#clock.now());
   }
@@ -100,7 +100,7 @@ export class MutedWords {
   apply(changes: readonly Change[], end: Position): void {
     const changed = new Set<UserId>();
     for (const { event, user } of changes) {
-      if (!changesMutedWords.includes(event.type) && event.type !== 'AccountDeleted') continue;
+      if (!filterEventTypes.includes(event.type) && event.type !== 'AccountDeleted') continue;
       this.#buffered?.push({ event, user });
       const rules = evolveRules(this.#byUser.get(user) ?? noRules, event);
       if (isEmpty(rules)) this.#byUser.delete(user);

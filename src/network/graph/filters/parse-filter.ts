@@ -5,7 +5,7 @@ import { areFilterContexts, isFilterAction, isFilterId } from './filter.ts';
 import type { Filter, FilterSettings, Keyword } from './filter.ts';
 import { parseMutedWord } from './parse-word.ts';
 
-// Filters as JSON, from another node or from an export. Each function returns undefined for malformed input.
+// Parses filters from JSON that comes from another node or from an export. Each function returns undefined for malformed input.
 
 export function parseFilter(json: unknown): Filter | undefined {
   if (!isRecord(json) || !isFilterId(json['id'])) return undefined;

@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { patternOf } from './patterns.ts';
+import { toPattern } from './patterns.ts';
 
 const hasWordOrSymbol = /[\p{L}\p{N}\p{So}\p{Sc}]/u;
 /** Detects input that looks like a regular expression. Matched literally, it would hide nothing and the user would not know why. */
@@ -12,6 +12,6 @@ export function parseMutedWord(input: string): { readonly word: string } | 'word
   const word = input.trim().replaceAll(/\s+/gu, ' ');
   if (word.length > limits.mutedWordLengthMax) return 'word-invalid';
   if (regularExpression.test(word)) return 'word-is-expression';
-  const pattern = patternOf(word);
+  const pattern = toPattern(word);
   return hasWordOrSymbol.test(pattern) && Buffer.byteLength(pattern) <= patternBytesMax ? { word } : 'word-invalid';
 }

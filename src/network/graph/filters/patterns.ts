@@ -22,19 +22,19 @@ const apostrophe = /[`\u00b4\u2018\u2019]/gu;
 
 const tokenize = (text: string, tokens: RegExp): string => ` ${(text.match(tokens) ?? []).join(' ')} `;
 
-export function patternOf(text: string): string {
+export function toPattern(text: string): string {
   return tokenize(fold(text.replace(invisible, '$1').replace(apostrophe, "'")), token);
 }
 
 /** Without its outer spaces, a pattern also matches inside longer words. */
-export function patternOfKeyword({ keyword, wholeWord }: Pick<Keyword, 'keyword' | 'wholeWord'>): string {
-  return wholeWord ? patternOf(keyword) : patternOf(keyword).trim();
+export function keywordPattern({ keyword, wholeWord }: Pick<Keyword, 'keyword' | 'wholeWord'>): string {
+  return wholeWord ? toPattern(keyword) : toPattern(keyword).trim();
 }
 
 const simpleToken = new RegExp(String.raw`${letter}+|(?!\p{Default_Ignorable_Code_Point})${symbol}`, 'gv');
 
 /** The pattern with flags and contractions split up. The ids that apps have stored for muted words are hashes of it, so it must not change. */
-export const stablePatternOf = (text: string): string => tokenize(patternOf(text), simpleToken);
+export const toStablePattern = (text: string): string => tokenize(toPattern(text), simpleToken);
 
 /** The user-visible text of a post. */
 export interface PostText {
@@ -45,8 +45,8 @@ export interface PostText {
 }
 
 /** The parts end up separated by two spaces, so a phrase cannot match across them. */
-export function patternOfPost({ text, contentWarning, media = [], poll }: PostText): string {
+export function postPattern({ text, contentWarning, media = [], poll }: PostText): string {
   return [text, contentWarning, ...(poll?.options ?? []), ...media.map(({ description }) => description)]
-    .map((part) => (part ? patternOf(part) : ''))
+    .map((part) => (part ? toPattern(part) : ''))
     .join('');
 }

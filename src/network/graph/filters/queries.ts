@@ -3,21 +3,21 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostRow } from '../../model/post-row.ts';
-import { patternOfPost } from './patterns.ts';
+import { postPattern } from './patterns.ts';
 import type { Rules } from './rules.ts';
 
-const keywordsOfFilter = `${live}.filter_keywords keywords where (keywords.user_id, keywords.filter_id) = (filters.user_id, filters.id)`;
+const filterKeywords = `${live}.filter_keywords keywords where (keywords.user_id, keywords.filter_id) = (filters.user_id, filters.id)`;
 
-const rulesOf = (user: UserSql): string => `
+const ruleColumns = (user: UserSql): string => `
   (select coalesce(json_agg(json_build_object('word', word, 'pattern', pattern, 'until', until) order by place desc), '[]')
     from ${live}.muted_words where user_id = ${user}) as words,
   (select coalesce(json_agg(json_build_object('id', id, 'title', title, 'action', action, 'contexts', contexts, 'expiresAt', expires_at, 'keywords', (
       select coalesce(json_agg(json_build_object('id', id, 'keyword', keyword, 'wholeWord', whole_word, 'pattern', pattern) order by place), '[]')
-      from ${keywordsOfFilter})) order by place), '[]')
+      from ${filterKeywords})) order by place), '[]')
     from ${live}.filters where user_id = ${user}) as filters`;
 
 export async function findRules(db: Queryable, user: UserId): Promise<Rules> {
-  return (await db.query<Rules>({ name: 'filter-rules', text: `select ${rulesOf('$1')}`, values: [user] }))[0]!;
+  return (await db.query<Rules>({ name: 'filter-rules', text: `select ${ruleColumns('$1')}`, values: [user] }))[0]!;
 }
 
 /** Pages through all users who have rules. The page after the last user is empty. */
@@ -25,7 +25,7 @@ export function findRulesAfter(db: Queryable, user: UserId | undefined) {
   const page = 'order by user_id limit 2000';
   const ownersIn = (table: string) => `(select distinct user_id from ${live}.${table} where user_id > $1 ${page})`;
   return db.query<{ user_id: UserId } & Rules>({
-    text: `select user_id, ${rulesOf('owners.user_id')} from (${ownersIn('muted_words')} union ${ownersIn('filters')} ${page}) owners order by user_id`,
+    text: `select user_id, ${ruleColumns('owners.user_id')} from (${ownersIn('muted_words')} union ${ownersIn('filters')} ${page}) owners order by user_id`,
     values: [user ?? '00000000-0000-0000-0000-000000000000'],
   });
 }
@@ -33,7 +33,7 @@ export function findRulesAfter(db: Queryable, user: UserId | undefined) {
 const notificationFilters = (viewer: UserSql): string => `${live}.filters where filters.user_id = ${viewer}
   and 'notifications' = any(filters.contexts) and coalesce(filters.expires_at > extract(epoch from now()) * 1000, true)`;
 
-const hasKeywordIn = (pattern: string): string => `exists (select from ${keywordsOfFilter} and strpos(${pattern}, keywords.pattern) > 0)`;
+const hasKeywordIn = (pattern: string): string => `exists (select from ${filterKeywords} and strpos(${pattern}, keywords.pattern) > 0)`;
 
 /**
  * An SQL condition: a muted word or filter hides notifications about the post. Most users have neither, which is checked once per
@@ -53,6 +53,6 @@ export function hasMutedWord(viewer: UserSql, post: `${string}.${string}`): stri
 export async function findNotificationWarning(db: Queryable, recipient: UserId, post: PostRow): Promise<string | undefined> {
   if (post.author.id === recipient) return undefined;
   const text = `select title from ${notificationFilters('$1')} and ${hasKeywordIn('$2')} order by place limit 1`;
-  const [filter] = await db.query<{ title: string }>({ name: 'notification-warning', text, values: [recipient, patternOfPost(post)] });
+  const [filter] = await db.query<{ title: string }>({ name: 'notification-warning', text, values: [recipient, postPattern(post)] });
   return filter?.title;
 }

@@ -1,7 +1,7 @@
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { actsAsMutedWord, isActive, upsert } from './filter.ts';
 import type { Filter, FilterContext, Keyword } from './filter.ts';
-import { patternOf, patternOfKeyword } from './patterns.ts';
+import { toPattern, keywordPattern } from './patterns.ts';
 
 export interface MutedWord {
   readonly word: string;
@@ -56,7 +56,7 @@ export function evolveRules(rules: Rules, event: DomainEvent): Rules {
   const { words, filters } = rules;
   if (event.type === 'AccountDeleted') return noRules;
   if (event.type === 'WordMuted' || event.type === 'WordUnmuted') {
-    const pattern = patternOf(event.word);
+    const pattern = toPattern(event.word);
     const others = words.filter((each) => each.pattern !== pattern);
     return { filters, words: event.type === 'WordMuted' ? [{ word: event.word, pattern, until: event.until }, ...others] : others };
   }
@@ -70,7 +70,7 @@ export function evolveRules(rules: Rules, event: DomainEvent): Rules {
   if (event.type === 'FilterDeleted') return { words, filters: filters.filter((each) => each !== filter) };
   const keywords =
     event.type === 'FilterKeywordSaved'
-      ? upsert(filter.keywords, { id: event.id, keyword: event.keyword, wholeWord: event.wholeWord, pattern: patternOfKeyword(event) })
+      ? upsert(filter.keywords, { id: event.id, keyword: event.keyword, wholeWord: event.wholeWord, pattern: keywordPattern(event) })
       : filter.keywords.filter(({ id }) => id !== event.id);
   return { words, filters: upsert(filters, { ...filter, keywords }) };
 }

@@ -1,7 +1,7 @@
 import { readModelTable } from '../../model/table.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import type { FilterKeywordSaved, FilterSaved } from './events.ts';
-import { patternOf, patternOfKeyword } from './patterns.ts';
+import { toPattern, keywordPattern } from './patterns.ts';
 
 const mutedWords = readModelTable({
   name: 'muted_words',
@@ -15,10 +15,10 @@ const mutedWords = readModelTable({
   },
   key: ['user_id', 'pattern'],
   indexes: { muted_words_by_end: '(until) where until is not null' },
-  addedBy: { WordMuted: ({ word, until }, { user }) => ({ user_id: user, pattern: patternOf(word), word, until }) },
+  addedBy: { WordMuted: ({ word, until }, { user }) => ({ user_id: user, pattern: toPattern(word), word, until }) },
   removedBy: {
-    WordMuted: ({ word }, { user }) => ({ user_id: user, pattern: patternOf(word) }),
-    WordUnmuted: ({ word }, { user }) => ({ user_id: user, pattern: patternOf(word) }),
+    WordMuted: ({ word }, { user }) => ({ user_id: user, pattern: toPattern(word) }),
+    WordUnmuted: ({ word }, { user }) => ({ user_id: user, pattern: toPattern(word) }),
   },
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
@@ -70,7 +70,7 @@ const filterKeywords = readModelTable({
 });
 
 function keywordRow({ filterId, id, keyword, wholeWord }: FilterKeywordSaved, { user }: EventContext) {
-  return { user_id: user, filter_id: filterId, id, keyword, whole_word: wholeWord, pattern: patternOfKeyword({ keyword, wholeWord }) };
+  return { user_id: user, filter_id: filterId, id, keyword, whole_word: wholeWord, pattern: keywordPattern({ keyword, wholeWord }) };
 }
 
 export const filterTables = [mutedWords, filters, filterKeywords];

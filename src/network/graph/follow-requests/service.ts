@@ -2,21 +2,21 @@ import { limits } from '../../../config/limits.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import type { Context } from '../../model/context.ts';
 import { findUserId } from '../../model/lookups.ts';
-import { resultOf } from '../../model/result.ts';
-import type { Idempotent, Result } from '../../model/result.ts';
+import { toResult } from '../../model/result.ts';
+import type { IdempotentInput, Result } from '../../model/result.ts';
 import { changeRelationship } from '../relationships/service.ts';
 import type { OtherUserInput, RelationshipResult } from '../relationships/service.ts';
 
 /** A locked (private) account approves its followers. Unlocking it accepts all pending requests. */
 export async function setAccountLocked(
   context: Context,
-  { locked, commandId }: { readonly locked: boolean } & Idempotent,
+  { locked, commandId }: { readonly locked: boolean } & IdempotentInput,
 ): Promise<Result> {
-  return resultOf(await sendCommand(context, { type: 'ChangeLock', locked }, commandId), 'commandId');
+  return toResult(await sendCommand(context, { type: 'ChangeLock', locked }, commandId), 'commandId');
 }
 
 export async function acceptFollower(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
-  return onceApplied(
+  return waitUntilApplied(
     context,
     await changeRelationship(context, input, (followerId) => ({ type: 'AcceptFollower', followerId }), findUserId),
   );
@@ -24,11 +24,11 @@ export async function acceptFollower(context: Context, input: OtherUserInput): P
 
 /** Also declines a follow request. */
 export async function removeFollower(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
-  return onceApplied(context, await changeRelationship(context, input, (followerId) => ({ type: 'RemoveFollower', followerId })));
+  return waitUntilApplied(context, await changeRelationship(context, input, (followerId) => ({ type: 'RemoveFollower', followerId })));
 }
 
 /** These changes decide who can read followers-only posts, so they should apply at every gateway before they are confirmed. */
-async function onceApplied({ services }: Context, result: RelationshipResult): Promise<RelationshipResult> {
+async function waitUntilApplied({ services }: Context, result: RelationshipResult): Promise<RelationshipResult> {
   if (result.ok && result.position) await services.caughtUp.waitFor(['network'], result.position, limits.caughtUpTimeoutMs);
   return result;
 }

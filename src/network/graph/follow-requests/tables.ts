@@ -1,7 +1,7 @@
 import type { ReadModelTable } from '../../model/table.ts';
 import { readModelTable } from '../../model/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
-import { rowsOfUser } from '../../identity/accounts/table.ts';
+import { matchEventUser } from '../../identity/accounts/table.ts';
 import { follows } from '../follows/table.ts';
 
 // Each `UserFollowed` results in one row: in `follow_requests` while it is pending, and otherwise in `follows`. It is pending if the
@@ -14,7 +14,7 @@ const locks = readModelTable({
   key: ['user_id', 'place'],
   indexes: { locks_ended: '(ended) where ended is not null' },
   addedBy: { AccountLocked: (_, { user }) => ({ user_id: user, ended: null }) },
-  removedBy: { AccountUnlocked: rowsOfUser },
+  removedBy: { AccountUnlocked: matchEventUser },
   // Gateways lag behind the read model, and need to know whether an account was private at an earlier position.
   keepsRemovedIn: 'ended',
   onAccountDeletion: { deleteBy: ['user_id'] },

@@ -11,7 +11,7 @@ import { inSchema } from '../../../projections/tables/table-sql.ts';
 import { followStartEvents } from './effective-follows.ts';
 import { follows } from '../follows/table.ts';
 
-function* transitionsOf(schema: SchemaName, commits: readonly RecordedCommit[]): Generator<Write> {
+function* transitionStatements(schema: SchemaName, commits: readonly RecordedCommit[]): Generator<Write> {
   const [followed, accepting] = [new Set<UserId>(), new Set<UserId>()];
   for (const { stream, events } of commits) {
     for (const event of events) {
@@ -54,4 +54,8 @@ const promoteRequests = withCounts(
 );
 
 /** Moves rows between `follows` and `follow_requests`. */
-export const followTransitions: AfterBatchHook = { after: followStartEvents, statements: transitionsOf, afterLoad: demoteFollows('true') };
+export const followTransitions: AfterBatchHook = {
+  after: followStartEvents,
+  statements: transitionStatements,
+  afterLoad: demoteFollows('true'),
+};

@@ -2,21 +2,21 @@ import { hash } from 'node:crypto';
 import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
-import { keyOfTag } from './events.ts';
+import { toTagKey } from './events.ts';
 import type { WithTag } from './events.ts';
 
 interface TagsState {
-  /** Keyed by `hashOf`. */
+  /** Keyed by `digestTag`. */
   followedTags: Record<string, true> | null;
 }
 
 const rejections = ['too-many-followed-tags'] as const;
-type Entry<Type extends string> = CommandDefinition<WithTag<Type>, TagsState, (typeof rejections)[number]>;
+type TagCommandDefinition<Type extends string> = CommandDefinition<WithTag<Type>, TagsState, (typeof rejections)[number]>;
 
 /** Hashtags are hashed, so that actor state and snapshots contain no user text. */
-const hashOf = (tag: string): string => hash('sha256', keyOfTag(tag), 'base64url').slice(0, 16);
+const digestTag = (tag: string): string => hash('sha256', toTagKey(tag), 'base64url').slice(0, 16);
 
-function entry<const Type extends string>(type: Type, decide: Entry<Type>['decide']): Entry<Type> {
+function defineTagCommand<const Type extends string>(type: Type, decide: TagCommandDefinition<Type>['decide']): TagCommandDefinition<Type> {
   return {
     type,
     format: 6,
@@ -31,19 +31,19 @@ function entry<const Type extends string>(type: Type, decide: Entry<Type>['decid
   };
 }
 
-const followTag = entry('FollowTag', ({ tag }, state) => {
-  if (state.followedTags?.[hashOf(tag)]) return accept();
+const followTag = defineTagCommand('FollowTag', ({ tag }, state) => {
+  if (state.followedTags?.[digestTag(tag)]) return accept();
   if (Object.keys(state.followedTags ?? {}).length >= limits.followedTagsMax) return reject('too-many-followed-tags');
   return accept({ type: 'TagFollowed', tag });
 });
 
-const unfollowTag = entry('UnfollowTag', ({ tag }, state) =>
-  state.followedTags?.[hashOf(tag)] ? accept({ type: 'TagUnfollowed', tag }) : accept(),
+const unfollowTag = defineTagCommand('UnfollowTag', ({ tag }, state) =>
+  state.followedTags?.[digestTag(tag)] ? accept({ type: 'TagUnfollowed', tag }) : accept(),
 );
 
 const handlers: EventHandlers<TagsState> = {
-  TagFollowed: (state, { tag }) => ((state.followedTags ??= {})[hashOf(tag)] = true),
-  TagUnfollowed: (state, { tag }) => delete state.followedTags?.[hashOf(tag)],
+  TagFollowed: (state, { tag }) => ((state.followedTags ??= {})[digestTag(tag)] = true),
+  TagUnfollowed: (state, { tag }) => delete state.followedTags?.[digestTag(tag)],
 };
 
 export const followedTagCommands = {

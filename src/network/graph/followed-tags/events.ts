@@ -5,16 +5,16 @@ import { parseHashtag } from '../../../text/entities.ts';
 /** `tag` is the user's spelling, in lower case and without "#". */
 export type WithTag<Type> = { readonly type: Type; readonly tag: string };
 
-export const followedTagEvents = { TagFollowed: withTag('TagFollowed'), TagUnfollowed: withTag('TagUnfollowed') };
+export const followedTagEvents = { TagFollowed: defineTagEvent('TagFollowed'), TagUnfollowed: defineTagEvent('TagUnfollowed') };
 
 /** The normalized key that all spellings of a hashtag share. Empty if `log copy --forget` erased the hashtag. */
-export function keyOfTag(tag: string): string {
+export function toTagKey(tag: string): string {
   return parseHashtag(tag)?.key ?? '';
 }
 
-export const changesTags: readonly EventType[] = ['TagFollowed', 'TagUnfollowed'];
+export const followedTagEventTypes: readonly EventType[] = ['TagFollowed', 'TagUnfollowed'];
 
-function withTag<const Type extends string>(type: Type) {
+function defineTagEvent<const Type extends string>(type: Type) {
   return defineEvent<WithTag<Type>, [string]>({
     version: 1,
     generation: 4,

@@ -21,13 +21,13 @@ export type FollowUser = {
 export type UnfollowUser = { readonly type: 'UnfollowUser'; readonly followeeId: UserId };
 
 const rejections = ['cannot-follow-self'] as const;
-type Entry<Command extends { readonly type: string }> = CommandDefinition<
+type FollowCommandDefinition<Command extends { readonly type: string }> = CommandDefinition<
   Command,
   FollowState & { readonly userId: UserId },
   (typeof rejections)[number]
 >;
 
-const followUser: Entry<FollowUser> = {
+const followUser: FollowCommandDefinition<FollowUser> = {
   type: 'FollowUser',
   rateLimit: 'follows',
   format: 3,
@@ -47,7 +47,7 @@ const followUser: Entry<FollowUser> = {
   },
 };
 
-const unfollowUser: Entry<UnfollowUser> = {
+const unfollowUser: FollowCommandDefinition<UnfollowUser> = {
   type: 'UnfollowUser',
   rateLimit: 'unlimited',
   format: 3,

@@ -1,4 +1,4 @@
-import { linesOf } from '../../model/export/batches.ts';
+import { toLines } from '../../model/export/batches.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { renderPages } from '../../model/export/pages.ts';
 import { addressLine, relatedUsers, userLink } from '../relationships/export-users.ts';
@@ -11,10 +11,10 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
   yield* renderPages(source, 'followers', t('follows.yourFollowers'), followers(), userLink(source));
   yield {
     name: 'following_accounts.csv',
-    content: linesOf(following(), addressLine(source, ',true,false,'), 'Account address,Show boosts,Notify on new posts,Languages'),
+    content: toLines(following(), addressLine(source, ',true,false,'), 'Account address,Show boosts,Notify on new posts,Languages'),
   };
-  // An import uses it to confirm that a private account had approved a follower.
-  yield { name: 'followers.csv', content: linesOf(followers(), addressLine(source), 'Account address') };
+  // An import uses this file to confirm that a private account had approved a follower.
+  yield { name: 'followers.csv', content: toLines(followers(), addressLine(source), 'Account address') };
   // For `starling import --follows`.
-  yield { name: 'follows.csv', content: linesOf(following(), ({ handle }) => `${user.handle},${handle}`, 'follower,followee') };
+  yield { name: 'follows.csv', content: toLines(following(), ({ handle }) => `${user.handle},${handle}`, 'follower,followee') };
 }

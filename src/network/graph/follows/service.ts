@@ -5,7 +5,7 @@ import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
 import { findUserId } from '../../model/lookups.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../model/result.ts';
+import { fail, toResult } from '../../model/result.ts';
 import { changeRelationship } from '../relationships/service.ts';
 import type { OtherUserInput, RelationshipResult } from '../relationships/service.ts';
 
@@ -19,7 +19,7 @@ export async function followUser(context: Context, { handle, commandId }: OtherU
   const isStale = reply.accepted && reply.repeated && (await hasNoFollow(followeeId, reply.position, context));
   // The second command has its own id, because the result of the first must not change.
   const last = isStale ? await sendCommand(context, { type: 'FollowUser', followeeId, again: true }, undefined) : reply;
-  return { ...resultOf(last, 'handle', { otherId: followeeId }), commandId: reply.commandId };
+  return { ...toResult(last, 'handle', { otherId: followeeId }), commandId: reply.commandId };
 }
 
 /** Also withdraws a follow request. */

@@ -7,7 +7,7 @@ import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import { normalizeNewlines } from '../../../text/newlines.ts';
 import { hasMoreGraphemes } from '../../../text/visible-text.ts';
 import type { Context } from '../../model/context.ts';
-import { fail, resultOf } from '../../model/result.ts';
+import { fail, toResult } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
 import { checkStorable } from '../../model/storable.ts';
 import type { OtherUserInput } from '../relationships/service.ts';
@@ -29,7 +29,7 @@ export async function setPrivateNote(context: Context, input: PrivateNoteInput):
   const otherId = await findActiveOrSuspended(input.handle, context);
   if (otherId === undefined) return fail('user-not-found', 'handle');
   const reply = await sendCommand(context, { type: 'SetPrivateNote', otherId, text }, input.commandId);
-  return resultOf(reply, 'handle', { otherId, text });
+  return toResult(reply, 'handle', { otherId, text });
 }
 
 /** The author is always the viewer, so no caller can request someone else's note. */

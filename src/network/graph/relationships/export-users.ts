@@ -1,6 +1,6 @@
 import { html } from '../../../platform/html.ts';
 import type { Content } from '../../../platform/html.ts';
-import { batchesOf } from '../../model/export/batches.ts';
+import { readBatches } from '../../model/export/batches.ts';
 import type { ExportSource } from '../../model/export/exporter.ts';
 import { live } from '../../model/live-schema.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
@@ -12,7 +12,7 @@ export interface ExportedUser {
 
 /** The active users in the column `other` of the rows whose column `own` is the exporting user. */
 export function relatedUsers(source: ExportSource, table: string, own: string, other: string): AsyncGenerator<ExportedUser[]> {
-  return batchesOf<ExportedUser>(
+  return readBatches<ExportedUser>(
     source,
     `select relation.place, users.handle, users.name from ${live}.${table} relation join ${live}.users on users.id = relation.${other}
       where relation.${own} = $1 and not ${isInactive('users.id')}`,

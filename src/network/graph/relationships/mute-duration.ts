@@ -6,13 +6,13 @@ import type { MuteTiming } from './mute-term.ts';
 // same rows. Every gateway runs the expiry job. The owner's actor ignores duplicate commands, and commands for a mute that has been
 // renewed.
 
-export const secondsMin = 60;
-const secondsMax = 366 * 86_400;
+export const muteSecondsMin = 60;
+const muteSecondsMax = 366 * 86_400;
 
 /** Converts an input's `seconds` to the timing fields of a command. @throws BAD_USER_INPUT */
 export function parseDuration(seconds: number | null | undefined, clock: Clock): MuteTiming {
   if (seconds === null || seconds === undefined) return {};
-  if (seconds < secondsMin || seconds > secondsMax)
-    throw badUserInput(`"seconds" must be from ${secondsMin} to ${secondsMax} (one year). Omit it to mute indefinitely.`);
+  if (seconds < muteSecondsMin || seconds > muteSecondsMax)
+    throw badUserInput(`"seconds" must be from ${muteSecondsMin} to ${muteSecondsMax} (one year). Omit it to mute indefinitely.`);
   return { term: { seconds, until: Math.round(clock.now()) + seconds * 1_000 } };
 }

@@ -12,15 +12,15 @@ import { createPageLoader } from '../../model/page-loader.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../model/result.ts';
-import type { Idempotent, Result } from '../../model/result.ts';
+import { fail, toResult } from '../../model/result.ts';
+import type { IdempotentInput, Result } from '../../model/result.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import type { Relation } from '../../model/viewer-state.ts';
 import { findActiveOrSuspended } from './suspended.ts';
 import { readUserLists } from './user-lists.ts';
 import type { RelatedUserRow, UserList } from './user-lists.ts';
 
-export interface OtherUserInput extends Idempotent {
+export interface OtherUserInput extends IdempotentInput {
   readonly handle: string;
 }
 
@@ -37,7 +37,7 @@ export async function changeRelationship(
   viewerOf(context);
   const otherId = await find(handle, context);
   if (otherId === undefined) return fail('user-not-found', 'handle');
-  return resultOf(await sendCommand(context, commandFor(otherId), commandId), 'handle', { otherId });
+  return toResult(await sendCommand(context, commandFor(otherId), commandId), 'handle', { otherId });
 }
 
 /** Always false for an anonymous viewer. */

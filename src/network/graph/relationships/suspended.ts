@@ -11,7 +11,7 @@ import { doesFollow } from '../../visibility/accounts-sql.ts';
 // A suspension hides an account, but can be lifted at any time. Users must be able to block, mute or unfollow the account before that
 // happens.
 
-/** The profile stays hidden. */
+/** Only the id and the handle are exposed, because the profile stays hidden. */
 export interface SuspendedAccount {
   readonly id: UserId;
   readonly handle: Handle;

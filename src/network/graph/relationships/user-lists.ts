@@ -24,7 +24,7 @@ export interface RelatedUserRow {
  * `ownerColumn` identifies the list's owner, and `$4` is the viewer. Users who have a block with the viewer are omitted, and their follower
  * and following lists appear empty. The list of blocked users is visible only to its owner.
  */
-function listOf(name: UserList, table: string, ownerColumn: string, userColumn: string, timeColumn = 'null::bigint'): List {
+function defineUserList(name: UserList, table: string, ownerColumn: string, userColumn: string, timeColumn = 'null::bigint'): List {
   const other = `${table}.${userColumn}` as const;
   const defaultFilter = `and not ${isBlocked('$4::uuid', other)}`;
   const profileFilter = `${defaultFilter} and not ${isBlocked('$4::uuid', 'owner.id')}`;
@@ -39,13 +39,13 @@ function listOf(name: UserList, table: string, ownerColumn: string, userColumn: 
 }
 
 const lists: { readonly [Name in UserList]: List } = {
-  followers: listOf('followers', 'follows', 'followee', 'follower', 'followed_at'),
-  following: listOf('following', 'follows', 'follower', 'followee', 'followed_at'),
-  requests: listOf('requests', 'follow_requests', 'followee', 'follower', 'followed_at'),
-  likedBy: listOf('likedBy', 'likes', 'post_id', 'user_id', 'reacted_at'),
-  repostedBy: listOf('repostedBy', 'reposts', 'post_id', 'user_id', 'reacted_at'),
-  blocked: listOf('blocked', 'blocks', 'blocker', 'blocked'),
-  muted: listOf('muted', 'mutes', 'muter', 'muted'),
+  followers: defineUserList('followers', 'follows', 'followee', 'follower', 'followed_at'),
+  following: defineUserList('following', 'follows', 'follower', 'followee', 'followed_at'),
+  requests: defineUserList('requests', 'follow_requests', 'followee', 'follower', 'followed_at'),
+  likedBy: defineUserList('likedBy', 'likes', 'post_id', 'user_id', 'reacted_at'),
+  repostedBy: defineUserList('repostedBy', 'reposts', 'post_id', 'user_id', 'reacted_at'),
+  blocked: defineUserList('blocked', 'blocks', 'blocker', 'blocked'),
+  muted: defineUserList('muted', 'mutes', 'muter', 'muted'),
 };
 
 export const relatedRows: Rows<UserColumns & { readonly related_at: string | null }, RelatedUserRow> = {

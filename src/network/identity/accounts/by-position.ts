@@ -5,14 +5,17 @@ import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import type { UserRow } from '../../model/user-row.ts';
 
-// For APIs that identify users by the log position of their registration, as the Mastodon API does.
+// These lookups serve APIs that identify users by the log position of their registration, as the Mastodon API does.
 
 export async function getUserAt({ services, loaders }: Context, position: Position): Promise<UserRow | null> {
   const user = await findUserAt(services.database, position);
   return user ? loaders.users.load(user.id) : null;
 }
 
-/** For blocking, reporting and the like. A suspended or deleted account has an empty profile, and the use case decides whether it applies. */
+/**
+ * Also finds suspended and deleted accounts, with an empty profile, for actions such as blocking and reporting. The use case decides
+ * whether it accepts them.
+ */
 export async function getAnyUserAt({ services, loaders }: Context, position: Position): Promise<UserRow | null> {
   const user = await findUserAt(services.database, position);
   if (user === undefined) return null;

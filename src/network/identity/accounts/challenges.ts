@@ -26,11 +26,11 @@ export const challengesTable: StateTableSql = {
 
 /** Creates a store of single-use secrets. A secret is valid only for the `kind` that issued it. */
 export function createChallengeStore<Content extends object>(kind: string, ttlMs: number = limits.challengeMs) {
-  const keyOf = (secret: string) => hash('sha256', `${kind} ${secret}`, 'buffer');
+  const hashSecret = (secret: string) => hash('sha256', `${kind} ${secret}`, 'buffer');
   const readWith =
     (text: string) =>
     async ({ services }: GatewayContext, secret: string): Promise<Content | undefined> => {
-      const [row] = await services.database.query<{ content: string }>({ text, values: [keyOf(secret)] });
+      const [row] = await services.database.query<{ content: string }>({ text, values: [hashSecret(secret)] });
       return row && (JSON.parse(row.content) as Content);
     };
 
@@ -38,7 +38,7 @@ export function createChallengeStore<Content extends object>(kind: string, ttlMs
     /** Returns the secret. @throws RATE_LIMITED */
     async create(context: GatewayContext, content: Content): Promise<string> {
       const secret = newSecret(context);
-      const { client, max } = quotaOf(context, kind);
+      const { client, max } = selectQuota(context, kind);
       const clientHash = hash('sha256', client, 'buffer');
       const inserted = await context.services.database.query({
         text: `with swept as (delete from starling.challenges where key in (
@@ -46,7 +46,7 @@ export function createChallengeStore<Content extends object>(kind: string, ttlMs
           insert into starling.challenges select $1, $2, now() + interval '${ttlMs} milliseconds', $3
           where (select count(*) from starling.challenges where asker = $2 and expires_at > now()) < ${max}
           returning 1`,
-        values: [keyOf(secret), clientHash, JSON.stringify(content)],
+        values: [hashSecret(secret), clientHash, JSON.stringify(content)],
       });
       if (inserted.length === 0) throw apiError('RATE_LIMITED', undefined, { retryAfterMs: limits.challengeMs });
       return secret;
@@ -60,7 +60,7 @@ export function createChallengeStore<Content extends object>(kind: string, ttlMs
 const countByOperation = new WeakMap<GatewayContext, number>();
 
 /** Logged-in users have their own quota, which others at the same IP address cannot exhaust. @throws RATE_LIMITED */
-function quotaOf(context: GatewayContext, kind: string): { readonly client: string; readonly max: number } {
+function selectQuota(context: GatewayContext, kind: string): { readonly client: string; readonly max: number } {
   if (context.viewerId !== null) return { client: context.viewerId, max: limits.challengesPerUserMax };
   const count = (countByOperation.get(context) ?? 0) + 1;
   countByOperation.set(context, count);

@@ -4,7 +4,7 @@ import type { Attempt } from '../../../gateway/attempts/attempt-limits.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { parseHandleInput } from '../../model/lookups.ts';
-import { findOwners } from '../email/queries.ts';
+import { findByAddress } from '../email/queries.ts';
 import { findCredentials } from './queries.ts';
 import type { Credentials } from './queries.ts';
 
@@ -43,7 +43,7 @@ export function checkPasswordByEmail(
 ): Promise<Credentials | null> {
   return withLoginLimit(services, [attemptNameOf(email), clientInfo.address], async () => {
     await ready();
-    const owners = await findOwners(services.database, email);
+    const owners = await findByAddress(services.database, email);
     return verifyCredentials(owners.length === 1 ? owners[0]!.handle : unknownHandle, password, services);
   });
 }

@@ -49,9 +49,13 @@ export type SuspendAccount = { readonly type: 'SuspendAccount' } & Required<Oper
 export type RestoreAccount = { readonly type: 'RestoreAccount' } & Required<OperatorFlag>;
 
 const rejections = ['handle-taken', 'account-suspended'] as const;
-type Entry<Command extends { readonly type: string }> = CommandDefinition<Command, AccountState, (typeof rejections)[number]>;
+type AccountCommandDefinition<Command extends { readonly type: string }> = CommandDefinition<
+  Command,
+  AccountState,
+  (typeof rejections)[number]
+>;
 
-const registerUser: Entry<RegisterUser> = {
+const registerUser: AccountCommandDefinition<RegisterUser> = {
   type: 'RegisterUser',
   rateLimit: 'unlimited',
   format: 3,
@@ -76,7 +80,7 @@ const registerUser: Entry<RegisterUser> = {
   },
 };
 
-const updateProfile: Entry<UpdateProfile> = {
+const updateProfile: AccountCommandDefinition<UpdateProfile> = {
   type: 'UpdateProfile',
   rateLimit: 'profile',
   format: 4,
@@ -95,7 +99,7 @@ const updateProfile: Entry<UpdateProfile> = {
       : accept({ type: 'ProfileChanged', ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) }),
 };
 
-const changeProfileImages: Entry<ChangeFaces> = {
+const changeProfileImages: AccountCommandDefinition<ChangeFaces> = {
   type: 'ChangeFaces',
   rateLimit: 'profile',
   format: 6,
@@ -118,7 +122,7 @@ export const parseDigest = (text: string): string | undefined => (/^[\w-]{43}$/.
 export const parsePasswordHash = (text: string): string | undefined =>
   text.length <= passwordHashLengthMax ? storableText(text) : undefined;
 
-const changePassword: Entry<ChangePassword> = {
+const changePassword: AccountCommandDefinition<ChangePassword> = {
   type: 'ChangePassword',
   rateLimit: 'unlimited',
   format: 4,
@@ -135,7 +139,7 @@ const changePassword: Entry<ChangePassword> = {
     accept({ type: 'PasswordChanged', passwordHash, ...(keptSession !== undefined && { keptSession }), ...(byOperator && { byOperator }) }),
 };
 
-const endSessions: Entry<EndSessions> = {
+const endSessions: AccountCommandDefinition<EndSessions> = {
   type: 'EndSessions',
   rateLimit: 'unlimited',
   format: 5,
@@ -145,7 +149,7 @@ const endSessions: Entry<EndSessions> = {
   decide: () => accept({ type: 'SessionsEnded' }),
 };
 
-const deleteAccount: Entry<DeleteAccount> = {
+const deleteAccount: AccountCommandDefinition<DeleteAccount> = {
   type: 'DeleteAccount',
   rateLimit: 'unlimited',
   format: 5,
@@ -155,7 +159,7 @@ const deleteAccount: Entry<DeleteAccount> = {
   decide: ({ byOperator }) => accept({ type: 'AccountDeleted', ...(byOperator && { byOperator }) }),
 };
 
-const suspendAccount: Entry<SuspendAccount> = {
+const suspendAccount: AccountCommandDefinition<SuspendAccount> = {
   type: 'SuspendAccount',
   format: 5,
   parse: () => ({ type: 'SuspendAccount', byOperator: true }),
@@ -164,7 +168,7 @@ const suspendAccount: Entry<SuspendAccount> = {
   decide: (_, { standing }) => (standing === 'suspended' ? accept() : accept({ type: 'AccountSuspended' })),
 };
 
-const restoreAccount: Entry<RestoreAccount> = {
+const restoreAccount: AccountCommandDefinition<RestoreAccount> = {
   type: 'RestoreAccount',
   format: 5,
   parse: () => ({ type: 'RestoreAccount', byOperator: true }),

@@ -16,15 +16,18 @@ export interface Issuer {
   /** Null for the command line. */
   readonly id: UserId | null;
   readonly role: Role;
-  /** How often the issuer had been demoted or suspended before. Unlike a log position, this survives a copy to another log engine. */
+  /**
+   * How many times the issuer had been demoted or suspended before. Unlike a log position, this count stays valid when the log is copied to
+   * another kind of store.
+   */
   readonly term: number | null;
 }
 
-export const commandLine: Issuer = { id: null, role: 'OPERATOR', term: null };
+export const commandLineIssuer: Issuer = { id: null, role: 'OPERATOR', term: null };
 
 /** A logged-in caller must be a moderator or an operator. @throws UNAUTHENTICATED @throws FORBIDDEN */
 export async function authorizeIssuer(caller: Caller): Promise<Issuer> {
-  if (isCommandLine(caller)) return commandLine;
+  if (isCommandLine(caller)) return commandLineIssuer;
   const { services } = caller;
   const id = viewerOf(caller);
   const role = services.operators.named.includes(id) ? 'OPERATOR' : 'MODERATOR';
@@ -49,8 +52,8 @@ function termOf(user: string, role: string): string {
 }
 
 /**
- * A change of `--operators` leaves no event, so a starting gateway deletes what the change has revoked.
- * An empty list is more likely a forgotten flag: the operators' links and invitations are then rejected, but not deleted.
+ * A change of `--operators` records no event, so each gateway deletes the revoked links and invitations when it starts. An empty list is
+ * more likely a forgotten flag: the operators' links and invitations are then rejected, but not deleted.
  */
 export async function applyOperatorChanges({
   database,

@@ -23,7 +23,7 @@ export async function completeLogin(context: Context, credentials: Credentials, 
   const { services } = context;
   if (credentials.suspended) return { ...fail('account-suspended'), suspendedId: credentials.userId };
   const position: Position = (await services.readModel.position('network')) ?? startOfLog(services.logId);
-  return { ok: true, position, ...openSession(context, credentials.userId, credentials.sessionsFrom, undefined, authenticatedAt) };
+  return { ok: true, position, ...openSession(context, credentials.userId, credentials.sessionsValidFrom, undefined, authenticatedAt) };
 }
 
 /**

@@ -12,7 +12,7 @@ export interface Credentials {
   readonly userId: UserId;
   readonly passwordHash: string;
   /** Sessions created before this log position are revoked. */
-  readonly sessionsFrom: string;
+  readonly sessionsValidFrom: string;
   readonly suspended: boolean;
 }
 
@@ -50,7 +50,7 @@ export async function findCredentials(
     values: [handleOrId],
   });
   return found
-    ? { userId: found.id, passwordHash: found.password_hash, sessionsFrom: found.sessions_from, suspended: found.suspended }
+    ? { userId: found.id, passwordHash: found.password_hash, sessionsValidFrom: found.sessions_from, suspended: found.suspended }
     : null;
 }
 

@@ -26,7 +26,7 @@ export async function requireReauthentication(
   const { database, clock } = context.services;
   const fresh = await database.query({
     text: 'select from starling.sessions where token_hash = $1 and coalesce(proved_at, created_at) > $2',
-    values: [keyOfSession(context), clock.now() - limits.proofMs],
+    values: [sessionTokenHash(context), clock.now() - limits.proofMs],
   });
   return fresh.length > 0 ? undefined : fail('proof-needed');
 }
@@ -47,7 +47,7 @@ export async function setAuthenticatedAt(database: Queryable, sessionId: string,
   });
 }
 
-function keyOfSession(context: Context): Buffer {
+function sessionTokenHash(context: Context): Buffer {
   viewerOf(context);
   return Buffer.from(context.session!.sessionId, 'base64url');
 }

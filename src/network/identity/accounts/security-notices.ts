@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import { findAddress } from '../email/queries.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { countMail } from '../../instance/mail/rate-limits.ts';
+import { consumeMailQuota } from '../../instance/mail/rate-limits.ts';
 import type { MailContent } from '../../instance/mail/compose.ts';
 
 export type SecurityChange =
@@ -19,7 +19,7 @@ export async function sendSecurityNotice(services: NetworkServices, userId: User
   try {
     const owner = mail.enabled ? await findAddress(database, userId) : undefined;
     if (owner === undefined) return;
-    const { allowed } = await countMail(services, 'security notices of user', `${userId} ${owner.address} ${change.kind}`);
+    const { allowed } = await consumeMailQuota(services, 'security notices of user', `${userId} ${owner.address} ${change.kind}`);
     if (allowed) await mail.toUsers([userId], (t, site) => contentFor(change, t, site, owner.handle));
   } catch (error) {
     logger.warn({ err: error, kind: change.kind }, 'a security notice could not be queued');

@@ -16,7 +16,7 @@ export const users = readModelTable({
     handle: 'text collate "C" not null',
     name: 'text not null',
     bio: 'text not null',
-    // As JSON.
+    // `avatar` and `header` contain JSON.
     avatar: 'text',
     header: 'text',
     password_hash: 'text not null',
@@ -49,10 +49,17 @@ export const users = readModelTable({
       sessions_from: place,
       kept_session: keptSession,
     }),
-    SessionsEnded: (_, about) => withoutSessions(about),
-    AccountSuspended: (_, about) => withoutSessions(about),
+    SessionsEnded: (_, eventContext) => withSessionsRevoked(eventContext),
+    AccountSuspended: (_, eventContext) => withSessionsRevoked(eventContext),
     // The row remains, because handles are never reused.
-    AccountDeleted: (_, about) => ({ ...withoutSessions(about), name: '', bio: '', avatar: null, header: null, password_hash: '' }),
+    AccountDeleted: (_, eventContext) => ({
+      ...withSessionsRevoked(eventContext),
+      name: '',
+      bio: '',
+      avatar: null,
+      header: null,
+      password_hash: '',
+    }),
     ProfileChanged: ({ name, bio, avatar, header }, { user }) => ({
       id: user,
       ...(name !== undefined && { name }),
@@ -64,19 +71,19 @@ export const users = readModelTable({
   onAccountDeletion: 'by-feature',
 });
 
-function withoutSessions({ user, place }: EventContext) {
+function withSessionsRevoked({ user, place }: EventContext) {
   return { id: user, sessions_from: place, kept_session: null };
 }
 
 /** Selects the rows of the event's user, in tables keyed by `user_id`. */
-export const rowsOfUser = (_: unknown, { user }: EventContext) => ({ user_id: user });
+export const matchEventUser = (_: unknown, { user }: EventContext) => ({ user_id: user });
 
 export const recoveryCodes = readModelTable({
   name: 'recovery_codes',
   columns: { user_id: 'uuid not null', place: 'bigint not null', made_at: 'bigint not null', code_hash: 'text not null' },
   key: ['user_id'],
   addedBy: { RecoveryCodeMade: ({ codeHash }, { user, time }) => ({ user_id: user, made_at: time, code_hash: codeHash }) },
-  removedBy: { RecoveryCodeMade: rowsOfUser, RecoveryCodeUsed: rowsOfUser },
+  removedBy: { RecoveryCodeMade: matchEventUser, RecoveryCodeUsed: matchEventUser },
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 

@@ -5,7 +5,7 @@ import type { Database } from '../../../projections/postgres/database.ts';
 import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { countMail } from '../../instance/mail/rate-limits.ts';
+import { consumeMailQuota } from '../../instance/mail/rate-limits.ts';
 import { enqueue } from '../../instance/mail/queue.ts';
 import { compose } from '../../instance/mail/compose.ts';
 import type { MailTemplate } from '../../instance/mail/compose.ts';
@@ -18,14 +18,14 @@ import { findAddress, lockAddress, setEstablished, storeAddress } from './querie
 // undo link.
 
 /** Sends a confirmation link, replacing any earlier one. @throws RATE_LIMITED */
-export async function proposeAddress(
+export async function sendConfirmationLink(
   services: NetworkServices,
   { id: userId, handle }: { readonly id: UserId; readonly handle: string },
   recipient: Recipient,
 ): Promise<void> {
   if (!services.mail.enabled) return;
-  enforceAttemptLimit(await countMail(services, 'confirmations of user', userId));
-  enforceAttemptLimit(await countMail(services, 'confirmations to address', mailboxOf(recipient.address)));
+  enforceAttemptLimit(await consumeMailQuota(services, 'confirmations of user', userId));
+  enforceAttemptLimit(await consumeMailQuota(services, 'confirmations to address', mailboxOf(recipient.address)));
   await waitForLogTail(services);
   await services.mail.transaction(async (db, send) => {
     await lockAddress(db, userId);
@@ -42,7 +42,7 @@ export async function proposeAddress(
 }
 
 /** Records a new account's address as unconfirmed when the email could not be sent, so that the user can request it again. */
-export async function keepUnconfirmed(services: NetworkServices, userId: UserId, recipient: Recipient): Promise<void> {
+export async function storeUnconfirmed(services: NetworkServices, userId: UserId, recipient: Recipient): Promise<void> {
   await waitForLogTail(services);
   if ((await findOpenLinks(services, userId, 'confirm')).length > 0) return;
   await createLink(services.database, services.random, { purpose: 'confirm', userId, recipient, ttlMs: limits.confirmLinkMs });
@@ -80,7 +80,10 @@ export async function replaceAddress(
   });
 }
 
-/** For an operator's reset. The current address may be an intruder's too, so the owner gets a day to replace it without an undo link. */
+/**
+ * Called when an operator resets a password. The current address may also be an intruder's, so the owner gets a day in which replacing it
+ * sends no undo link.
+ */
 export function revokeUndoLinks(database: Database, userId: UserId): Promise<void> {
   return database.transaction({}, async (db) => {
     await lockAddress(db, userId);

@@ -6,12 +6,12 @@ import type { Random } from '../../../platform/random.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Recipient } from '../../instance/mail/recipient.ts';
-import { inMs } from '../../instance/mail/tables.ts';
+import { msFromNow } from '../../instance/mail/tables.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import { hasValidIssuer } from '../accounts/issuers.ts';
 import type { Issuer } from '../accounts/issuers.ts';
 
-/** Also the path of the page that the link opens. */
+/** The purpose of a link is also the path of the page that it opens. */
 export type Purpose = 'reset' | 'confirm' | 'undo';
 
 /** A single-use token for one purpose and one account. Only its hash is stored. */
@@ -65,11 +65,11 @@ export async function createLink(
   const [created] = await db.query<{ expiresAt: number }>({
     text: `insert into starling.links
         (token_hash, purpose, user_id, place, address, language, expires_at, issuer_id, issuer_role, issuer_term, ends_on_promotion)
-      select $1, $2, id, coalesce($7::bigint, sessions_from), $4, $5, ${inMs('$6')}, $8, $9, $10, $11
+      select $1, $2, id, coalesce($7::bigint, sessions_from), $4, $5, ${msFromNow('$6')}, $8, $9, $10, $11
       from ${live}.users where id = $3 and not ${isInactive('users.id')}
       returning ${expiresAt}`,
     values: [
-      hashOf(token),
+      hashToken(token),
       purpose,
       userId,
       recipient?.address ?? null,
@@ -100,7 +100,7 @@ const validLinks = `select token_hash as hash, number, purpose, links.place, use
   where expires_at > now() and not ${isInactive('users.id')} and ${hasValidIssuer('links', '$1')} and not ${wasPromotedSince}`;
 
 export async function findLink({ database, operators }: Ports, token: string): Promise<Link | undefined> {
-  return (await database.query<Link>({ text: `${validLinks} and token_hash = $2`, values: [operators.named, hashOf(token)] }))[0];
+  return (await database.query<Link>({ text: `${validLinks} and token_hash = $2`, values: [operators.named, hashToken(token)] }))[0];
 }
 
 /** Returns the user's links that can still be used, oldest first. */
@@ -125,4 +125,4 @@ export async function deleteLinks(db: Queryable, userId: UserId, purposes: reado
   });
 }
 
-const hashOf = (token: string): string => createHash('sha256').update(token).digest('base64url');
+const hashToken = (token: string): string => createHash('sha256').update(token).digest('base64url');

@@ -18,13 +18,14 @@ export interface OwnedAddress extends Recipient {
 /** Many accounts can share one address. For example, a school class may use its teacher's. */
 const ownersMax = 100;
 
-const owned = `select user_id as "userId", handle, address, language, refused,
+/** An address whose `trusted_since` is null is established, whatever its age. */
+const selectAddressesSql = `select user_id as "userId", handle, address, language, refused,
     coalesce(trusted_since <= now() - interval '${limits.undoAddressAgeMs} milliseconds', true) as "isEstablished"
   from starling.addresses join ${live}.users on id = user_id
   where not exists (select from ${live}.absences where absences.user_id = id and state <> 'suspended')`;
 
 export function findAddresses(db: Queryable, users: readonly UserId[]): Promise<OwnedAddress[]> {
-  return db.query({ text: `${owned} and user_id = any($1::uuid[])`, values: [users] });
+  return db.query({ text: `${selectAddressesSql} and user_id = any($1::uuid[])`, values: [users] });
 }
 
 export async function findAddress(db: Queryable, userId: UserId): Promise<OwnedAddress | undefined> {
@@ -32,8 +33,8 @@ export async function findAddress(db: Queryable, userId: UserId): Promise<OwnedA
 }
 
 /** Matches case-insensitively. */
-export function findOwners(db: Queryable, address: string): Promise<OwnedAddress[]> {
-  return db.query({ text: `${owned} and lower(address) = lower($1) order by handle limit ${ownersMax}`, values: [address] });
+export function findByAddress(db: Queryable, address: string): Promise<OwnedAddress[]> {
+  return db.query({ text: `${selectAddressesSql} and lower(address) = lower($1) order by handle limit ${ownersMax}`, values: [address] });
 }
 
 /** Blocks other changes to the user's address, and new links for it, until the transaction ends. */

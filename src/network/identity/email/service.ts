@@ -1,7 +1,7 @@
 import { networkOf } from '../../../gateway/attempts/client-network.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
-import { countMail } from '../../instance/mail/rate-limits.ts';
+import { consumeMailQuota } from '../../instance/mail/rate-limits.ts';
 import { nearestLanguage, parseRecipient } from '../../instance/mail/recipient.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForLogTail, waitForPosition } from '../../model/read-your-writes.ts';
@@ -12,7 +12,7 @@ import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import { requireReauthentication } from '../accounts/reauthentication.ts';
 import { findLoginMethodsUpTo } from '../accounts/queries.ts';
 import { noPassword } from '../accounts/login-methods.ts';
-import { proposeAddress, replaceAddress, restoreAddress } from './confirm.ts';
+import { sendConfirmationLink, replaceAddress, restoreAddress } from './confirm.ts';
 import { deleteLinks, findLink, findOpenLinks } from './links.ts';
 import type { Link } from './links.ts';
 import { findAddress, storeLanguage } from './queries.ts';
@@ -50,8 +50,8 @@ export async function changeEmail(context: Context, input: ChangeEmailInput): Pr
   if (!services.mail.enabled) return fail('no-mail');
   const failure = await requireReauthentication(context, input.password);
   if (failure) return failure;
-  enforceAttemptLimit(await countMail(services, 'requests of client', networkOf(clientInfo.address)));
-  await proposeAddress(services, viewer, recipient);
+  enforceAttemptLimit(await consumeMailQuota(services, 'requests of client', networkOf(clientInfo.address)));
+  await sendConfirmationLink(services, viewer, recipient);
   return done;
 }
 

@@ -15,7 +15,7 @@ export interface App {
   readonly scopes: readonly string[];
 }
 
-const hashOf = (secret: string) => hash('sha256', secret, 'buffer');
+const hashSecret = (secret: string) => hash('sha256', secret, 'buffer');
 
 /** @throws RATE_LIMITED */
 export async function registerApp(context: GatewayContext, app: Omit<App, 'id'>): Promise<App & { readonly secret: string }> {
@@ -25,7 +25,7 @@ export async function registerApp(context: GatewayContext, app: Omit<App, 'id'>)
   const secret = newSecret(context);
   await database.query({
     text: 'insert into starling.apps values ($1, $2, $3, $4, $5, $6, now())',
-    values: [id, hashOf(secret), app.name, app.website, JSON.stringify(app.redirectUris), JSON.stringify(app.scopes)],
+    values: [id, hashSecret(secret), app.name, app.website, JSON.stringify(app.redirectUris), JSON.stringify(app.scopes)],
   });
   return { ...app, id, secret };
 }
@@ -37,7 +37,7 @@ export async function findApp({ services }: GatewayContext, id: string, secret?:
     text: `with used as (${recordUse('apps', 'id = $1')})
       select id, name, website, redirect_uris as "redirectUris", scopes from starling.apps
       where id = $1 and ($2::bytea is null or secret_hash = $2)`,
-    values: [id, secret === undefined ? null : hashOf(secret)],
+    values: [id, secret === undefined ? null : hashSecret(secret)],
   });
   return app;
 }
@@ -49,7 +49,7 @@ export async function createAppToken(context: GatewayContext, { id, scopes }: Ap
   const token = `sc_${newSecret(context)}`;
   await database.query({
     text: 'insert into starling.app_tokens values ($1, $2, $3)',
-    values: [hashOf(token), id, JSON.stringify(scopes)],
+    values: [hashSecret(token), id, JSON.stringify(scopes)],
   });
   return token;
 }
@@ -59,11 +59,11 @@ export async function findAppToken({ services }: GatewayContext, token: string):
     text: `with token as (${recordUse('app_tokens', 'token_hash = $1')} returning app_id),
         app as (${recordUse('apps', 'id in (select app_id from token)')})
       select id, name, app_tokens.scopes from starling.app_tokens join starling.apps on id = app_id where token_hash = $1`,
-    values: [hashOf(token)],
+    values: [hashSecret(token)],
   });
   return grant;
 }
 
 export async function revokeAppToken({ services }: GatewayContext, token: string): Promise<void> {
-  await services.database.query({ text: 'delete from starling.app_tokens where token_hash = $1', values: [hashOf(token)] });
+  await services.database.query({ text: 'delete from starling.app_tokens where token_hash = $1', values: [hashSecret(token)] });
 }

@@ -12,7 +12,7 @@ import type { AppRequest } from './request.ts';
 
 const codes = createChallengeStore<Omit<AppRequest, 'state'> & { userId: UserId; sessionId: string }>('OAuth', limits.appCodeMs);
 
-export interface Granted {
+export interface IssuedToken {
   readonly token: string;
   readonly scopes: readonly string[];
 }
@@ -32,9 +32,9 @@ export async function createCode(context: Context, { app, redirectUri, challenge
 }
 
 /** Exchanges a code for a token. Repeating the exchange revokes that token. */
-export async function redeemCode(context: Context, claim: Claim): Promise<Granted | undefined> {
+export async function redeemCode(context: Context, claim: Claim): Promise<IssuedToken | undefined> {
   const { database, sessions } = context.services;
-  // This can fail with a request to retry, so it comes before anything is recorded.
+  // Waiting can fail with a retryable error, so it comes before anything is recorded.
   await waitForLogTail(context.services);
   // The key covers the whole claim, so that someone who has only seen the code cannot log the user out.
   const key = hash('sha256', JSON.stringify([claim.code, claim.appId, claim.redirectUri, claim.verifier]), 'buffer');
@@ -50,17 +50,17 @@ export async function redeemCode(context: Context, claim: Claim): Promise<Grante
 }
 
 /** Consumes the code even if the rest of the claim is invalid. */
-async function grant(context: Context, { code, appId, redirectUri, verifier }: Claim): Promise<Granted | undefined> {
+async function grant(context: Context, { code, appId, redirectUri, verifier }: Claim): Promise<IssuedToken | undefined> {
   const { services } = context;
   const authorization = await codes.consume(context, code);
   if (authorization?.app.id !== appId || authorization.redirectUri !== redirectUri) return undefined;
   // A verifier without a challenge indicates a PKCE downgrade attack (RFC 9700, 4.8).
   if (authorization.challenge !== (verifier === undefined ? null : hash('sha256', verifier, 'base64url'))) return undefined;
   // The order of these reads matters. A concurrent revocation either has already ended the authorizing session, or comes after
-  // `sessionsFrom` and so ends the new one.
+  // `sessionsValidFrom` and so ends the new one.
   const credentials = await findCredentials(services.database, authorization.userId, 'id');
   const sessions = await services.sessions.list(authorization.userId);
   if (credentials === null || !sessions.some(({ sessionId }) => sessionId === authorization.sessionId)) return undefined;
-  const { token } = await openSession(context, authorization.userId, credentials.sessionsFrom, authorization.app).session;
+  const { token } = await openSession(context, authorization.userId, credentials.sessionsValidFrom, authorization.app).session;
   return { token: token!, scopes: authorization.app.scopes };
 }

@@ -43,7 +43,7 @@ function matchesRedirectUri(registered: string, requested: string): boolean {
 }
 
 /** Builds the redirect URL for the authorization response. The URI is not normalized, because apps compare it as a string. */
-export function redirectUrlOf({ redirectUri, state }: AppRequest, parameter: `code=${string}` | `error=${string}`): string | null {
+export function buildRedirectUrl({ redirectUri, state }: AppRequest, parameter: `code=${string}` | `error=${string}`): string | null {
   if (redirectUri === outOfBand) return null;
   return `${redirectUri}${redirectUri.includes('?') ? '&' : '?'}${parameter}${state === null ? '' : `&state=${encodeURIComponent(state)}`}`;
 }

@@ -1,6 +1,6 @@
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { redirectUrlOf, parseRequest } from './request.ts';
+import { buildRedirectUrl, parseRequest } from './request.ts';
 import type { AppRequest } from './request.ts';
 import { allowApp } from './service.ts';
 
@@ -20,6 +20,6 @@ export const resolvers = {
   },
 
   AppRequest: {
-    refusalUrl: (request) => redirectUrlOf(request, 'error=access_denied'),
+    refusalUrl: (request) => buildRedirectUrl(request, 'error=access_denied'),
   },
 } satisfies Resolvers;

@@ -10,7 +10,7 @@ import { revokeAppToken, findApp, findAppToken } from './apps.ts';
 import type { App } from './apps.ts';
 import { createCode } from './codes.ts';
 import { makeAppPermanent } from './idle-apps.ts';
-import { redirectUrlOf, parseRequest } from './request.ts';
+import { buildRedirectUrl, parseRequest } from './request.ts';
 
 /** Authorizes an app. `query` is the query string of its authorization request. */
 export async function allowApp(
@@ -23,7 +23,7 @@ export async function allowApp(
   const request = await parseRequest(context, input.query);
   const code = await createCode(context, request);
   await sendSecurityNotice(context.services, context.session!.userId, { kind: 'app-authorized', app: request.app.name });
-  return { ok: true, code, url: redirectUrlOf(request, `code=${code}`) };
+  return { ok: true, code, url: buildRedirectUrl(request, `code=${code}`) };
 }
 
 /** Signs a user up through an app, which gets the session. */
@@ -43,7 +43,7 @@ export async function revokeToken(context: Context, app: App, token: string): Pr
 }
 
 /** Accepts both a user's token and the app's own. */
-export async function getAppOfToken(context: Context, token: string): Promise<App | undefined> {
+export async function getAppByToken(context: Context, token: string): Promise<App | undefined> {
   const grant = (await context.services.sessions.find(token))?.app ?? (await findAppToken(context, token));
   return grant ? findApp(context, grant.id) : undefined;
 }

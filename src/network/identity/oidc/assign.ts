@@ -1,11 +1,11 @@
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
-import { fail, resultOf } from '../../model/result.ts';
+import { fail, toResult } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
 import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import { noPassword } from '../accounts/login-methods.ts';
-import { findApplicationState, removeApplicationsOf } from '../registration/applications.ts';
+import { findApplicationState, removeApplicationsByIdentity } from '../registration/applications.ts';
 import { signUp } from '../registration/sign-up.ts';
 import type { SignUpResult, SignUpRequest } from '../registration/sign-up.ts';
 import { withIdentity } from './ownership.ts';
@@ -30,7 +30,7 @@ export function signUpWithIdentity(
       command: async () => ({ type: 'RegisterUser', handle, name, passwordHash: noPassword, identity }),
       ownsApplication: async ({ command }) => command.identity === identity,
     });
-    if (state !== undefined && result.ok) await removeApplicationsOf(services, identity);
+    if (state !== undefined && result.ok) await removeApplicationsByIdentity(services, identity);
     return result;
   });
 }
@@ -44,8 +44,8 @@ export function linkIdentity(context: Context, identity: string): Promise<Result
     const result = await sendCommand(context, { type: 'LinkIdentity', identity }, null);
     if (result.accepted) {
       await sendSecurityNotice(services, viewerId, { kind: 'provider-linked' });
-      await removeApplicationsOf(services, identity);
+      await removeApplicationsByIdentity(services, identity);
     }
-    return resultOf(result, 'answer');
+    return toResult(result, 'answer');
   });
 }

@@ -29,7 +29,7 @@ type Purpose = 'login' | 'link' | 'proof';
 const redirectUriLengthMax = 500;
 
 export async function beginFlow(purpose: Purpose, input: BeginInput, context: Context): Promise<BeginResult> {
-  const flows = flowsOf(purpose, context);
+  const flows = createFlowStore(purpose, context);
   const { provider } = context.services;
   if (provider === undefined) return fail('no-provider');
   const site = context.clientInfo.publicUrl;
@@ -50,14 +50,14 @@ export async function finishFlow(
   context: Context,
 ): Promise<Failure | (ProviderUser & { readonly owner: UserId | undefined })> {
   // Consume the ticket first, because a provider that receives a code twice revokes the tokens that it issued for it.
-  const flow = await flowsOf(purpose, context).consume(context, input.ticket);
+  const flow = await createFlowStore(purpose, context).consume(context, input.ticket);
   if (flow === undefined) return fail('login-expired');
   const providerUser = await context.services.provider?.authenticate(flow, input.answer);
   return providerUser ? { ...providerUser, owner: await currentOwner(context.services, providerUser.identity) } : fail('provider-refused');
 }
 
 /** Linking and reauthentication flows are bound to the session that started them. @throws UNAUTHENTICATED */
-function flowsOf(purpose: Purpose, context: Context) {
+function createFlowStore(purpose: Purpose, context: Context) {
   return createChallengeStore<Flow>(
     purpose === 'login' ? 'provider' : `provider-${purpose}-${viewerOf(context)}-${context.session!.sessionId}`,
   );

@@ -11,7 +11,7 @@ interface Failure extends Error {
 
 const detailLengthMax = 300;
 
-/** True if the user can do nothing about it: there is no connection, the response is invalid, or the client secret is wrong. */
+/** True if the user cannot fix the failure: there is no connection, the response is invalid, or the client secret is wrong. */
 export function isOutage(failure: unknown): boolean {
   const { code = '', status, error } = failure as Failure;
   if (status !== undefined) return status === 401 || status >= 500 || error === 'invalid_client' || error === 'unauthorized_client';
@@ -19,19 +19,19 @@ export function isOutage(failure: unknown): boolean {
 }
 
 /** One line for the operator, including the provider's own explanation. */
-export async function reasonOf(failure: unknown): Promise<string> {
-  return [(failure as Failure).message, ...(await detailsOf(failure as Failure))]
+export async function describeFailure(failure: unknown): Promise<string> {
+  return [(failure as Failure).message, ...(await readDetails(failure as Failure))]
     .filter((part): part is string => typeof part === 'string' && part !== '')
     .map((part) => part.slice(0, detailLengthMax).replaceAll(/[\p{C}\s]+/gu, ' '))
     .join(': ');
 }
 
-async function detailsOf(failure: Failure): Promise<unknown[]> {
+async function readDetails(failure: Failure): Promise<unknown[]> {
   const { cause } = failure;
   if (cause instanceof Error) return [cause.message];
-  if (cause instanceof Response) return [`HTTP ${cause.status}`, ...oauthErrorIn(await bodyOf(cause))];
+  if (cause instanceof Response) return [`HTTP ${cause.status}`, ...oauthErrorIn(await readBody(cause))];
   // With a WWW-Authenticate header, the library reports its challenges and leaves the body unread.
-  if (Array.isArray(cause)) return oauthErrorIn((await bodyOf(failure.response)) ?? (cause as { parameters: unknown }[])[0]?.parameters);
+  if (Array.isArray(cause)) return oauthErrorIn((await readBody(failure.response)) ?? (cause as { parameters: unknown }[])[0]?.parameters);
   if (isRecord(cause) && cause['attribute'] === 'issuer' && isRecord(cause['body']))
     return [`STARLING_OIDC has ${JSON.stringify(cause['expected'])}, but the provider reports ${JSON.stringify(cause['body']['issuer'])}`];
   return oauthErrorIn(failure);
@@ -41,6 +41,6 @@ function oauthErrorIn(body: unknown): unknown[] {
   return isRecord(body) ? [body['error'], body['error_description']] : [];
 }
 
-async function bodyOf(response: Response | undefined): Promise<unknown> {
+async function readBody(response: Response | undefined): Promise<unknown> {
   return response?.json().catch(() => undefined);
 }

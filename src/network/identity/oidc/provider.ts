@@ -5,7 +5,7 @@ import type { Logger } from '../../../platform/logger.ts';
 import type { ProviderAddress } from '../../../config/addresses/provider-address.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { DependencyHealth, HealthReporter } from '../../instance/health/health.ts';
-import { isOutage, reasonOf } from './provider-failures.ts';
+import { isOutage, describeFailure } from './provider-failures.ts';
 
 /** The values that bind the provider's response to one authorization request. */
 export interface Flow {
@@ -36,17 +36,17 @@ const timeoutSeconds = 8;
  * front ends.
  */
 export function createProvider(address: ProviderAddress, origins: readonly string[], logger: Logger, health: DependencyHealth) {
-  // They recover separately: discovery still succeeds when the client secret has expired.
+  // The two steps have separate health reports, because discovery still succeeds when the client secret has expired.
   const discovery = health.of('identity-provider', 'discovery');
   const tokenExchange = health.of('identity-provider', 'token exchange');
   let discovered: Promise<Configuration> | undefined;
 
   async function reportOutage(step: HealthReporter, cause: unknown): Promise<never> {
     discovered = undefined;
-    const reason = await reasonOf(cause);
+    const reason = await describeFailure(cause);
     step.failed(reason);
-    logger.warn({ error: reason }, ' identity provider unavailable; check that it is running and that STARLING_OIDC is correct');
-    throw apiError('OVERLOADED', serverMessage( 'error.providerUnavailable'), {
+    logger.warn({ error: reason }, 'identity provider unavailable; check that it is running and that STARLING_OIDC is correct');
+    throw apiError('OVERLOADED', serverMessage('error.providerUnavailable'), {
       retryAfterMs: 5_000,
     });
   }
@@ -89,11 +89,11 @@ export function createProvider(address: ProviderAddress, origins: readonly strin
       const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier, ...(maxAge !== undefined && { maxAge }) };
       const tokens = await client.authorizationCodeGrant(configuration, url, checks).catch(async (cause: unknown) => {
         if (isOutage(cause)) await reportOutage(tokenExchange, cause);
-        logger.info({ error: await reasonOf(cause) }, 'identity provider login failed');
+        logger.info({ error: await describeFailure(cause) }, 'identity provider login failed');
       });
       const claims = tokens?.claims();
       if (!tokens || !claims) return undefined;
-      // Another gateway may have reported a failure of discovery, and may not be asked again.
+      // Clear any discovery failure too. Another gateway may have reported one, and may never handle another login.
       discovery.succeeded();
       tokenExchange.succeeded();
       return {

@@ -1,5 +1,5 @@
 import { readModelTable } from '../../model/table.ts';
-import { rowsOfUser } from '../accounts/table.ts';
+import { matchEventUser } from '../accounts/table.ts';
 
 /** Links users to their identities at the identity provider. */
 export const identities = readModelTable({
@@ -8,6 +8,6 @@ export const identities = readModelTable({
   key: ['user_id'],
   indexes: { identities_by_identity: '(identity)' },
   addedBy: { IdentityLinked: ({ identity }, { user }) => ({ user_id: user, identity }) },
-  removedBy: { IdentityLinked: rowsOfUser, IdentityUnlinked: rowsOfUser },
+  removedBy: { IdentityLinked: matchEventUser, IdentityUnlinked: matchEventUser },
   onAccountDeletion: { deleteBy: ['user_id'] },
 });

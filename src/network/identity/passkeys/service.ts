@@ -6,7 +6,7 @@ import { deviceOf } from '../../../gateway/sessions/device.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../model/result.ts';
+import { fail, toResult } from '../../model/result.ts';
 import type { Failure, Result } from '../../model/result.ts';
 import { createChallengeStore } from '../accounts/challenges.ts';
 import { parseDigest } from '../accounts/commands.ts';
@@ -70,7 +70,7 @@ export async function registerPasskey(context: Context, input: CredentialInput):
   if (command === undefined) return wrongPasskey;
   const result = await sendCommand(context, command, null);
   if (result.accepted) await sendSecurityNotice(context.services, viewerOf(context), { kind: 'passkey-added' });
-  return resultOf(result, 'credential');
+  return toResult(result, 'credential');
 }
 
 export async function removePasskey(context: Context, input: { readonly id: string }): Promise<Result> {
@@ -82,7 +82,7 @@ export async function removePasskey(context: Context, input: { readonly id: stri
   await unlinkDuplicateIdentity(context);
   const result = await sendCommand(context, { type: 'RemovePasskey', keyId }, null);
   if (result.accepted) await sendSecurityNotice(context.services, viewerOf(context), { kind: 'method-removed' });
-  return resultOf(result, 'id');
+  return toResult(result, 'id');
 }
 
 export function beginPasskeyLogin(context: Context): Promise<OptionsResult> {

@@ -31,7 +31,7 @@ export function creationOptions(
     rp: { id: domainOf(site), name: domainOf(site) },
     user: { id: Buffer.from(user.id).toString('base64url'), name: user.handle, displayName: user.name },
     pubKeyCredParams: algorithms.map((alg) => ({ type: 'public-key', alg })),
-    excludeCredentials: existing.map(descriptorOf),
+    excludeCredentials: existing.map(toDescriptor),
     authenticatorSelection: { residentKey: 'required', requireResidentKey: true, userVerification: 'required' },
     attestation: 'none',
     timeout: limits.challengeMs,
@@ -40,7 +40,7 @@ export function creationOptions(
 
 /** If `allowed` is empty, the browser offers all of its passkeys for the site. */
 export function requestOptions(site: string, challenge: string, allowed: readonly Passkey[]): string {
-  const allowCredentials = allowed.map(descriptorOf);
+  const allowCredentials = allowed.map(toDescriptor);
   return JSON.stringify({ challenge, rpId: domainOf(site), allowCredentials, userVerification: 'required', timeout: limits.challengeMs });
 }
 
@@ -48,8 +48,8 @@ export function requestOptions(site: string, challenge: string, allowed: readonl
 export function parseCredential(text: string): ParsedCredential {
   try {
     const response = JSON.parse(text) as ParsedCredential['response'];
-    const { challenge } = JSON.parse(decoded(response.response.clientDataJSON)) as { challenge: unknown };
-    if (typeof challenge === 'string') return { response, challenge, userId: parseUserId(decoded(response.response.userHandle ?? '')) };
+    const { challenge } = JSON.parse(decodeText(response.response.clientDataJSON)) as { challenge: unknown };
+    if (typeof challenge === 'string') return { response, challenge, userId: parseUserId(decodeText(response.response.userHandle ?? '')) };
   } catch {
     // All malformed input gets the same error.
   }
@@ -63,9 +63,12 @@ export async function verifyCreation(site: string, parsed: ParsedCredential): Pr
   try {
     // Reject attestation certificates, which we did not request. To verify them, the library would fetch revocation lists from
     // client-supplied URLs.
-    const attestation = decodeAttestationObject(bytesOf(parsed.response.response.attestationObject));
+    const attestation = decodeAttestationObject(decodeBytes(parsed.response.response.attestationObject));
     if (!['none', 'packed'].includes(attestation.get('fmt')) || attestation.get('attStmt').get('x5c')) return undefined;
-    const { registrationInfo } = await verifyRegistrationResponse({ ...expected(site, parsed), supportedAlgorithmIDs: algorithms });
+    const { registrationInfo } = await verifyRegistrationResponse({
+      ...verificationOptions(site, parsed),
+      supportedAlgorithmIDs: algorithms,
+    });
     if (registrationInfo === undefined) return undefined;
     const { id, publicKey } = registrationInfo.credential;
     return {
@@ -85,23 +88,23 @@ export async function hasValidSignature(site: string, parsed: ParsedCredential, 
   if (key === undefined) return false;
   const { verifyAuthenticationResponse } = await import('@simplewebauthn/server');
   // Signature counters are not stored, because those of synced passkeys can decrease.
-  const credential = { id: key.credentialId, publicKey: bytesOf(key.publicKey), counter: 0 };
-  return verifyAuthenticationResponse({ ...expected(site, parsed), credential }).then(
+  const credential = { id: key.credentialId, publicKey: decodeBytes(key.publicKey), counter: 0 };
+  return verifyAuthenticationResponse({ ...verificationOptions(site, parsed), credential }).then(
     ({ verified }) => verified,
     () => false,
   );
 }
 
-function expected(site: string, { response, challenge }: ParsedCredential) {
+function verificationOptions(site: string, { response, challenge }: ParsedCredential) {
   const { origin, host } = new URL(site);
   // Also accept HTTPS: without a configured public URL, we cannot tell whether a proxy terminates TLS.
   return { response, expectedChallenge: challenge, expectedOrigin: [origin, `https://${host}`], expectedRPID: domainOf(site) };
 }
 
-const descriptorOf = ({ credentialId }: Passkey) => ({ type: 'public-key', id: credentialId });
-const decoded = (text: unknown) => Buffer.from(bytesOf(text)).toString();
+const toDescriptor = ({ credentialId }: Passkey) => ({ type: 'public-key', id: credentialId });
+const decodeText = (text: unknown) => Buffer.from(decodeBytes(text)).toString();
 
-function bytesOf(text: unknown) {
+function decodeBytes(text: unknown) {
   // `Buffer.from` would also accept an object with an arbitrarily large `length`.
   if (typeof text !== 'string') throw new TypeError('expected a base64url string');
   return new Uint8Array(Buffer.from(text, 'base64url'));

@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import { findAddress, lockAddress } from '../email/queries.ts';
 import type { OwnedAddress } from '../email/queries.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { countMail } from '../../instance/mail/rate-limits.ts';
+import { consumeMailQuota } from '../../instance/mail/rate-limits.ts';
 import { createLink } from '../email/links.ts';
 
 /**
@@ -12,21 +12,21 @@ import { createLink } from '../email/links.ts';
 export async function mailResetLinks(services: NetworkServices, owners: readonly OwnedAddress[]): Promise<void> {
   const byMailbox = new Map<string, OwnedAddress[]>();
   for (const owner of owners) {
-    const { allowed } = await countMail(services, 'resets of user', owner.userId);
+    const { allowed } = await consumeMailQuota(services, 'resets of user', owner.userId);
     if (allowed) byMailbox.set(owner.address, [...(byMailbox.get(owner.address) ?? []), owner]);
   }
-  for (const sharing of byMailbox.values()) await mailTo(services, sharing);
+  for (const mailboxOwners of byMailbox.values()) await mailTo(services, mailboxOwners);
 }
 
 function mailTo({ mail, random }: NetworkServices, owners: readonly OwnedAddress[]): Promise<void> {
   const ttlMs = limits.resetLinkMs;
-  return mail.transaction(async (session, send) => {
+  return mail.transaction(async (db, send) => {
     const links: { handle: string; path: string }[] = [];
     for (const { userId, handle, address } of owners) {
       // Recheck under the lock, so that an address that was just replaced gets no link.
-      await lockAddress(session, userId);
-      if ((await findAddress(session, userId))?.address !== address) continue;
-      const link = await createLink(session, random, { purpose: 'reset', userId, ttlMs });
+      await lockAddress(db, userId);
+      if ((await findAddress(db, userId))?.address !== address) continue;
+      const link = await createLink(db, random, { purpose: 'reset', userId, ttlMs });
       if (link) links.push({ handle, path: link.path });
     }
     if (links.length === 0) return;

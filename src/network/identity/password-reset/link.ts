@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import { limits } from '../../../config/limits.ts';
-import { commandLine } from '../accounts/issuers.ts';
+import { commandLineIssuer } from '../accounts/issuers.ts';
 import type { Issuer } from '../accounts/issuers.ts';
 import { createLink } from '../email/links.ts';
 
@@ -13,7 +13,7 @@ export async function issueResetLink(
   { database, random }: Pick<GatewayServices, 'database' | 'random'>,
   userId: UserId,
   publicUrl: string,
-  issuer: Issuer = commandLine,
+  issuer: Issuer = commandLineIssuer,
 ): Promise<{ url: string; expiresAt: number } | undefined> {
   const link = await createLink(database, random, {
     purpose: 'reset',

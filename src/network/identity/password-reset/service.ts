@@ -6,7 +6,7 @@ import { sendCommand } from '../../../gateway/send-command.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { isLongEnough } from '../../../gateway/sessions/passwords.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
-import { countMail } from '../../instance/mail/rate-limits.ts';
+import { consumeMailQuota } from '../../instance/mail/rate-limits.ts';
 import type { Context } from '../../model/context.ts';
 import { parseHandleInput } from '../../model/lookups.ts';
 import { waitForLogTail, waitForPosition } from '../../model/read-your-writes.ts';
@@ -22,7 +22,7 @@ import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import { revokeUndoLinks } from '../email/confirm.ts';
 import { findLink, consumeLink } from '../email/links.ts';
 import type { Link } from '../email/links.ts';
-import { findAddresses, findOwners } from '../email/queries.ts';
+import { findAddresses, findByAddress } from '../email/queries.ts';
 import { mailResetLinks } from './by-mail.ts';
 
 export async function requestPasswordReset({ services, clientInfo }: Context, input: { readonly account: string }): Promise<Result> {
@@ -31,9 +31,9 @@ export async function requestPasswordReset({ services, clientInfo }: Context, in
   const handle = address === undefined ? parseHandleInput(input.account) : undefined;
   if (!address && !handle) throw badUserInput(serverMessage('error.usernameOrEmailRequired'));
   if (!mail.enabled) return fail('no-mail');
-  enforceAttemptLimit(await countMail(services, 'requests of client', networkOf(clientInfo.address)));
+  enforceAttemptLimit(await consumeMailQuota(services, 'requests of client', networkOf(clientInfo.address)));
   mail.inBackground(async () => {
-    const owners = await (handle ? findAddresses(database, [userIdOf(handle, namespace)]) : findOwners(database, address!));
+    const owners = await (handle ? findAddresses(database, [userIdOf(handle, namespace)]) : findByAddress(database, address!));
     await mailResetLinks(services, owners);
   });
   return { ok: true };
@@ -48,13 +48,13 @@ export async function resetPassword(
   if (!isLongEnough(input.password)) return fail('password-too-short', 'password');
   await waitForLogTail(services);
   const link = await findLink(services, input.token);
-  const credentials = link?.purpose === 'reset' && (await changeOnce(context, link, input.password));
+  const credentials = link?.purpose === 'reset' && (await redeemResetLink(context, link, input.password));
   if (!link || !credentials) return fail('link-invalid', 'token');
 
   const { userId } = link;
   await sendSecurityNotice(services, userId, { kind: 'password-reset' });
-  const { sessionsFrom } = credentials;
-  return { ok: true, position: unpackPosition(services.logId, sessionsFrom), ...openSession(context, userId, sessionsFrom) };
+  const { sessionsValidFrom } = credentials;
+  return { ok: true, position: unpackPosition(services.logId, sessionsValidFrom), ...openSession(context, userId, sessionsValidFrom) };
 }
 
 /**
@@ -64,11 +64,11 @@ export async function resetPassword(
  * Returns null unless `password` is now the user's password. This check is needed because the actor accepts a repeated command id with any
  * password.
  */
-async function changeOnce(context: Context, link: Link, password: string): Promise<Credentials | null> {
+async function redeemResetLink(context: Context, link: Link, password: string): Promise<Credentials | null> {
   const { services } = context;
   const passwordHash = await services.passwords.hash(password);
   if (!link.outdated) {
-    // A moderator's link does not revoke undo links, because they are the owner's remedy against that moderator.
+    // Only an operator's link revokes undo links. After a reset with a moderator's link, they let the owner take the account back.
     if (link.issuerRole === 'OPERATOR') await revokeUndoLinks(services.database, link.userId);
     const result = await sendCommand(context, { type: 'ChangePassword', passwordHash }, `reset-${link.hash}`, link.userId);
     if (!result.accepted) return null;

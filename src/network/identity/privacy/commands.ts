@@ -8,12 +8,12 @@ import type { PrivacyChoice, VisibilityChoice } from './events.ts';
 /** Omitted settings are unchanged. */
 type ChangePrivacy = { readonly type: 'ChangePrivacy' } & { readonly [Choice in PrivacyChoice]?: boolean };
 
-export function changePrivacyOf(input: Readonly<Record<string, unknown>>): ChangePrivacy {
-  const given = privacyChoices.filter((choice) => typeof input[choice] === 'boolean');
-  return { ...Object.fromEntries(given.map((choice) => [choice, input[choice]])), type: 'ChangePrivacy' };
+export function toChangePrivacyCommand(input: Readonly<Record<string, unknown>>): ChangePrivacy {
+  const specified = privacyChoices.filter((choice) => typeof input[choice] === 'boolean');
+  return { ...Object.fromEntries(specified.map((choice) => [choice, input[choice]])), type: 'ChangePrivacy' };
 }
 
-const chosenIn = (command: ChangePrivacy) =>
+const changedSettings = (command: ChangePrivacy) =>
   privacyChoices.flatMap((choice) => (command[choice] === undefined ? [] : { choice, on: command[choice] }));
 
 /** The actor does not track these settings, so it records an event even if nothing changes. */
@@ -21,10 +21,10 @@ const changePrivacy: CommandDefinition<ChangePrivacy, object, never> = {
   type: 'ChangePrivacy',
   rateLimit: 'own-counter',
   format: 6,
-  parse: changePrivacyOf,
-  fingerprintFields: chosenIn,
+  parse: toChangePrivacyCommand,
+  fingerprintFields: changedSettings,
   conflictKey: () => 'privacy',
-  decide: (command) => accept(...chosenIn(command).map((chosen) => ({ type: 'PrivacyChosen', ...chosen }) as const)),
+  decide: (command) => accept(...changedSettings(command).map((chosen) => ({ type: 'PrivacyChosen', ...chosen }) as const)),
 };
 
 type ChooseDefaultVisibility = { readonly type: 'ChooseDefaultVisibility' } & VisibilityChoice & OperatorFlag;

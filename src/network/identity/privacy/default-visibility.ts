@@ -4,7 +4,7 @@ import { viewerOf } from '../../../gateway/context.ts';
 import type { GatewayContext, GatewayServices } from '../../../gateway/context.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import { live } from '../../model/live-schema.ts';
-import { resultOf } from '../../model/result.ts';
+import { toResult } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
 import { privacyEvents, visibilitiesByReach } from './events.ts';
 import type { DefaultVisibility, VisibilityChoice } from './events.ts';
@@ -54,7 +54,7 @@ export async function chooseDefaultVisibility(context: GatewayContext, { visibil
   const canRecord =
     isUpgraded(services) || (await services.database.query({ text: recordedChoice, values: [userId, whileLocked] })).length > 0;
   if (!canRecord) return { ok: true };
-  return resultOf(await sendCommand(context, { type: 'ChooseDefaultVisibility', visibility, whileLocked }, null), 'commandId');
+  return toResult(await sendCommand(context, { type: 'ChooseDefaultVisibility', visibility, whileLocked }, null), 'commandId');
 }
 
 /** Records the choices that exist only as rows, as soon as every node can read the event. Returns a function that stops it. */

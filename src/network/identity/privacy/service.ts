@@ -3,9 +3,9 @@ import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
-import { resultOf } from '../../model/result.ts';
-import type { Idempotent, Result } from '../../model/result.ts';
-import { changePrivacyOf } from './commands.ts';
+import { toResult } from '../../model/result.ts';
+import type { IdempotentInput, Result } from '../../model/result.ts';
+import { toChangePrivacyCommand } from './commands.ts';
 import { findPrivacySettings } from './queries.ts';
 import type { PrivacySettings } from './queries.ts';
 
@@ -18,7 +18,7 @@ export async function getPrivacySettings(context: Context, { atLeast }: AtLeast 
 /** Settings that are absent or null stay unchanged. */
 export async function changePrivacySettings(
   context: Context,
-  input: Idempotent & Partial<Record<keyof PrivacySettings, boolean | null>>,
+  input: IdempotentInput & Partial<Record<keyof PrivacySettings, boolean | null>>,
 ): Promise<Result> {
-  return resultOf(await sendCommand(context, changePrivacyOf({ ...input }), input.commandId), 'commandId');
+  return toResult(await sendCommand(context, toChangePrivacyCommand({ ...input }), input.commandId), 'commandId');
 }

@@ -11,14 +11,18 @@ import type { Application } from './applications.ts';
 export async function loginFailureCode({ services, clientInfo }: Context, handleInput: string, password: string) {
   const handle = parseHandleInput(handleInput);
   const application = handle && (await findApplication(services, handle));
-  if (!application || !(await isPasswordOf(services, application, password))) return 'wrong-credentials';
+  if (!application || !(await verifyApplicantPassword(services, application, password))) return 'wrong-credentials';
   // Refund the attempt, so that checking often causes no lockout. Do not reset the counter: a rejected applicant's handle may now belong to
   // someone else.
   await services.attempts.refund(application.handle, clientInfo.address);
   return application.state === 'refused' ? 'application-refused' : 'application-pending';
 }
 
-export async function isPasswordOf({ passwords }: NetworkServices, { command }: Application, password: string): Promise<boolean> {
+export async function verifyApplicantPassword(
+  { passwords }: NetworkServices,
+  { command }: Application,
+  password: string,
+): Promise<boolean> {
   return [...password].length <= limits.passwordLengthMax && passwords.verify(password, command.passwordHash);
 }
 

@@ -39,7 +39,7 @@ const columns = 'id, handle, name, reason, mailbox, command, state, refused_at::
 /** `$1`: the current time. */
 const isPending = `state <> 'refused' and expires_at > $1`;
 
-/** An estimate, because a slot frees up only when a moderator decides. */
+/** This is only an estimate, because a slot frees up when a moderator decides an application. */
 const retryAfterMs = 3_600_000;
 
 /** Returns false if another application has reserved the handle. @throws RATE_LIMITED */
@@ -112,7 +112,7 @@ export async function markApproved({ database, clock }: Ports, id: string): Prom
 }
 
 /** Returns how many were pending. The command is retained, because its password hash lets the applicant see the rejection at login. */
-export async function markRefused({ database, clock }: Ports, ids: readonly string[]): Promise<number> {
+export async function markRejected({ database, clock }: Ports, ids: readonly string[]): Promise<number> {
   const marked = await database.query({
     text: `update starling.applications set state = 'refused', reason = '', mailbox = null, network = null, refused_at = $2, expires_at = $3
       where id = any($1) and state = 'waiting' and expires_at > $2 returning 1`,
@@ -126,8 +126,8 @@ export async function removeApplication({ database }: Ports, id: string): Promis
   return (await database.query({ text: 'delete from starling.applications where id = $1 returning 1', values: [id] })).length > 0;
 }
 
-/** For a provider identity that has obtained an account in another way. */
-export async function removeApplicationsOf({ database }: Ports, identity: string): Promise<void> {
+/** Withdraws the pending applications of a provider identity that has obtained an account in another way. */
+export async function removeApplicationsByIdentity({ database }: Ports, identity: string): Promise<void> {
   await database.query({
     text: `delete from starling.applications where command->>'identity' = $1 and state = 'waiting'`,
     values: [identity],

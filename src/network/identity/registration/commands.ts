@@ -13,7 +13,7 @@ const recordAdmission: CommandDefinition<{ readonly type: 'RecordAdmission' } & 
     const fields = { kind, by: parseString(by, parseUserId), count, until };
     return isAdmission(fields) ? { type: 'RecordAdmission', ...fields } : undefined;
   },
-  // Without `by`, so that two moderators who approve the same application leave one entry.
+  // The fingerprint omits `by`, so that two moderators who approve the same application create one entry.
   fingerprintFields: ({ kind, count, until }) => [kind, count, until],
   conflictKey: () => undefined,
   decide: ({ kind, by, count, until }) => accept({ type: 'AdmissionRecorded', kind, by, count, until }),

@@ -25,13 +25,13 @@ export const admissionKinds = ['INVITATION_CREATED', 'INVITATION_REVOKED', 'APPL
 export interface Admission {
   readonly kind: (typeof admissionKinds)[number];
   readonly by: UserId;
-  /** How many people an invitation was for, or how many applications were refused. */
+  /** How many uses an invitation allowed, or how many applications were rejected. */
   readonly count: number | null;
   /** When an invitation was due to expire, in milliseconds since the epoch. */
   readonly until: number | null;
 }
 
-/** For the moderation record. An approval is in the new member's stream, and the other kinds are in the staff member's. */
+/** An entry for the moderation record. An approval is in the new member's stream, and the other kinds are in the staff member's. */
 export type AdmissionRecorded = { readonly type: 'AdmissionRecorded' } & Admission;
 
 export const admissionEvents = {

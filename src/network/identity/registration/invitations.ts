@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
-import { commandLine, hasValidIssuer } from '../accounts/issuers.ts';
+import { commandLineIssuer, hasValidIssuer } from '../accounts/issuers.ts';
 import type { Issuer } from '../accounts/issuers.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { NetworkServices } from '../../model/context.ts';
@@ -32,12 +32,12 @@ const isUsable = `code = $1 and expires_at > $2 and (cardinality(used_by) < uses
 const alphabet = '0123456789abcdefghjkmnpqrstvwxyz';
 
 /** The code is in the URL fragment, so proxies do not log it. */
-export const linkOf = ({ code }: Invitation, publicUrl: string): string => `${publicUrl}/join#${code}`;
+export const invitationUrl = ({ code }: Invitation, publicUrl: string): string => `${publicUrl}/join#${code}`;
 
 export async function createInvitation(
   { database, clock, random }: Ports,
   { uses, days, note }: InvitationOptions,
-  issuer: Issuer = commandLine,
+  issuer: Issuer = commandLineIssuer,
   expiresAt: number = clock.now() + days * 86_400_000,
 ): Promise<Invitation> {
   const code = Array.from(random.bytes(16), (byte) => alphabet[byte % alphabet.length]).join('');
@@ -62,7 +62,7 @@ export function listInvitations({
 }
 
 /** Returns the invitation, or undefined if there is none. */
-export async function endInvitation({ database }: Ports, code: string): Promise<Invitation | undefined> {
+export async function deleteInvitation({ database }: Ports, code: string): Promise<Invitation | undefined> {
   const text = `delete from starling.invitations where code = $1 returning ${columns}`;
   return (await database.query<Invitation>({ text, values: [normalizeCode(code)] }))[0];
 }
@@ -71,7 +71,7 @@ export async function endInvitation({ database }: Ports, code: string): Promise<
 export async function isInvited(services: NetworkServices, code: string, userId: UserId | null): Promise<boolean> {
   const { database, clock, operators } = services;
   if (code === '') return false;
-  // Its issuer may have lost the role a moment ago.
+  // The invitation's issuer may have lost their role a moment ago.
   await waitForLogTail(services);
   const found = await database.query({
     text: `select from starling.invitations where ${isUsable}`,

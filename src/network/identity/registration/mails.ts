@@ -1,10 +1,10 @@
 import type { UserId } from '../../../events/ids.ts';
 import { networkOf } from '../../../gateway/attempts/client-network.ts';
 import { enforceAttemptLimit } from '../accounts/check-password.ts';
-import { keepUnconfirmed, proposeAddress } from '../email/confirm.ts';
+import { storeUnconfirmed, sendConfirmationLink } from '../email/confirm.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { countMail } from '../../instance/mail/rate-limits.ts';
-import { staffOf } from '../roles/roles.ts';
+import { consumeMailQuota } from '../../instance/mail/rate-limits.ts';
+import { findStaff } from '../roles/roles.ts';
 import { listApplications } from './applications.ts';
 import type { Applicant } from './applications.ts';
 
@@ -20,10 +20,10 @@ export async function requestEmailConfirmation(
   if (mailbox === null) return;
   await bestEffort(services, async () => {
     try {
-      if (clientAddress !== null) enforceAttemptLimit(await countMail(services, 'requests of client', networkOf(clientAddress)));
-      await proposeAddress(services, { id, handle }, mailbox);
+      if (clientAddress !== null) enforceAttemptLimit(await consumeMailQuota(services, 'requests of client', networkOf(clientAddress)));
+      await sendConfirmationLink(services, { id, handle }, mailbox);
     } catch (error) {
-      await keepUnconfirmed(services, id, mailbox);
+      await storeUnconfirmed(services, id, mailbox);
       throw error;
     }
   });
@@ -47,7 +47,7 @@ export function notifyStaffOfApplication(services: NetworkServices, { handle }: 
   return bestEffort(services, async () => {
     const [oldest] = await listApplications(services, 1);
     if (oldest?.handle !== handle) return;
-    const staff = await staffOf(services);
+    const staff = await findStaff(services);
     await services.mail.toUsers(staff, (t, site) => ({
       subject: t('mail.joinRequest.subject', { site }),
       text: [t('mail.joinRequest.body')],

@@ -10,7 +10,7 @@ const restrictedModes = ['CLOSED', 'INVITED', 'APPROVAL'] as const;
 export const registrationModes = ['OPEN', ...restrictedModes] as const;
 export type RegistrationMode = (typeof registrationModes)[number];
 
-/** For display. Use `RegistrationModeStore.read` to decide whether to admit someone. */
+/** Use this only for display. To decide whether to admit someone, use `RegistrationModeStore.read`. */
 export async function readCachedMode(database: Queryable): Promise<RegistrationMode> {
   const text = 'select count from starling.log_in_attempts where key = $1';
   const [row] = await database.query<{ count: number }>({ name: 'way-of-joining', text, values: [closedKey] });

@@ -7,7 +7,7 @@ import { fail } from '../../model/result.ts';
 import { needsRecoveryCode } from './applicants.ts';
 import { cursorOf } from './applications.ts';
 import type { Application } from './applications.ts';
-import { linkOf } from './invitations.ts';
+import { invitationUrl } from './invitations.ts';
 import type { Invitation } from './invitations.ts';
 import { approveApplication, countPendingApplications, listPendingApplications, refuseApplications } from './service/applications.ts';
 import { invite, listOpenInvitations, revokeInvitation } from './service/invitations.ts';
@@ -53,7 +53,7 @@ export const resolvers = {
   WaysIn: { needsRecoveryCode: (_, __, context) => needsRecoveryCode(context.services, viewerOf(context)) },
 
   Invitation: {
-    url: (invitation, _, { clientInfo }) => linkOf(invitation, clientInfo.publicUrl),
+    url: (invitation, _, { clientInfo }) => invitationUrl(invitation, clientInfo.publicUrl),
     createdBy: async ({ issuerId }, _, { loaders }) => issuerId && (await loaders.users.load(issuerId))?.handle,
   },
 } satisfies Resolvers;

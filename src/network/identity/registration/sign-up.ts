@@ -8,7 +8,7 @@ import { parseText } from '../../instance/about/text-input.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { fail, failureOf } from '../../model/result.ts';
+import { fail, toFailure } from '../../model/result.ts';
 import type { Position } from '../../../events/position.ts';
 import type { Result } from '../../model/result.ts';
 import { enforceAttemptLimit } from '../accounts/check-password.ts';
@@ -58,7 +58,7 @@ export async function signUp(context: Context, request: SignUpRequest): Promise<
     code || request.admitted || enforceAttemptLimit(await services.attempts.register(context.clientInfo.address));
   const isReserved = services.operators.isReserved(userId);
 
-  // The actor decides for an existing user, because a client may retry a command whose response was lost.
+  // If the user already exists, the actor decides, because a client may be retrying a command whose response was lost.
   if ((mode === 'OPEN' && !isReserved && !code && !application) || (await isRegistered(services, userId))) {
     await countAttempt();
     return createAccount(context, userId, await request.command(), commandId);
@@ -90,7 +90,7 @@ export async function createAccount(
   commandId: SignUpRequest['commandId'],
 ): Promise<SignUpResult> {
   const result = await sendCommand(context, command, commandId, userId);
-  if (!result.accepted) return failureOf(result, 'handle');
+  if (!result.accepted) return toFailure(result, 'handle');
   return { ok: true, userId, commandId: result.commandId, position: result.position, repeated: result.repeated };
 }
 

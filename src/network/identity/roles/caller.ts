@@ -23,7 +23,7 @@ export interface CommandLine {
   >;
   /** Sends a command to a user's actor, without rate limits, and waits until its effect can be read. */
   send(userId: UserId, command: Command): Promise<CommandResult>;
-  /** Unlike a request, this keeps waiting for as long as some node applies events. */
+  /** Unlike the wait in a request, this one continues for as long as some node is applying events. */
   waitForLogTail(): Promise<void>;
 }
 

@@ -13,7 +13,7 @@ export type Role = 'OPERATOR' | 'MODERATOR';
 
 type Services = Pick<GatewayServices, 'operators'> & { readonly database: Queryable };
 
-export async function roleOf({ operators, database }: Services, userId: UserId): Promise<Role | null> {
+export async function findRole({ operators, database }: Services, userId: UserId): Promise<Role | null> {
   if (operators.named.includes(userId)) return 'OPERATOR';
   const found = await database.query({ name: 'is-moderator', text: `select from ${live}.moderators where user_id = $1`, values: [userId] });
   return found.length > 0 ? 'MODERATOR' : null;
@@ -22,12 +22,12 @@ export async function roleOf({ operators, database }: Services, userId: UserId):
 /** Returns the viewer's id if they are a moderator or a listed operator. @throws UNAUTHENTICATED @throws FORBIDDEN */
 export async function requireModerator(context: GatewayContext): Promise<UserId> {
   const viewerId = viewerOf(context);
-  if ((await roleOf(context.services, viewerId)) !== null) return viewerId;
+  if ((await findRole(context.services, viewerId)) !== null) return viewerId;
   throw apiError('FORBIDDEN', serverMessage('error.moderatorRequired'));
 }
 
 /** Returns the active operators and moderators, sorted by handle. */
-export async function staffOf({ operators, database }: Services): Promise<UserId[]> {
+export async function findStaff({ operators, database }: Services): Promise<UserId[]> {
   const found = await database.query<{ id: UserId }>({
     text: `select id from ${live}.users
       where id = any($1::uuid[] || array(select user_id from ${live}.moderators)) and not ${isInactive('users.id')} order by handle`,

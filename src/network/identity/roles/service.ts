@@ -1,9 +1,9 @@
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../model/context.ts';
-import { roleOf } from './roles.ts';
+import { findRole } from './roles.ts';
 import type { Role } from './roles.ts';
 
 /** Null for ordinary users and anonymous visitors. */
 export function getViewerRole({ services, viewerId }: Context): MaybePromise<Role | null> {
-  return viewerId && roleOf(services, viewerId);
+  return viewerId && findRole(services, viewerId);
 }

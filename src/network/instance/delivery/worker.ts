@@ -6,7 +6,7 @@ import type { AttemptResult, DeliveryQueue, Lease } from './queue.ts';
 /** How one kind of job is sent. */
 export interface Channel<Payload> {
   readonly queue: DeliveryQueue<Payload>;
-  /** Jobs that one gateway sends at the same time. */
+  /** The most jobs that one gateway sends at the same time. */
   readonly concurrency: number;
   readonly timeoutMs: number;
   /** Runs before the worker looks for due jobs, and may add some. Returns false if none are expected, which slows the polling down. */

@@ -5,7 +5,7 @@ import type { MailServer } from '../../../config/addresses/mail-server.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { QueueDefinition } from '../delivery/queue.ts';
 import type { Message } from './compose.ts';
-import { inMs } from './tables.ts';
+import { msFromNow } from './tables.ts';
 
 export interface QueuedMail {
   readonly id: string;
@@ -14,7 +14,7 @@ export interface QueuedMail {
   readonly message: Message;
 }
 
-export function mailQueueOf({ host, port, from }: MailServer): QueueDefinition {
+export function defineMailQueue({ host, port, from }: MailServer): QueueDefinition {
   return {
     name: 'mail',
     table: 'starling.mails',
@@ -31,7 +31,7 @@ export function mailQueueOf({ host, port, from }: MailServer): QueueDefinition {
 
 export async function enqueue(db: Queryable, mail: Omit<QueuedMail, 'id'>, ttlMs: number): Promise<void> {
   await db.query({
-    text: `insert into starling.mails (user_id, address, message, expires_at) values ($1, $2, $3, ${inMs('$4')})`,
+    text: `insert into starling.mails (user_id, address, message, expires_at) values ($1, $2, $3, ${msFromNow('$4')})`,
     values: [mail.userId, mail.address, JSON.stringify(mail.message), ttlMs],
   });
 }

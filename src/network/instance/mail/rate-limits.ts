@@ -3,6 +3,7 @@ import type { Attempt } from '../../../gateway/attempts/attempt-limits.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import { limits } from '../../../config/limits.ts';
 
+/** The counter names are hashed into stored keys, so renaming one resets its counts. */
 const perHourMax = {
   'resets of user': limits.mailsPerAccountMax,
   'confirmations of user': limits.mailsPerAccountMax,
@@ -12,7 +13,7 @@ const perHourMax = {
 };
 
 /** Counts an email against a cluster-wide hourly limit. The window starts with its first email. */
-export async function countMail(
+export async function consumeMailQuota(
   { database, namespace }: Pick<GatewayServices, 'database' | 'namespace'>,
   counter: keyof typeof perHourMax,
   subject: string,

@@ -6,7 +6,7 @@ import type { AttemptResult, Lease } from '../delivery/queue.ts';
 import { startDeliveryWorker, WorkerStopping } from '../delivery/worker.ts';
 import type { DeliveryWorker } from '../delivery/worker.ts';
 import type { DependencyHealth } from '../health/health.ts';
-import { countWaiting, mailQueueOf, markAddress } from './queue.ts';
+import { countWaiting, defineMailQueue, markAddress } from './queue.ts';
 import type { QueuedMail } from './queue.ts';
 import type { SmtpFailure } from './smtp-failure.ts';
 import { deliver } from './smtp.ts';
@@ -19,7 +19,7 @@ export interface SenderPorts extends Pick<GatewayServices, 'database' | 'clock' 
 export function startSender(ports: SenderPorts, server: MailServer, publicUrl: string): DeliveryWorker {
   const { database, clock, logger, metrics } = ports;
   const health = ports.health.of('mail');
-  const queue = createDeliveryQueue<QueuedMail>(database, mailQueueOf(server));
+  const queue = createDeliveryQueue<QueuedMail>(database, defineMailQueue(server));
   const logRateLimited = createLogLimiter(clock);
   let hasStarted = false;
   for (const outcome of ['sent', 'deferred', 'refused', 'rejected', 'expired']) metrics.mails.inc({ outcome }, 0);

@@ -36,7 +36,7 @@ create table if not exists starling.mail_counts (
 };
 
 /** SQL for the time `parameter` milliseconds from now. It uses PostgreSQL's clock, which all gateways share. */
-export const inMs = (parameter: `$${number}`): string => `now() + ${parameter}::float8 * interval '1 millisecond'`;
+export const msFromNow = (parameter: `$${number}`): string => `now() + ${parameter}::float8 * interval '1 millisecond'`;
 
 /** Rows from earlier releases and their backups have null here, and stay valid. */
 export const linkIssuerColumns: StateTableSql = {

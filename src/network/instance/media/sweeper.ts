@@ -62,7 +62,7 @@ export async function sweep(
     // Concurrent sweepers could deadlock by locking rows in different orders.
     await db.query({ text: `select pg_advisory_xact_lock(hashtext('starling.sweeper'))` });
     await updateLeases(db);
-    return mark(db, cutoff!.now, positionParameter(end), sweepMax);
+    return markForDeletion(db, cutoff!.now, positionParameter(end), sweepMax);
   });
   metrics.mediaSpared.set(spared);
   if (spared > 0)
@@ -106,7 +106,7 @@ async function updateLeases(db: Queryable): Promise<void> {
  * Marks unused uploads for deletion, and returns how many doubtful ones it skipped. An upload is doubtful if it was claimed but never
  * appeared in the read model. Rejected posts leave a few of these, but a large number suggests data loss.
  */
-async function mark(db: Queryable, cutoff: string, end: string, doubtfulMax: number): Promise<number> {
+async function markForDeletion(db: Queryable, cutoff: string, end: string, doubtfulMax: number): Promise<number> {
   const [found] = await db.query<{ count: string }>({
     text: `
       with unused as (

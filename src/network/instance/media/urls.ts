@@ -12,7 +12,7 @@ export function imageUrl({ services: { images }, clientInfo }: Context, { id, si
 }
 
 /** The text to sign for a URL that shows owners an image from their deleted post, so that they can post it again. */
-export const forRedraft = (imageId: string): string => `${imageId} for a redraft`;
+export const redraftSigningInput = (imageId: string): string => `${imageId} for a redraft`;
 
 /** The text to sign for a URL that shows an image even though its post or owner is gone. */
-export const asEvidence = (imageId: string): string => `${imageId} as evidence`;
+export const evidenceSigningInput = (imageId: string): string => `${imageId} as evidence`;

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { RateName } from '../../../config/rate-settings.ts';
 
-/** What an action adds to one counter. */
+/** The amount that an action adds to one rate limit counter. */
 export interface Charge {
   readonly rate: RateName;
   readonly key: string;
@@ -10,11 +10,11 @@ export interface Charge {
   readonly to?: UserId;
   /** The limit does not apply either if one of these counters shows that the recipient has written back. */
   readonly waivedBy?: readonly string[];
-  /** The recipient only takes part in the thread. Over the limit, the reply is posted without notifying them. */
+  /** The recipient is only a participant in the thread. If the limit is exceeded, the reply is posted without notifying them. */
   readonly isBystander?: true;
 }
 
-export const chargeOf = (rate: RateName, user: UserId, amount = 1): Charge => ({ rate, key: `${rate} ${user}`, amount });
+export const createCharge = (rate: RateName, user: UserId, amount = 1): Charge => ({ rate, key: `${rate} ${user}`, amount });
 
 const directKey = (from: UserId, to: UserId): string => `${from} ${to}`;
 const bystanderKey = (from: UserId, to: UserId): string => `thread ${from} ${to}`;
@@ -23,7 +23,10 @@ export function directCharge(from: UserId, to: UserId): Charge {
   return { rate: 'unanswered', key: directKey(from, to), amount: 1, to, waivedBy: [directKey(to, from)] };
 }
 
-/** It has its own counter, because replying to someone else in a thread does not invite unlimited mentions from every participant. */
+/**
+ * Bystanders have a separate counter, because replying to someone else in a thread does not invite unlimited mentions from every
+ * participant.
+ */
 export function bystanderCharge(from: UserId, to: UserId): Charge {
   return {
     rate: 'unanswered',

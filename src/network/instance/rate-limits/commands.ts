@@ -5,11 +5,11 @@ import type { OperatorFlag } from '../../model/operator-flag.ts';
 // Only the actor knows whether a command is a retry or changes nothing. The gateway therefore flags a command that exceeds a limit with
 // `overRate`, and the actor rejects it only if it would record something new.
 
-type Entry = CommandDefinition<{ readonly type: string; readonly overRate?: true }, unknown, string>;
+type LimitedCommandDefinition = CommandDefinition<{ readonly type: string; readonly overRate?: true }, unknown, string>;
 
 type SetRateLimitExemption = { readonly type: 'SetRateLimitExemption'; readonly exempt: boolean } & Required<OperatorFlag>;
 
-/** It is always recorded: the actor does not know whether an upgrade has exempted the account. */
+/** Always records an event, because the actor does not know whether an upgrade has exempted the account. */
 const setExemption: CommandDefinition<SetRateLimitExemption, object, never> = {
   type: 'SetRateLimitExemption',
   rateLimit: 'unlimited',
@@ -23,21 +23,23 @@ const setExemption: CommandDefinition<SetRateLimitExemption, object, never> = {
 export const rateCommands = { initial: {}, rejections: ['too-fast'], commands: [setExemption], handlers: {} } as const;
 
 /** Makes the rate-limited commands of a concern respect `overRate`. */
-export function enforceRateLimits<Concern extends { readonly commands: readonly Entry[] }>(concern: Concern): Concern {
-  return { ...concern, commands: concern.commands.map((entry) => (entry.rateLimit === 'unlimited' ? entry : enforcing(entry))) };
+export function enforceRateLimits<Concern extends { readonly commands: readonly LimitedCommandDefinition[] }>(concern: Concern): Concern {
+  return {
+    ...concern,
+    commands: concern.commands.map((definition) => (definition.rateLimit === 'unlimited' ? definition : withRateLimit(definition))),
+  };
 }
 
-function enforcing(entry: Entry): Entry {
+function withRateLimit(definition: LimitedCommandDefinition): LimitedCommandDefinition {
   return {
-    ...entry,
-    requiredFormat: (command) =>
-      command.overRate ? Math.max(6, entry.requiredFormat?.(command) ?? entry.format) : entry.requiredFormat?.(command),
+    ...definition,
+    requiredFormat: (command) =>command.overRate ? Math.max(6, definition.requiredFormat?.(command) ?? definition.format) : definition.requiredFormat?.(command),
     parse(body) {
-      const command = entry.parse(body);
+      const command = definition.parse(body);
       return command && body['overRate'] === true ? { ...command, overRate: true } : command;
     },
     decide(command, state) {
-      const decision = entry.decide(command, state);
+      const decision = definition.decide(command, state);
       return command.overRate && decision.accepted && decision.events.length > 0 ? reject('too-fast') : decision;
     },
   };

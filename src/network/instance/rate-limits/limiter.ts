@@ -7,10 +7,10 @@ import { apiError, hasCode } from '../../../gateway/errors.ts';
 import { noSiblings } from '../../../gateway/siblings.ts';
 import type { Siblings } from '../../../gateway/siblings.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
-import { chargeOf } from './charges.ts';
+import { createCharge } from './charges.ts';
 import type { Charge } from './charges.ts';
 import { isExempt } from './exemptions.ts';
-import { chargesOf, policyOf, withoutDropped } from './policy.ts';
+import { computeCharges, policyOf, withoutDropped } from './policy.ts';
 import { startReplication } from './replication.ts';
 import type { ReplicationPorts } from './replication.ts';
 import { SlidingWindowCounters } from './sliding-window.ts';
@@ -20,7 +20,7 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 // Imports and the demo send commands directly, and are not counted.
 
 interface Ports extends ReplicationPorts {
-  /** Its entries declare how each command is charged. */
+  /** The decider's command definitions declare how each command is charged. */
   readonly decider: Decider;
   readonly siblings?: Siblings;
 }
@@ -55,7 +55,7 @@ interface ExceededLimit {
   readonly retryAfterMs: number;
 }
 
-/** With a `exceededLimit`, nothing was counted. Otherwise, all charges were counted except the `dropped` ones. */
+/** If `exceededLimit` is set, nothing was counted. Otherwise, all charges were counted except the `dropped` ones. */
 interface Verdict {
   readonly exceededLimit?: ExceededLimit;
   readonly dropped: readonly Charge[];
@@ -85,7 +85,7 @@ export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): 
   const replication = siblings.count === 1 ? startReplication(ports, counters) : undefined;
 
   // Commands are counted in one process before they are sent. Otherwise, a concurrent burst would bypass the limit.
-  const tryCharge = siblings.inFirst('count rates', (request: ChargeRequest) => count(counters, perHour, request));
+  const tryCharge = siblings.inFirst('count rates', (request: ChargeRequest) => applyCharges(counters, perHour, request));
   const refund = siblings.inFirst('take rates back', (charges: readonly Charge[]) => {
     for (const { key, amount } of charges) counters.refund(key, amount);
   });
@@ -99,16 +99,16 @@ export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): 
 
   /** Runs an admitted action. Its charges are refunded unless it took effect, or may have. */
   async function settle<Result>(charges: readonly Charge[], run: () => Promise<Result>, tookEffect: (result: Result) => boolean) {
-    let counts = false;
+    let isCharged = false;
     try {
       const result = await run();
-      counts = tookEffect(result);
+      isCharged = tookEffect(result);
       return result;
     } catch (error) {
-      counts = hasCode(error, 'TIMEOUT');
+      isCharged = hasCode(error, 'TIMEOUT');
       throw error;
     } finally {
-      if (counts) for (const { key, amount } of charges) replication?.publish(key, amount);
+      if (isCharged) for (const { key, amount } of charges) replication?.publish(key, amount);
       else await refund(charges);
     }
   }
@@ -116,13 +116,13 @@ export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): 
   async function sendLimited(context: Context, command: Command, send: (command: Command) => Promise<CommandResult>) {
     const policy = policyOf(command, ports.decider);
     if (policy === 'unlimited') return send(command);
-    const charges = chargesOf(policy, command, viewerOf(context), context.services.namespace);
+    const charges = computeCharges(policy, command, viewerOf(context), context.services.namespace);
     const { exceededLimit, dropped } = await admit(context, charges);
     if (exceededLimit === undefined)
       return settle(except(dropped, charges), () => send(withoutDropped(policy, command, dropped)), isNewlyAccepted);
     const result = await send(Object.assign({ overRate: true }, command));
     if (result.accepted || result.rejection !== 'too-fast') return result;
-    throw errorOf(exceededLimit);
+    throw toRateLimitError(exceededLimit);
   }
 
   const appliesTo = ({ viewerId, clientInfo }: GatewayContext) =>
@@ -132,9 +132,9 @@ export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): 
     gate: (context, command, send) => (appliesTo(context) ? sendLimited(context as Context, command, send) : send(command)),
     async limitUpload(context, upload) {
       if (!appliesTo(context)) return upload();
-      const charges = [chargeOf('uploads', viewerOf(context))];
+      const charges = [createCharge('uploads', viewerOf(context))];
       const { exceededLimit } = await admit(context, charges);
-      if (exceededLimit) throw errorOf(exceededLimit);
+      if (exceededLimit) throw toRateLimitError(exceededLimit);
       return settle(charges, upload, () => true);
     },
     stop: async () => replication?.stop(),
@@ -142,7 +142,7 @@ export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): 
 }
 
 /** Without `allowances`, the strictest limits apply and any excess is rejected, so that the caller loads them. */
-function count(counters: SlidingWindowCounters, perHour: RateSettings['perHour'], { charges, allowances }: ChargeRequest): Verdict {
+function applyCharges(counters: SlidingWindowCounters, perHour: RateSettings['perHour'], { charges, allowances }: ChargeRequest): Verdict {
   const maxOf = ({ rate }: Charge) => perHour[rate][(allowances?.isNew ?? true) ? 1 : 0];
   const waitMs = (charge: Charge) => counters.waitMs(charge.key, charge.amount, maxOf(charge));
   const isWaived = ({ waivedBy = [] }: Charge, index: number) =>
@@ -172,6 +172,6 @@ function except(dropped: readonly Charge[], charges: readonly Charge[]): Charge[
 
 const isNewlyAccepted = (result: CommandResult): boolean => result.accepted && !result.repeated;
 
-function errorOf({ rate, max, retryAfterMs }: ExceededLimit): Error {
+function toRateLimitError({ rate, max, retryAfterMs }: ExceededLimit): Error {
   return apiError('RATE_LIMITED', serverMessage(messageIds[rate], { max, minutes: Math.ceil(retryAfterMs / 60_000) }), { retryAfterMs });
 }

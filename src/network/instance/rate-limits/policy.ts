@@ -2,7 +2,7 @@ import { definitionOf } from '../../../actors/decider.ts';
 import type { Command, Decider } from '../../../actors/decider.ts';
 import type { RateName } from '../../../config/rate-settings.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { chargeOf } from './charges.ts';
+import { createCharge } from './charges.ts';
 import type { Charge } from './charges.ts';
 
 /**
@@ -10,7 +10,7 @@ import type { Charge } from './charges.ts';
  *
  * - The name of a rate adds one to that rate's counter.
  * - `own-counter` is for commands that protect a user but can be repeated endlessly, such as muting. Other activity cannot use up their allowance.
- * - `unlimited` is for what users must always be able to do, and that has a limit of its own or undoes something limited. It is also for staff
+ * - `unlimited` is for essential actions that have a limit of their own or that undo a limited action. It is also for staff
  *   commands, so that moderation keeps up with a flood of spam and nothing escapes the record.
  */
 export type RateLimitPolicy<Limited> = RateName | 'own-counter' | 'unlimited' | ComputedCharges<Limited>;
@@ -32,11 +32,11 @@ export function policyOf(command: Command, decider: Decider): RateLimitPolicy<Co
   return definitionOf(command, decider).rateLimit ?? 'commands';
 }
 
-export function chargesOf(policy: RateLimitPolicy<Command>, command: Command, user: UserId, namespace: string): Charge[] {
+export function computeCharges(policy: RateLimitPolicy<Command>, command: Command, user: UserId, namespace: string): Charge[] {
   if (typeof policy === 'object') return policy.charges(command, user, namespace);
   if (policy === 'unlimited') return [];
   if (policy === 'own-counter') return [{ rate: 'commands', key: `${command.type} ${user}`, amount: 1 }];
-  return [chargeOf(policy, user)];
+  return [createCharge(policy, user)];
 }
 
 export function withoutDropped(policy: RateLimitPolicy<Command>, command: Command, dropped: readonly Charge[]): Command {

@@ -6,10 +6,10 @@ import { isTimedId, parseUserId } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { isLongerThan } from '../../../text/text-length.ts';
 import { isVisible } from '../../../text/visible-text.ts';
-import { chargeOf, directCharge } from '../../instance/rate-limits/charges.ts';
+import { createCharge, directCharge } from '../../instance/rate-limits/charges.ts';
 import type { Charge } from '../../instance/rate-limits/charges.ts';
 import { isWithinMediaLimits, isImage } from '../../model/image.ts';
-import { areMessageDetails, detailsOfMessage, parseMessageId } from './events.ts';
+import { areMessageDetails, pickMessageDetails, parseMessageId } from './events.ts';
 import type { MessageDetails, MessageId, MessageSent } from './events.ts';
 
 export interface MessagesState {
@@ -39,9 +39,9 @@ type Rejection = (typeof rejections)[number];
 
 const sendMessage: CommandDefinition<SendMessage, MessagesState, Rejection> = {
   type: 'SendMessage',
-  rateLimit: { charges: chargesOfMessage },
+  rateLimit: { charges: messageCharges },
   format: 6,
-  requiredFormat: (command) => detailsOfMessage(command) && 7,
+  requiredFormat: (command) => pickMessageDetails(command) && 7,
   parse({ to, media = [], contentWarning, sensitive, inReplyTo, ...body }) {
     const messageId = parseString(body['messageId'], parseMessageId);
     const text = parseString(body['text'], storableText);
@@ -50,7 +50,7 @@ const sendMessage: CommandDefinition<SendMessage, MessagesState, Rejection> = {
     if (!Array.isArray(media) || !media.every(isImage) || !isWithinMediaLimits(media)) return undefined;
     const details: unknown = { contentWarning, sensitive, inReplyTo };
     if (!areMessageDetails(details) || !areStorable(details)) return undefined;
-    return { type: 'SendMessage', messageId, to, text, standing, ...(media.length > 0 && { media }), ...detailsOfMessage(details) };
+    return { type: 'SendMessage', messageId, to, text, standing, ...(media.length > 0 && { media }), ...pickMessageDetails(details) };
   },
   // `inReplyTo` is left out because gateways omit it during an upgrade, so a retry may differ in it.
   fingerprintFields: ({ to, text, media = [], contentWarning = '', sensitive = false }) => [
@@ -65,7 +65,7 @@ const sendMessage: CommandDefinition<SendMessage, MessagesState, Rejection> = {
     if (Buffer.byteLength(text) > limits.postBytesMax || isLongerThan(text, limits.messageGraphemesMax)) return reject('message-too-long');
     if (!media && !isVisible(text)) return reject('message-empty');
     if (hasSent(state, messageId)) return accept();
-    return accept({ type: 'MessageSent', messageId, to, text, ...(media && { media }), ...detailsOfMessage(details) });
+    return accept({ type: 'MessageSent', messageId, to, text, ...(media && { media }), ...pickMessageDetails(details) });
   },
   replyFields: ({ messageId }, recorded) => ({ messageId: recorded.find((event) => event.type === 'MessageSent')?.messageId ?? messageId }),
 };
@@ -116,9 +116,9 @@ export function hasSent(state: MessagesState, id: string): boolean {
   return Boolean(state.messages?.has(id) || state.deletedMessages?.has(id));
 }
 
-function chargesOfMessage({ to, standing, silentRecipients = to }: SendMessage, sender: UserId): Charge[] {
-  const mentions = standing === 'answered' ? [] : [chargeOf('mentions', sender, to.length)];
-  return [chargeOf('messages', sender), ...mentions, ...silentRecipients.map((recipient) => directCharge(sender, recipient))];
+function messageCharges({ to, standing, silentRecipients = to }: SendMessage, sender: UserId): Charge[] {
+  const mentions = standing === 'answered' ? [] : [createCharge('mentions', sender, to.length)];
+  return [createCharge('messages', sender), ...mentions, ...silentRecipients.map((recipient) => directCharge(sender, recipient))];
 }
 
 function areStorable({ contentWarning = '', inReplyTo }: MessageDetails): boolean {

@@ -6,7 +6,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { isImage } from '../../model/image.ts';
 import type { Image } from '../../model/image.ts';
-import { timeOfPost } from '../../model/post-id.ts';
+import { postTime } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 
 // Messages have events and tables of their own, so that no timeline, search or count can show one by mistake.
@@ -37,9 +37,9 @@ export const messageEvents = {
     version: 2,
     generation: 5,
     personal: ['text', 'media', 'contentWarning'],
-    oldest: (event) => (detailsOfMessage(event) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
+    oldest: (event) => (pickMessageDetails(event) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
     toFields(event) {
-      const details = detailsOfMessage(event);
+      const details = pickMessageDetails(event);
       return [event.messageId, event.to, event.text, ...(event.media ?? []), ...(details ? [details] : [])];
     },
     fits: ([messageId, to, text, ...rest]) =>
@@ -70,7 +70,7 @@ export const messageEvents = {
 };
 
 /** Picks the details out of an event or command. Returns undefined if it has none. */
-export function detailsOfMessage({ contentWarning, sensitive, inReplyTo }: MessageDetails): MessageDetails | undefined {
+export function pickMessageDetails({ contentWarning, sensitive, inReplyTo }: MessageDetails): MessageDetails | undefined {
   if (!contentWarning && !sensitive && !inReplyTo) return undefined;
   return { ...(contentWarning && { contentWarning }), ...(sensitive && { sensitive }), ...(inReplyTo && { inReplyTo }) };
 }
@@ -89,7 +89,7 @@ export function parseMessageId(text: string): MessageId | undefined {
 }
 
 /** Imported messages keep their original date, as posts do. */
-export const timeOfMessage = (id: MessageId, recorded: number): number => timeOfPost(id as string as PostId, recorded);
+export const messageTime = (id: MessageId, committedAt: number): number => postTime(id as string as PostId, committedAt);
 
 /** Reports and moderation decisions store a message id in their post id field. */
 export const asReported = (id: MessageId) => id as string as PostId;

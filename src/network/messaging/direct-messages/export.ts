@@ -1,16 +1,16 @@
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Image } from '../../model/image.ts';
-import { timeOfMessage } from './events.ts';
+import { messageTime } from './events.ts';
 import type { MessageId } from './events.ts';
 import { isReadable } from './queries/rules.ts';
 import { wasSuspended } from './tables.ts';
 import { html } from '../../../platform/html.ts';
 import { linkedText } from '../../model/linked-text.ts';
-import { dateFormatOf, renderPages } from '../../model/export/pages.ts';
-import { batchesOf, linesOf } from '../../model/export/batches.ts';
+import { createDateFormat, renderPages } from '../../model/export/pages.ts';
+import { readBatches, toLines } from '../../model/export/batches.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
-import { imageOf, imageTagOf } from '../../model/export/images.ts';
+import { toImageObject, renderImage } from '../../model/export/images.ts';
 
 interface Message {
   readonly id: MessageId;
@@ -25,7 +25,7 @@ interface Message {
   readonly liked: boolean;
 }
 
-/** An import delivers a message to everyone in `to`, so that leaves out the members who were suspended when it was sent. */
+/** `to` omits the members who were suspended when the message was sent, because an import delivers it to everyone listed there. */
 const select = `
   select delivery.place, messages.id, delivery.conversation, sent_at::float8 as at, text, media::json, content_warning as "contentWarning", sensitive,
     exists (select from ${live}.message_likes liked where (liked.message_id, liked.user_id) = (messages.id, $1)) as liked,
@@ -43,17 +43,17 @@ const select = `
  */
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   async function* all(): AsyncGenerator<Message[]> {
-    for await (const rows of batchesOf<Message>(source, select)) yield rows.map((row) => ({ ...row, at: timeOfMessage(row.id, row.at) }));
+    for await (const rows of readBatches<Message>(source, select)) yield rows.map((row) => ({ ...row, at: messageTime(row.id, row.at) }));
   }
   if ((await all().next()).done) return;
-  const times = dateFormatOf(source);
+  const dateFormat = createDateFormat(source);
   const render = ({ from, to, at, text, media, contentWarning }: Message) =>
-    html`<p><bdi dir="ltr">@${from} → ${to.map((handle) => `@${handle}`).join(', ')}</bdi> · ${times.format(at)}</p>
+    html`<p><bdi dir="ltr">@${from} → ${to.map((handle) => `@${handle}`).join(', ')}</bdi> · ${dateFormat.format(at)}</p>
       ${contentWarning ? html`<p dir="auto"><b>${contentWarning}</b></p>` : []}
       <p dir="auto">${linkedText(text, source.publicUrl)}</p>
-      ${media.map((image) => imageTagOf(source, image))}`;
+      ${media.map((image) => renderImage(source, image))}`;
   yield* renderPages(source, 'messages', source.t('messages.title'), all(), render);
-  const lineOf = ({ conversation, at, from, to, text, media, contentWarning, sensitive, liked }: Message) =>
+  const toLine = ({ conversation, at, from, to, text, media, contentWarning, sensitive, liked }: Message) =>
     JSON.stringify({
       conversation,
       at: new Date(at),
@@ -63,12 +63,12 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
       ...(contentWarning && { contentWarning }),
       ...(sensitive && { sensitive }),
       ...(liked && { liked }),
-      pictures: media.flatMap((image) => imageOf(source, image) ?? []),
+      pictures: media.flatMap((image) => toImageObject(source, image) ?? []),
     });
-  yield { name: 'messages.ndjson', content: linesOf(all(), lineOf) };
+  yield { name: 'messages.ndjson', content: toLines(all(), toLine) };
 }
 
 export async function* images(source: ExportSource): AsyncGenerator<Image> {
   const withMedia = `select place, media::json from ${live}.messages where sender = $1 and media <> '[]'`;
-  for await (const rows of batchesOf<{ media: Image[] }>(source, withMedia)) yield* rows.flatMap(({ media }) => media);
+  for await (const rows of readBatches<{ media: Image[] }>(source, withMedia)) yield* rows.flatMap(({ media }) => media);
 }

@@ -8,7 +8,7 @@ import { findConversation } from './queries/conversations.ts';
 import { findMessage } from './queries/messages.ts';
 
 /** The Web Push notification for the message at `position`. Undefined if the recipient has read it, or is not notified of it. */
-export async function pushOfMessage(
+export async function buildDirectMessagePush(
   database: Queryable,
   recipient: UserId,
   position: Position,

@@ -14,7 +14,7 @@ import {
   listConversations,
   listReadReceipts,
   loadConversation,
-  loadConversationOf,
+  loadMessageConversation,
   loadMembers,
 } from './service/conversations.ts';
 import { archiveConversation, markConversationRead, muteConversation } from './service/markers.ts';
@@ -73,7 +73,7 @@ export const resolvers = {
     likeCount: ({ likerIds }) => likerIds.length,
     viewerLikes: ({ likerIds }, _, context) => likerIds.includes(viewerOf(context)),
     // Only members can read a message.
-    conversation: async (message, _, context) => (await loadConversationOf(context, message))!,
+    conversation: async (message, _, context) => (await loadMessageConversation(context, message))!,
   },
 
   MessageChange: {

@@ -138,7 +138,7 @@ const messageLikes = readModelTable({
 
 export const messageTables = [blockSpans, suspensionSpans, conversations, messages, deliveries, sentMessages, messageLikes];
 
-function rowPerMember<Row>(members: readonly UserId[], rowOf: (id: ConversationId) => Row) {
-  const row = rowOf(conversationIdOf(members));
+function rowPerMember<Row>(members: readonly UserId[], toRow: (id: ConversationId) => Row) {
+  const row = toRow(conversationIdOf(members));
   return members.map((member) => ({ ...row, user_id: member }));
 }

@@ -36,8 +36,14 @@ type Stream = LiveStream<FeedItem>;
 const kind = { type: 'ConversationMarked', format: 1 };
 
 /** The field of a `MessageChange` that names the message of each event. */
-const fieldOf = { MessageSent: 'messageId', MessageDeleted: 'deletedId', MessageLiked: 'updatedId', MessageUnliked: 'updatedId' } as const;
-const changesMessage = (event: DomainEvent): event is Extract<DomainEvent, { type: keyof typeof fieldOf }> => event.type in fieldOf;
+const fieldByEventType = {
+  MessageSent: 'messageId',
+  MessageDeleted: 'deletedId',
+  MessageLiked: 'updatedId',
+  MessageUnliked: 'updatedId',
+} as const;
+const changesMessage = (event: DomainEvent): event is Extract<DomainEvent, { type: keyof typeof fieldByEventType }> =>
+  event.type in fieldByEventType;
 
 /** One gateway's `messageChanges` subscriptions. */
 export class MessageWatchers {
@@ -62,7 +68,7 @@ export class MessageWatchers {
   join(viewerId: UserId, stream: Stream, position: Position): () => void {
     this.#position = position;
     this.#byViewer.add(viewerId, stream);
-    stream.begin([this.#itemOf({})]);
+    stream.begin([this.#toFeedItem({})]);
     return () => this.#byViewer.remove(viewerId, stream);
   }
 
@@ -84,7 +90,7 @@ export class MessageWatchers {
       if (event.type === 'UserBlocked' || event.type === 'UserUnblocked') stale.add(event.blockedId);
       if (!changesMessage(event)) continue;
       const found = readers.get(event.messageId);
-      if (found) this.#push(found.users, { conversationId: found.conversation, [fieldOf[event.type]]: event.messageId });
+      if (found) this.#push(found.users, { conversationId: found.conversation, [fieldByEventType[event.type]]: event.messageId });
     }
     this.#push(stale, {});
   }
@@ -94,10 +100,10 @@ export class MessageWatchers {
   }
 
   #push(users: Iterable<UserId>, change: MessageChange): void {
-    for (const user of users) for (const stream of this.#byViewer.get(user)) stream.push(this.#itemOf(change));
+    for (const user of users) for (const stream of this.#byViewer.get(user)) stream.push(this.#toFeedItem(change));
   }
 
-  #itemOf(messageChanges: MessageChange): FeedItem & { readonly messageChanges: MessageChange } {
+  #toFeedItem(messageChanges: MessageChange): FeedItem & { readonly messageChanges: MessageChange } {
     return { loaded: true, isRemoved: false, position: this.#position!, messageChanges };
   }
 }

@@ -13,11 +13,11 @@ export const activityStreams = [
 ];
 
 /** Streams the rows as an ActivityStreams `OrderedCollection`. */
-export function collectionOf<Row>(name: string, batches: AsyncIterable<Row[]>, itemOf: (row: Row) => unknown): ExportedFile {
+export function toCollectionFile<Row>(name: string, batches: AsyncIterable<Row[]>, toItem: (row: Row) => unknown): ExportedFile {
   async function* write() {
     yield `{"@context":${JSON.stringify(activityStreams)},"id":"${name}","type":"OrderedCollection","orderedItems":[`;
     let count = 0;
-    for await (const rows of batches) yield rows.map((row) => `${count++ === 0 ? '' : ','}\n${JSON.stringify(itemOf(row))}`).join('');
+    for await (const rows of batches) yield rows.map((row) => `${count++ === 0 ? '' : ','}\n${JSON.stringify(toItem(row))}`).join('');
     yield `\n],"totalItems":${count}}\n`;
   }
   return { name, content: write() };

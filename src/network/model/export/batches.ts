@@ -6,7 +6,7 @@ export const batchSize = 500;
  * Yields the rows of `select` in batches, newest first. The query must return a unique `place` column, and gets the user id as `$1`. No
  * transaction is held open, because a download may take an hour.
  */
-export async function* batchesOf<Row extends object>({ database, user }: ExportSource, select: string): AsyncGenerator<Row[]> {
+export async function* readBatches<Row extends object>({ database, user }: ExportSource, select: string): AsyncGenerator<Row[]> {
   const text = `select * from (${select}) found where place < $2 order by place desc limit ${batchSize}`;
   for (let before = String(2n ** 63n - 1n); ;) {
     const rows = await database.query<Row & { place: string }>({ text, values: [user.id, before] });
@@ -16,7 +16,7 @@ export async function* batchesOf<Row extends object>({ database, user }: ExportS
   }
 }
 
-export async function* linesOf<Row>(batches: AsyncIterable<Row[]>, lineOf: (row: Row) => string, header?: string): AsyncGenerator<string> {
+export async function* toLines<Row>(batches: AsyncIterable<Row[]>, toLine: (row: Row) => string, header?: string): AsyncGenerator<string> {
   if (header !== undefined) yield `${header}\n`;
-  for await (const rows of batches) yield rows.map((row) => `${lineOf(row)}\n`).join('');
+  for await (const rows of batches) yield rows.map((row) => `${toLine(row)}\n`).join('');
 }

@@ -6,7 +6,7 @@ import type { LogId } from '../../../events/ids.ts';
 import type { Image } from '../image.ts';
 import type { UserRow } from '../user-row.ts';
 
-/** What a feature's `export.ts` adds to a user's archive. Never export credentials. */
+/** The interface of a feature's `export.ts`, which adds data to a user's archive. Never export credentials. */
 export interface Exporter {
   files?(source: ExportSource): AsyncIterable<ExportedFile> | Iterable<ExportedFile>;
   /** Properties of `private.json`. They are held in memory, so use `files` for anything that can be large. */

@@ -4,14 +4,14 @@ import type { Content } from '../../../platform/html.ts';
 import type { ExportSource } from './exporter.ts';
 
 /** Returns an ActivityStreams `Image`, or undefined if the archive does not contain the file. */
-export function imageOf(source: ExportSource, image: Image | null | undefined): object | undefined {
+export function toImageObject(source: ExportSource, image: Image | null | undefined): object | undefined {
   const file = image && source.images.get(image.id);
   if (!file) return undefined;
   const { description: name, blurhash, width, height, focus } = image;
   return { type: 'Image', mediaType: file.type, url: file.path, name, blurhash, width, height, focalPoint: focus && [focus.x, focus.y] };
 }
 
-export function imageTagOf(source: ExportSource, image: Image | null | undefined): Content {
+export function renderImage(source: ExportSource, image: Image | null | undefined): Content {
   const file = image && source.images.get(image.id);
   return file && html`<img src="${file.path}" width="${image.width}" height="${image.height}" alt="${image.description}" loading="lazy" />`;
 }

@@ -60,5 +60,5 @@ img { display: block; max-width: 100%; height: auto; margin: 0.5rem 0; border-ra
 `,
 };
 
-export const dateFormatOf = ({ language }: ExportSource) =>
+export const createDateFormat = ({ language }: ExportSource) =>
   new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'long', timeZone: 'UTC' });

@@ -4,7 +4,7 @@ import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Failure, Success } from '../result.ts';
 import type { UserError } from '../user-errors.ts';
 
-/** What the payloads of all mutations have in common. Their other fields wait until the read model has reached `position`. */
+/** The fields that all mutation payloads share. Resolvers of the other fields wait until the read model has reached `position`. */
 export interface Payload {
   readonly commandId?: CommandId;
   readonly position?: Position;

@@ -7,8 +7,8 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Context } from '../../model/context.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../model/result.ts';
-import type { Idempotent, Result } from '../../model/result.ts';
+import { fail, toResult } from '../../model/result.ts';
+import type { IdempotentInput, Result } from '../../model/result.ts';
 import { findAccount } from '../decisions/accounts.ts';
 import type { ModeratedAccount } from '../decisions/accounts.ts';
 import { parseDecisionId } from '../decisions/events.ts';
@@ -25,12 +25,12 @@ export interface PassInput {
   readonly pass?: string | null;
 }
 
-export interface AppealInput extends PassInput, Idempotent {
+export interface AppealInput extends PassInput, IdempotentInput {
   readonly decisionId: string;
   readonly words: string;
 }
 
-export interface DeleteSuspendedAccountInput extends Idempotent {
+export interface DeleteSuspendedAccountInput extends IdempotentInput {
   readonly pass: string;
 }
 
@@ -79,12 +79,12 @@ export async function appealDecision(context: Context, input: AppealInput): Prom
   if (decisionId === undefined) return fail('cannot-appeal', 'decisionId');
   const reply = await sendCommand(context, { type: 'Appeal', decisionId, words }, input.commandId, userId);
   if (reply.accepted && !reply.repeated) await notifyStaff(context.services, 'appeals.pending', [userId]);
-  return resultOf(reply, 'decisionId');
+  return toResult(reply, 'decisionId');
 }
 
 export async function deleteSuspendedAccount(context: Context, input: DeleteSuspendedAccountInput): Promise<Result> {
   const userId = await authenticate(context, input);
-  return resultOf(await sendCommand(context, { type: 'DeleteSuspendedAccount' }, input.commandId, userId), 'pass');
+  return toResult(await sendCommand(context, { type: 'DeleteSuspendedAccount' }, input.commandId, userId), 'pass');
 }
 
 /** `suspendedId` must come from a login whose credentials were correct. */

@@ -46,7 +46,7 @@ export class AccountStatusWatchers {
   }
 }
 
-/** Its fields are resolved for each viewer when it is sent. */
+/** The fields of `standingChanges` are resolved for each viewer when the item is sent. */
 function itemAt(position: Position): FeedItem & { readonly standingChanges: object } {
   return { loaded: true, isRemoved: false, position, standingChanges: {} };
 }

@@ -3,7 +3,7 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import type { DecisionId } from '../decisions/events.ts';
-import { staffOf } from '../../identity/roles/roles.ts';
+import { findStaff } from '../../identity/roles/roles.ts';
 
 // These rules say which staff members may review or overturn an earlier decision.
 
@@ -51,7 +51,7 @@ export async function checkOpenAppeals(services: Services, viewer: UserId, user:
     values: [plainArray(operators), viewer, user],
   });
   if (appeals.length === 0) return [];
-  const staff = await staffOf(services);
+  const staff = await findStaff(services);
   return appeals.map((appeal) => ({ ...appeal, refusal: rejectionOf(appeal, viewer, staff, operators) }));
 }
 

@@ -3,7 +3,7 @@ import type { Translate } from '../../../i18n/catalogue.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { outcomeOf } from './events.ts';
 import type { Measure } from './events.ts';
-import { staffOf } from '../../identity/roles/roles.ts';
+import { findStaff } from '../../identity/roles/roles.ts';
 import { headlineOf, outcomeMessages } from '../../../i18n/moderation.ts';
 import type { ModerationNotice } from '../../../i18n/moderation.ts';
 
@@ -38,7 +38,7 @@ export async function notifyStaff(
   messageId: 'reports.pending' | 'appeals.pending',
   except: readonly UserId[],
 ): Promise<void> {
-  const staff = (await staffOf(services)).filter((id) => !except.includes(id));
+  const staff = (await findStaff(services)).filter((id) => !except.includes(id));
   await notify(services, staff, 'moderation', (t) => [t(messageId)]);
 }
 

@@ -7,7 +7,7 @@ import { readVersions } from '../../content/edits/versions.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Image } from '../../model/image.ts';
 import { isPublicOrUnlisted } from '../../content/posts/details.ts';
-import { timeOfPost } from '../../model/post-id.ts';
+import { postTime } from '../../model/post-id.ts';
 import type { PostDetails } from '../../content/posts/details.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
@@ -81,7 +81,7 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
     cutoff,
     quotedId: details?.quote?.postId,
     isPrivate: !isPublicOrUnlisted(details),
-    createdAt: timeOfPost(id, time),
+    createdAt: postTime(id, time),
     text,
     contentWarning: shown.contentWarning,
     pictures,

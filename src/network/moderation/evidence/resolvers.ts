@@ -1,5 +1,5 @@
 import { toNumericId, unpackPosition } from '../../../events/position.ts';
-import { asEvidence } from '../../instance/media/urls.ts';
+import { evidenceSigningInput } from '../../instance/media/urls.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { Image } from '../../model/image.ts';
 import type { Evidence } from './posts.ts';
@@ -23,6 +23,6 @@ export const resolvers = {
 
   EvidencePicture: {
     url: ({ id }, _, { services: { images }, clientInfo }) =>
-      `${images.urlOf(id, 'original', clientInfo.publicUrl)}?signature=${images.signatures.sign(asEvidence(id))}`,
+      `${images.urlOf(id, 'original', clientInfo.publicUrl)}?signature=${images.signatures.sign(evidenceSigningInput(id))}`,
   },
 } satisfies Resolvers;

@@ -3,7 +3,7 @@ import { html } from '../../../platform/html.ts';
 import { linkedText } from '../../model/linked-text.ts';
 import { activityStreams } from '../../model/export/activity-streams.ts';
 import type { ExportSource } from '../../model/export/exporter.ts';
-import { imageOf } from '../../model/export/images.ts';
+import { toImageObject } from '../../model/export/images.ts';
 
 /** The profile in ActivityStreams. Users hand it to other networks, so it contains nothing private. */
 export async function actorOf(source: ExportSource): Promise<object> {
@@ -18,8 +18,8 @@ export async function actorOf(source: ExportSource): Promise<object> {
     name: user.name,
     summary: html`<p>${linkedText(user.bio, publicUrl)}</p>`.markup,
     published: new Date(user.createdAt).toISOString(),
-    icon: imageOf(source, user.avatar),
-    image: imageOf(source, user.header),
+    icon: toImageObject(source, user.avatar),
+    image: toImageObject(source, user.header),
     manuallyApprovesFollowers: (await findRelations(database, null, [user.id]))[0]!.locked,
     followers: `${id}/followers`,
     following: `${id}/following`,

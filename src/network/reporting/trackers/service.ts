@@ -20,11 +20,11 @@ import { connectionOfRows, numberRange, rowEdge } from './pages.ts';
 import { readVisible, visibleTo } from './visible.ts';
 import { followTracker } from './stream.ts';
 import { fail } from '../../model/result.ts';
-import type { Idempotent, Result } from '../../model/result.ts';
+import type { IdempotentInput, Result } from '../../model/result.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { TrackedMessageItem } from './stream.ts';
 
-export interface LaunchInput extends Idempotent {
+export interface LaunchInput extends IdempotentInput {
   readonly track: readonly string[];
   readonly source: SourceType;
   readonly endpoint?: string | null;
@@ -49,7 +49,7 @@ export async function launchTracker(context: Context, input: LaunchInput): Promi
   return { ok: true, tracker, commandId, position: await positionNow(context) };
 }
 
-export async function stopTracker(context: Context, input: { readonly id: string } & Idempotent): Promise<TrackerResult> {
+export async function stopTracker(context: Context, input: { readonly id: string } & IdempotentInput): Promise<TrackerResult> {
   const owner = viewerOf(context);
   const commandId = readCommandId(input.commandId, context);
   const tracker = isUuid(input.id) ? await context.services.trackers.stop(owner, input.id) : null;

@@ -3,7 +3,7 @@ import { MediaError } from '../../../media/image.ts';
 import { isInactive } from '../../../network/visibility/accounts-sql.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { Image } from '../../../network/model/image.ts';
-import { conversationWith } from '../../../network/messaging/direct-messages/queries/conversations.ts';
+import { findConversationWith } from '../../../network/messaging/direct-messages/queries/conversations.ts';
 import { canWrite } from '../../../network/messaging/direct-messages/policy.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
@@ -47,7 +47,7 @@ async function findSkipReason(database: Queryable, from: UserId, to: readonly Us
     values: [plainArray([from, ...to])],
   });
   if (to.length === 0 || present.length <= to.length) return 'messages from or to a user who has no account here or is suspended';
-  return canWrite(await conversationWith(database, from, to)) ? undefined : 'messages prevented by a block';
+  return canWrite(await findConversationWith(database, from, to)) ? undefined : 'messages prevented by a block';
 }
 
 async function storeImages({ folder, images }: ArchivedMessage, owner: UserId, intake: Intake | undefined, tally: Tally) {

@@ -5,7 +5,7 @@ import { WebSocket } from 'ws';
 import { limits } from '../../../../src/config/limits.ts';
 import { startMuteExpiry } from '../../../../src/network/graph/filters/expiry.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
-import { numberOfHex } from '../../../../src/network/model/numeric-ids.ts';
+import { hexToNumericId } from '../../../../src/network/model/numeric-ids.ts';
 import { systemClock } from '../../../../src/platform/clock.ts';
 import { joinWithApp } from '../../../support/app-users.ts';
 import type { AppUser } from '../../../support/app-users.ts';
@@ -200,7 +200,7 @@ describe('filters in the format of older nodes', () => {
   ])('keep their ids when they get new options: %s', async (word, hashed) => {
     const reader = await newReader();
     const old = await withOlderNode(() => addFilter(reader, word));
-    expect(old.keywords).toMatchObject([{ id: numberOfHex(hash('sha256', hashed)) }]);
+    expect(old.keywords).toMatchObject([{ id: hexToNumericId(hash('sha256', hashed)) }]);
     const status = await author.say(word);
     expect([await reader.get(v2), await sees(reader, status)]).toEqual([[old], false]);
     expect(await reader.get(`statuses/${status.id}`)).toMatchObject({ filtered: [{ filter: { id: old.id, title: 'Topic' } }] });

@@ -4,7 +4,7 @@ import { systemClock } from '../../../../src/platform/clock.ts';
 import type { Connection } from '../../../../src/gateway/connections.ts';
 import type { Context } from '../../../../src/network/model/context.ts';
 import { MutedWords, withoutMutedWords } from '../../../../src/network/graph/filters/muted-words.ts';
-import { patternOf, patternOfPost } from '../../../../src/network/graph/filters/patterns.ts';
+import { toPattern, postPattern } from '../../../../src/network/graph/filters/patterns.ts';
 import type { PostRow } from '../../../../src/network/model/post-row.ts';
 import type { PageRange } from '../../../../src/projections/pages.ts';
 
@@ -31,9 +31,9 @@ test.each([
   ['дурак', 'Ты ДУРАК', 'дураки'],
   ['غبي', 'أنت غَبِيّ', 'ذكي'],
 ])('%s matches %j, but not %j', (word, has, lacks) => {
-  expect(patternOfPost({ text: has })).toContain(patternOf(word));
-  expect(patternOfPost({ text: '', media: [{ description: has }] })).toContain(patternOf(word));
-  expect(patternOfPost({ text: lacks })).not.toContain(patternOf(word));
+  expect(postPattern({ text: has })).toContain(toPattern(word));
+  expect(postPattern({ text: '', media: [{ description: has }] })).toContain(toPattern(word));
+  expect(postPattern({ text: lacks })).not.toContain(toPattern(word));
 });
 
 test('pagination in either direction returns each unmuted post once, however long the runs of muted posts are', async () => {
@@ -49,7 +49,7 @@ test('pagination in either direction returns each unmuted post once, however lon
       return { edges: forwards ? within.slice(0, wanted) : within.slice(-wanted), pageInfo } as unknown as Connection<PostRow>;
     };
     const mutedWords = new MutedWords(
-      { query: async () => [{ words: [{ pattern: patternOf('muted') }], filters: [] }] } as never,
+      { query: async () => [{ words: [{ pattern: toPattern('muted') }], filters: [] }] } as never,
       systemClock,
     );
     const context = { viewerId: 'ada', services: { mutedWords } } as Context;

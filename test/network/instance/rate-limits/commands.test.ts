@@ -3,8 +3,8 @@ import type { Command } from '../../../../src/actors/decider.ts';
 import { userIdOf } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { decider } from '../../../../src/network/commands.ts';
-import { bystanderCharge, chargeOf, directCharge } from '../../../../src/network/instance/rate-limits/charges.ts';
-import { chargesOf, policyOf, withoutDropped } from '../../../../src/network/instance/rate-limits/policy.ts';
+import { bystanderCharge, createCharge, directCharge } from '../../../../src/network/instance/rate-limits/charges.ts';
+import { computeCharges, policyOf, withoutDropped } from '../../../../src/network/instance/rate-limits/policy.ts';
 import type { RateLimitPolicy } from '../../../../src/network/instance/rate-limits/policy.ts';
 import { ann, annRegistered, bob, given, post1, post2 } from '../../../support/given.ts';
 
@@ -44,7 +44,7 @@ const cyd = userIdOf('cyd' as Handle, namespace);
 
 const commandsWith = (policy: RateLimitPolicy<Command>) =>
   [...decider.definitions.values()].filter(({ rateLimit }) => rateLimit === policy).map(({ type }) => type);
-const chargesFor = (command: Command) => chargesOf(policyOf(command, decider), command, ann, namespace);
+const chargesFor = (command: Command) => computeCharges(policyOf(command, decider), command, ann, namespace);
 
 test.each([
   [
@@ -105,6 +105,11 @@ test('a command without a policy uses the shared counter, and one with its own c
 test('a reply is charged for everyone it notifies, and can be sent without the bystanders', () => {
   const plain = { type: 'CreatePost', postId: post1, text: 'Hello', inReplyTo: { postId: post2, authorId: bob } } as const;
   const reply = { ...plain, details: { to: [cyd] } };
-  expect(chargesFor(reply)).toEqual([chargeOf('posts', ann), chargeOf('mentions', ann), directCharge(ann, bob), bystanderCharge(ann, cyd)]);
+  expect(chargesFor(reply)).toEqual([
+    createCharge('posts', ann),
+    createCharge('mentions', ann),
+    directCharge(ann, bob),
+    bystanderCharge(ann, cyd),
+  ]);
   expect(withoutDropped(policyOf(reply, decider), reply, [bystanderCharge(ann, cyd)])).toStrictEqual(plain);
 });

@@ -9,7 +9,7 @@ import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../../model/result.ts';
+import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import { checkStorable } from '../../../model/storable.ts';
@@ -66,7 +66,7 @@ async function tryEdit(context: Context, postId: PostId, input: EditPostInput): 
   const changesNothing = post === null || hasContent(post, content);
   const outcome = await sendCommand(context, { type: 'EditPost', ...edit, changesNothing, asked: hashInput(input) }, input.commandId);
   const isTextRejected = !outcome.accepted && (outcome.rejection === 'post-empty' || outcome.rejection === 'post-too-long');
-  return resultOf(outcome, isTextRejected ? 'text' : 'id', { postId });
+  return toResult(outcome, isTextRejected ? 'text' : 'id', { postId });
 }
 
 async function mergeContent(context: Context, post: PostRow, input: EditPostInput): Promise<Result<Content>> {

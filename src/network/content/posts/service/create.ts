@@ -5,8 +5,8 @@ import { claimAttachments } from '../../../instance/media/service/claim.ts';
 import type { MediaInput } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
 import { newPostId } from '../../../model/post-id.ts';
-import { resultOf } from '../../../model/result.ts';
-import type { Idempotent } from '../../../model/result.ts';
+import { toResult } from '../../../model/result.ts';
+import type { IdempotentInput } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { parsePoll } from '../../polls/input.ts';
 import type { PollInput } from '../../polls/input.ts';
@@ -18,7 +18,7 @@ import type { PostOptions } from '../input.ts';
 import type { PostResult } from '../result.ts';
 import { resolveQuoteTarget, resolveReplyTarget } from '../targets.ts';
 
-export interface CreatePostInput extends PostOptions, Idempotent {
+export interface CreatePostInput extends PostOptions, IdempotentInput {
   readonly text: string;
   /** The id of the post to reply to. */
   readonly inReplyTo?: string | null;
@@ -82,7 +82,7 @@ export async function createPost(context: Context, input: CreatePostInput): Prom
     return { ...targetFailure, commandId: outcome.commandId };
   // For a retry, the actor returns the id of the original post.
   const { postId = command.postId } = outcome.accepted ? outcome : command;
-  return resultOf(outcome, 'text', { postId });
+  return toResult(outcome, 'text', { postId });
 }
 
 function parseReplyRestriction({ replyRule, inReplyTo }: CreatePostInput): PostDetails['answers'] {

@@ -4,7 +4,7 @@ import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import { loadOrWait } from '../../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../../model/result.ts';
+import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import type { PostActionInput } from '../input.ts';
 
@@ -16,5 +16,5 @@ export async function deletePost(context: Context, { id, commandId }: PostAction
   const post = await loadOrWait(context, context.loaders.posts, postId);
   // Only the viewer's actor knows whether a missing post is one that the viewer has already deleted.
   const authorId = post?.author.id ?? viewerId;
-  return resultOf(await sendCommand(context, { type: 'DeletePost', postId, authorId }, commandId), 'id', { deletedId: postId });
+  return toResult(await sendCommand(context, { type: 'DeletePost', postId, authorId }, commandId), 'id', { deletedId: postId });
 }

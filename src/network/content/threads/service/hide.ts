@@ -7,7 +7,7 @@ import { findActiveOrSuspended } from '../../../graph/relationships/suspended.ts
 import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../../model/result.ts';
+import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import type { PostActionInput } from '../../posts/input.ts';
 import type { PostResult } from '../../posts/result.ts';
@@ -36,7 +36,7 @@ export async function hideRepliesByAuthor(context: Context, { handle }: { readon
   const positions = outcomes.flatMap((outcome) => (outcome.accepted ? outcome.position : [])).toSorted(comparePositions);
   const progress = { count: positions.length, position: positions.at(-1) };
   const rejected = outcomes.find((outcome) => !outcome.accepted);
-  return rejected ? { ...resultOf(rejected, 'handle'), ...progress } : { ok: true, ...progress };
+  return rejected ? { ...toResult(rejected, 'handle'), ...progress } : { ok: true, ...progress };
 }
 
 /** Works across a block, because the author of a reply could otherwise keep it from being hidden. */
@@ -48,7 +48,7 @@ async function changeReply(context: Context, type: 'HideAnswer' | 'UnhideAnswer'
   if (line === undefined || line.deleted) return fail('post-not-found', 'id');
   const isAllowed = type === 'UnhideAnswer' && line.hidden ? line.viewerMayUnhide : line.viewerMayHide;
   if (!isAllowed) return fail(line.unwanted ? 'post-not-found' : 'cannot-hide-answer', 'id');
-  return resultOf(await sendCommand(context, { type, postId: line.id }, commandId), 'id', { postId: line.id });
+  return toResult(await sendCommand(context, { type, postId: line.id }, commandId), 'id', { postId: line.id });
 }
 
 async function catchUp(context: Context): Promise<void> {

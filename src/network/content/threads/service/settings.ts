@@ -5,7 +5,7 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { findPost } from '../../../model/lookups.ts';
 import type { PostId } from '../../../model/post-id.ts';
-import { fail, resultOf } from '../../../model/result.ts';
+import { fail, toResult } from '../../../model/result.ts';
 import type { PostActionInput } from '../../posts/input.ts';
 import type { PostResult } from '../../posts/result.ts';
 import type { ReplyRule } from '../events.ts';
@@ -43,5 +43,5 @@ async function changeThread(
   const post = await findPost(id, context);
   if (post === undefined) return fail('post-not-found', 'id');
   const { threadId } = await loadThreadState(post.id, context);
-  return resultOf(await sendCommand(context, commandFor(threadId), commandId), 'id', { postId: post.id });
+  return toResult(await sendCommand(context, commandFor(threadId), commandId), 'id', { postId: post.id });
 }

@@ -6,13 +6,13 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { findUserId, parseHandleInput } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../../model/result.ts';
-import type { Idempotent, Result } from '../../../model/result.ts';
+import { fail, toResult } from '../../../model/result.ts';
+import type { IdempotentInput, Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { parseListId, parseListTitle } from '../events.ts';
 import type { ListId, ReplyPolicy } from '../events.ts';
 
-interface ListInput extends Idempotent {
+interface ListInput extends IdempotentInput {
   readonly id: string;
 }
 
@@ -20,7 +20,7 @@ export interface MemberInput extends ListInput {
   readonly handle: string;
 }
 
-interface NewList extends Idempotent {
+interface NewList extends IdempotentInput {
   readonly title: string;
   readonly replyPolicy?: ReplyPolicy | undefined;
 }
@@ -88,6 +88,6 @@ async function send(context: Context, input: ListInput, field: string, commandFo
   const listId = parseListId(input.id);
   if (listId === undefined) return fail('list-not-found', 'id');
   const reply = await sendCommand(context, commandFor(listId), input.commandId);
-  if (reply.accepted) return resultOf(reply, field, { listId: reply.listId ?? listId });
-  return resultOf(reply, reply.rejection === 'list-not-found' ? 'id' : field, { listId });
+  if (reply.accepted) return toResult(reply, field, { listId: reply.listId ?? listId });
+  return toResult(reply, reply.rejection === 'list-not-found' ? 'id' : field, { listId });
 }

@@ -3,8 +3,8 @@ import { streamOwner } from '../../../../events/ids.ts';
 import type { LogId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { EventType } from '../../../../events/event-types.ts';
-import { changesMutedWords } from '../../../graph/filters/events.ts';
-import { changesTags } from '../../../graph/followed-tags/events.ts';
+import { filterEventTypes } from '../../../graph/filters/events.ts';
+import { followedTagEventTypes } from '../../../graph/followed-tags/events.ts';
 import { postChangeEventTypes } from '../../../content/edits/events.ts';
 import type { Entry } from '../entry.ts';
 import type { EntryRef } from '../entry.ts';
@@ -36,10 +36,10 @@ export interface Batch {
 }
 
 export const timelineEvents: ReadonlySet<EventType> = new Set([
-  ...changesMutedWords,
+  ...filterEventTypes,
   ...(['PostCreated', 'PostEdited', 'PostDeleted', 'PostReposted', 'RepostUndone', 'ProfileChanged'] as const),
   ...(['UserFollowed', 'UserUnfollowed', 'UserBlocked', 'UserUnblocked', 'UserMuted', 'UserUnmuted'] as const),
-  ...changesTags,
+  ...followedTagEventTypes,
   ...(['AccountSuspended', 'AccountRestored', 'AccountDeleted', 'AccountLimited', 'AccountUnlimited'] as const),
 ]);
 export const sessionRevokingEvents: ReadonlySet<EventType> = new Set([

@@ -1,7 +1,7 @@
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { LargeSet, SetsByKey } from '../../../../platform/collections/large-collections.ts';
-import { keyOfTag } from '../../../graph/followed-tags/events.ts';
+import { toTagKey } from '../../../graph/followed-tags/events.ts';
 import { NumberSets } from './number-sets.ts';
 import { bytesPerId, UserNumbers } from './user-numbers.ts';
 import { anonymousViewer } from '../../../visibility/accounts-policy.ts';
@@ -87,8 +87,8 @@ export class Relations {
     else if (event.type === 'UserUnblocked') this.#unblock(user, event.blockedId);
     else if (event.type === 'UserMuted' && !this.#deleted.has(event.mutedId)) this.addMute(user, event.mutedId);
     else if (event.type === 'UserUnmuted') this.#unmute(user, event.mutedId);
-    else if (event.type === 'TagFollowed') this.tags.add(user, keyOfTag(event.tag));
-    else if (event.type === 'TagUnfollowed') this.tags.remove(user, keyOfTag(event.tag));
+    else if (event.type === 'TagFollowed') this.tags.add(user, toTagKey(event.tag));
+    else if (event.type === 'TagUnfollowed') this.tags.remove(user, toTagKey(event.tag));
     else if (event.type === 'AccountSuspended') this.addInactive(user, 'suspended');
     else if (event.type === 'AccountRestored') this.#inactive.delete(user);
     else if (event.type === 'AccountLimited') this.limited.add(user);

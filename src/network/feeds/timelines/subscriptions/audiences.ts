@@ -9,7 +9,7 @@ import { showsByFollowedTag } from '../rules.ts';
 import type { Entry } from '../entry.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { changedHandles } from '../../../content/edits/events.ts';
-import { keyOfTag } from '../../../graph/followed-tags/events.ts';
+import { toTagKey } from '../../../graph/followed-tags/events.ts';
 import type { ReplyPolicy } from '../../lists/events.ts';
 import { SetsByKey } from '../../../../platform/collections/large-collections.ts';
 import { NotificationItem, Removal } from './items.ts';
@@ -174,8 +174,8 @@ export class Audiences {
   /** Applies a change to the viewer's followed hashtags or lists. */
   #applyPreference(audience: MutableAudience, event: DomainEvent): void {
     const { timeline, view } = audience;
-    if (event.type === 'TagFollowed') this.#addTag(audience, keyOfTag(event.tag));
-    if (event.type === 'TagUnfollowed') this.#removeTag(audience, keyOfTag(event.tag));
+    if (event.type === 'TagFollowed') this.#addTag(audience, toTagKey(event.tag));
+    if (event.type === 'TagUnfollowed') this.#removeTag(audience, toTagKey(event.tag));
     if (timeline.kind !== 'list' || !('listId' in event) || event.listId !== timeline.listId) return;
     if (event.type === 'ListMemberAdded' && (event.memberId === view.viewerId || view.followees.has(event.memberId)))
       this.#addOwner(audience, event.memberId);

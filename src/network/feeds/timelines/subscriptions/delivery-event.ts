@@ -7,8 +7,8 @@ import type { Position } from '../../../../events/position.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
-import { changesMutedWords } from '../../../graph/filters/events.ts';
-import { changesTags } from '../../../graph/followed-tags/events.ts';
+import { filterEventTypes } from '../../../graph/filters/events.ts';
+import { followedTagEventTypes } from '../../../graph/followed-tags/events.ts';
 import { publicTagsOf } from '../../../content/posts/parts.ts';
 import type { EnrichedEvent } from '../log/events.ts';
 import { NotificationItem, Reset } from './items.ts';
@@ -62,4 +62,5 @@ export function addresseesOf({ text, inReplyTo, details, history }: PostCreated,
 }
 
 /** Whether the event changes muted words or followed hashtags. */
-export const changesPreferences = ({ type }: DomainEvent): boolean => changesMutedWords.includes(type) || changesTags.includes(type);
+export const changesPreferences = ({ type }: DomainEvent): boolean =>
+  filterEventTypes.includes(type) || followedTagEventTypes.includes(type);

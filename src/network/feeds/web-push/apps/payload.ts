@@ -6,7 +6,7 @@ import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { findPosts } from '../../../content/posts/queries.ts';
 import { findNotificationWarning } from '../../../graph/filters/queries.ts';
 import { findRelations } from '../../../graph/relationships/queries.ts';
-import { pushOfMessage } from '../../../messaging/direct-messages/push.ts';
+import { buildDirectMessagePush } from '../../../messaging/direct-messages/push.ts';
 import { findMessage } from '../../../messaging/direct-messages/queries/messages.ts';
 import { findNotifications } from '../../notifications/queries.ts';
 import { notificationBody, truncateMessage } from '../message.ts';
@@ -75,7 +75,7 @@ async function notificationAlert({ database }: Ports, key: NotificationKey, t: T
 }
 
 async function directMessageAlert({ database }: Ports, { recipient, position }: NotificationKey, t: Translate) {
-  const push = await pushOfMessage(database, recipient, position, t);
+  const push = await buildDirectMessagePush(database, recipient, position, t);
   const message = push && (await findMessage({ database, logId: position.logId }, recipient, position));
   return message ? { ...push, type: 'mention', from: message.sender.id } : undefined;
 }

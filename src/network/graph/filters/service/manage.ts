@@ -5,14 +5,14 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail, waitForPosition, waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../../model/result.ts';
+import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
-import { applyInput, hashOfInput, newId } from '../apply-input.ts';
+import { applyInput, hashInput, newId } from '../apply-input.ts';
 import type { FilterInput } from '../apply-input.ts';
 import { deleteUnconverted, fitsWordGroup, isUpgrading, saveAsWordGroup } from '../during-upgrade.ts';
 import { filterContexts, isFilterId } from '../filter.ts';
 import type { Filter } from '../filter.ts';
-import { conversionOf, listFilters, plainFilter } from '../list-filters.ts';
+import { conversionCommand, listFilters, plainFilter } from '../list-filters.ts';
 import type { ListedFilter } from '../list-filters.ts';
 import { deleteWordGroup } from '../word-groups.ts';
 
@@ -32,7 +32,7 @@ export async function createFilter(context: Context, input: FilterInput): Promis
   const filter = applyInput(blank, input, services);
   if ('error' in filter) return filter;
   if (isUpgrading(services) && fitsWordGroup(filter)) return saveAsWordGroup(context, filter, await currentFilters(context));
-  return save(context, { type: 'CreateFilter', filter, replacedWords: [], inputHash: hashOfInput(input) }, filter, input);
+  return save(context, { type: 'CreateFilter', filter, replacedWords: [], inputHash: hashInput(input) }, filter, input);
 }
 
 export async function updateFilter(context: Context, id: string, input: FilterInput): Promise<FilterResult> {
@@ -45,12 +45,12 @@ export async function updateFilter(context: Context, id: string, input: FilterIn
   if ('error' in filter) return filter;
   if (listed.storedAs !== 'filter') {
     if (isUpgrading(services) && fitsWordGroup(filter)) return saveAsWordGroup(context, filter, all);
-    const converted = await sendCommand(context, conversionOf(listed, all), null);
+    const converted = await sendCommand(context, conversionCommand(listed, all), null);
     if (!converted.accepted) return fail(converted.rejection, 'id');
     await waitForPosition(services, ['network'], converted.position);
     await deleteWordGroup(services.database, viewerOf(context), id);
   }
-  return save(context, updateCommand(before, filter, hashOfInput(input)), filter, input);
+  return save(context, updateCommand(before, filter, hashInput(input)), filter, input);
 }
 
 export async function deleteFilter(context: Context, id: string, commandId?: string | null): Promise<Result> {
@@ -60,12 +60,12 @@ export async function deleteFilter(context: Context, id: string, commandId?: str
   if (!listed && !(commandId && isFilterId(id))) return fail('filter-not-found', 'id');
   if (listed && listed.storedAs !== 'filter') {
     // Converting it first makes the deletion atomic and safe to retry.
-    const isConverted = !isUpgrading(context.services) && (await sendCommand(context, conversionOf(listed, all), null)).accepted;
+    const isConverted = !isUpgrading(context.services) && (await sendCommand(context, conversionCommand(listed, all), null)).accepted;
     if (!isConverted) return deleteUnconverted(context, listed, all);
   }
   // Otherwise, a word group left over from an earlier conversion would reappear.
   await deleteWordGroup(context.services.database, viewerOf(context), id);
-  return resultOf(await sendCommand(context, { type: 'DeleteFilter', filterId: id }, commandId), 'id');
+  return toResult(await sendCommand(context, { type: 'DeleteFilter', filterId: id }, commandId), 'id');
 }
 
 async function currentFilters(context: Context): Promise<ListedFilter[]> {
@@ -92,5 +92,5 @@ async function save(context: Context, command: Command, filter: Filter, { comman
   // On a retry, reload the filter, because the first attempt generated different ids.
   const saved =
     result.accepted && result.repeated ? (await currentFilters(context)).find(({ id }) => id === (result.filterId ?? filter.id)) : filter;
-  return resultOf(result, 'keywords', { filter: saved });
+  return toResult(result, 'keywords', { filter: saved });
 }

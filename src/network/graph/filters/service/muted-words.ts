@@ -4,13 +4,13 @@ import type { CommandResult } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../../model/result.ts';
+import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { parseDuration } from '../../relationships/mute-duration.ts';
 import { actsAsMutedWord, isActive } from '../filter.ts';
 import { parseMutedWord } from '../parse-word.ts';
-import { patternOf } from '../patterns.ts';
+import { toPattern } from '../patterns.ts';
 import { findRules } from '../queries.ts';
 import { effectiveMutedWords } from '../rules.ts';
 import type { MutedWord } from '../rules.ts';
@@ -37,13 +37,13 @@ async function changeMutedWord(context: Context, type: 'MuteWord' | 'UnmuteWord'
   if (typeof valid === 'string') return fail(valid, 'word');
   const command = { type, word: valid.word, ...parseDuration(input.seconds, context.services.clock) };
   const rejected = type === 'UnmuteWord' ? await removeFromFilters(context, valid.word) : undefined;
-  return resultOf(rejected ?? (await sendCommand(context, command, input.commandId)), 'word');
+  return toResult(rejected ?? (await sendCommand(context, command, input.commandId)), 'word');
 }
 
 /** Removes the keywords that `effectiveMutedWords` presents as this word, which would otherwise stay muted. Returns a rejection, if there is one. */
 async function removeFromFilters(context: Context, word: string): Promise<CommandResult | undefined> {
   const { database, clock } = context.services;
-  const pattern = patternOf(word);
+  const pattern = toPattern(word);
   for (const filter of (await findRules(database, viewerOf(context))).filters) {
     const removedKeywordIds = filter.keywords
       .filter((each) => each.pattern === pattern && actsAsMutedWord(filter, each))

@@ -1,7 +1,7 @@
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import { resultOf } from '../../../model/result.ts';
+import { toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { requireReauthentication } from '../reauthentication.ts';
 
@@ -16,5 +16,5 @@ export async function deleteAccount(context: Context, input: DeleteAccountInput)
   if (failure) return failure;
   const result = await sendCommand(context, { type: 'DeleteAccount' }, input.commandId);
   if (result.accepted) await context.services.sessions.endAll(viewerId, result.position);
-  return resultOf(result, 'password');
+  return toResult(result, 'password');
 }

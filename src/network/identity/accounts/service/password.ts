@@ -3,7 +3,7 @@ import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { isLongEnough } from '../../../../gateway/sessions/passwords.ts';
 import type { Context } from '../../../model/context.ts';
-import { fail, failureOf, resultOf } from '../../../model/result.ts';
+import { fail, toFailure, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { unlinkDuplicateIdentity } from '../../oidc/ownership.ts';
@@ -23,25 +23,25 @@ interface ChangePasswordInput {
 export async function changePassword(context: Context, input: ChangePasswordInput): Promise<SessionResult> {
   const { services, session } = context;
   const viewerId = viewerOf(context);
-  const isRepeatable = typeof input.commandId === 'string';
+  const hasCommandId = typeof input.commandId === 'string';
   checkStorable(input.newPassword, 'newPassword');
   if (!isLongEnough(input.newPassword)) return fail('password-too-short', 'newPassword');
   const failure = await requireReauthentication(context, input.oldPassword, 'oldPassword');
   // In a retry after a lost response, the old password is no longer valid.
-  if (failure && !(isRepeatable && input.oldPassword != null && (await confirmPassword(context, input.newPassword)))) return failure;
+  if (failure && !(hasCommandId && input.oldPassword != null && (await confirmPassword(context, input.newPassword)))) return failure;
 
   const passwordHash = await services.passwords.hash(input.newPassword);
   const keptSession = session!.sessionId;
   const result = await sendCommand(context, { type: 'ChangePassword', passwordHash, keptSession }, input.commandId);
-  if (!result.accepted) return failureOf(result, 'newPassword');
+  if (!result.accepted) return toFailure(result, 'newPassword');
   await services.sessions.endAll(viewerId, result.position, keptSession);
   await services.caughtUp.waitFor(['network'], result.position, limits.caughtUpTimeoutMs);
-  if (result.repeated && isRepeatable && !(await confirmPassword(context, input.newPassword)))
+  if (result.repeated && hasCommandId && !(await confirmPassword(context, input.newPassword)))
     return fail('command-id-reused', 'commandId');
-  // Without a client's id, `repeated` only means that the gateway had to resend the command.
-  if (!(result.repeated && isRepeatable)) await sendSecurityNotice(services, viewerId, { kind: 'password-changed' });
+  // If the client sent no command id, `repeated` only means that the gateway had to resend the command.
+  if (!(result.repeated && hasCommandId)) await sendSecurityNotice(services, viewerId, { kind: 'password-changed' });
   const { expiresAt } = session!;
-  return resultOf(result, 'newPassword', { userId: viewerId, session: Promise.resolve({ token: null, expiresAt }) });
+  return toResult(result, 'newPassword', { userId: viewerId, session: Promise.resolve({ token: null, expiresAt }) });
 }
 
 export async function removePassword(context: Context): Promise<Result> {

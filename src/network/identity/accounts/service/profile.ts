@@ -7,7 +7,7 @@ import type { Context } from '../../../model/context.ts';
 import { parseHandleInput } from '../../../model/lookups.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../../model/result.ts';
+import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { loadViewer } from '../../../model/viewer.ts';
@@ -57,5 +57,5 @@ export async function updateProfile(context: Context, input: UpdateProfileInput)
   const command = profileImagesOf(changed)
     ? ({ type: 'ChangeFaces', faces: changed, ...texts } as const)
     : ({ type: 'UpdateProfile', ...texts } as const);
-  return resultOf(await sendCommand(context, command, input.commandId), 'commandId');
+  return toResult(await sendCommand(context, command, input.commandId), 'commandId');
 }

@@ -8,7 +8,7 @@ import { isLongEnough } from '../../../../gateway/sessions/passwords.ts';
 import type { Context } from '../../../model/context.ts';
 import { parseHandleInput } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../../model/result.ts';
+import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { withLoginLimit } from '../check-password.ts';
@@ -28,7 +28,7 @@ export async function createRecoveryCode(context: Context): Promise<Result<{ rea
   const failure = await requireReauthentication(context);
   if (failure) return failure;
   const code = newCode(context);
-  const result = await sendCommand(context, { type: 'MakeRecoveryCode', codeHash: hashOfCode(viewerOf(context), code) }, null);
+  const result = await sendCommand(context, { type: 'MakeRecoveryCode', codeHash: hashRecoveryCode(viewerOf(context), code) }, null);
   if (!result.accepted) return fail(result.rejection);
   await sendSecurityNotice(context.services, viewerOf(context), { kind: 'recovery-code-created' });
   return { ok: true, code };
@@ -45,7 +45,7 @@ export async function recoverAccount(context: Context, input: RecoverInput): Pro
   const handle = parseHandleInput(input.handle);
   if (handle === undefined) return fail('wrong-recovery-code');
   const userId = userIdOf(handle, services.namespace);
-  const codeHash = hashOfCode(userId, input.code);
+  const codeHash = hashRecoveryCode(userId, input.code);
   // Counted separately from passwords, because users who need recovery have often exhausted those attempts.
   const credentials = await withLoginLimit(services, [`code of ${handle}`, clientInfo.address], async () => {
     await waitForLogTail(services);
@@ -60,10 +60,10 @@ export async function recoverAccount(context: Context, input: RecoverInput): Pro
   if (!result.accepted) return fail(result.rejection);
   await services.sessions.endAll(userId, result.position);
   await sendSecurityNotice(services, userId, { kind: 'account-recovered' });
-  return { ...resultOf(result, 'code'), ...openSession(context, userId, positionParameter(result.position)) };
+  return { ...toResult(result, 'code'), ...openSession(context, userId, positionParameter(result.position)) };
 }
 
-/** Without I and O, which look like digits. */
+/** The alphabet omits I and O, which look like digits. */
 const letters = 'ABCDEFGHJKLMNPQRSTUVWXYZ';
 
 /** 16 letters in groups of four give 73 bits, too many to brute-force even with a fast hash. */
@@ -72,7 +72,7 @@ function newCode({ services }: Context): string {
   return Array.from({ length: 4 }, () => Array.from({ length: 4 }, letter).join('')).join('-');
 }
 
-function hashOfCode(userId: UserId, input: string): string {
+function hashRecoveryCode(userId: UserId, input: string): string {
   // Normalizing takes quadratic time in a run of combining marks.
   const plain = input
     .replaceAll(/[\p{M}\p{Lm}]{2,}/gu, '')

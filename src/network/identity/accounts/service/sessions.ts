@@ -5,7 +5,7 @@ import { apiError } from '../../../../gateway/errors.ts';
 import type { OwnSession } from '../../../../gateway/sessions/sessions.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
-import { fail, resultOf } from '../../../model/result.ts';
+import { fail, toResult } from '../../../model/result.ts';
 import type { Failure, Result } from '../../../model/result.ts';
 import { loginFailureCode } from '../../registration/applicants.ts';
 import { checkPassword, checkPasswordByEmail } from '../check-password.ts';
@@ -52,7 +52,7 @@ export async function logoutEverywhere(context: Context): Promise<Result> {
   const viewerId = viewerOf(context);
   const result = await sendCommand(context, { type: 'EndSessions' }, null);
   if (result.accepted) await context.services.sessions.endAll(viewerId, result.position);
-  return resultOf(result, 'commandId');
+  return toResult(result, 'commandId');
 }
 
 export function listSessions(context: Context): Promise<readonly OwnSession[]> {

@@ -11,7 +11,7 @@ import { checkStorable } from '../../../model/storable.ts';
 import { commonErrors } from '../../../model/user-errors.ts';
 import { withIdentity } from '../../oidc/ownership.ts';
 import { requireModerator } from '../../roles/roles.ts';
-import { markApproved, markRefused, removeApplication, countApplications, listApplications } from '../applications.ts';
+import { markApproved, markRejected, removeApplication, countApplications, listApplications } from '../applications.ts';
 import type { Application } from '../applications.ts';
 import { admissionEvents } from '../events.ts';
 import type { Admission } from '../events.ts';
@@ -43,7 +43,7 @@ export async function approveApplication(context: Context, id: string): Promise<
   if (application === undefined) return fail('application-not-found', 'id');
   const result = await createApprovedAccount(context, application);
   if ('userId' in result)
-    await record(context, { kind: 'APPLICATION_APPROVED', by, count: null, until: null }, result.userId, `approval-${id}`);
+    await recordAdmission(context, { kind: 'APPLICATION_APPROVED', by, count: null, until: null }, result.userId, `approval-${id}`);
   const isFirst = await removeApplication(services, id);
   if (!result.ok) return result;
   if (isFirst) await notifyOfApproval(services, result.userId, application);
@@ -55,8 +55,8 @@ export async function refuseApplications(context: Context, ids: readonly string[
   const by = await requireModerator(context);
   if (ids.length > limits.pageSizeMax) throw badUserInput(`"ids" can have at most ${limits.pageSizeMax} entries.`);
   for (const id of ids) checkStorable(id, 'id');
-  const count = await markRefused(context.services, ids);
-  if (count > 0) await recordIfPossible(context, { kind: 'APPLICATIONS_REFUSED', by, count, until: null });
+  const count = await markRejected(context.services, ids);
+  if (count > 0) await tryRecordAdmission(context, { kind: 'APPLICATIONS_REFUSED', by, count, until: null });
   return count;
 }
 
@@ -70,7 +70,12 @@ async function createApprovedAccount(context: Context, { id, handle, command }: 
   return command.identity === undefined ? create() : withIdentity(services, command.identity, create);
 }
 
-export async function record(context: Context, admission: Admission, userId: UserId = admission.by, commandId?: string): Promise<void> {
+export async function recordAdmission(
+  context: Context,
+  admission: Admission,
+  userId: UserId = admission.by,
+  commandId?: string,
+): Promise<void> {
   // Older nodes cannot read the event, and people must still be able to join during a rolling upgrade.
   if (!context.services.cluster.understands?.(admissionEvents.AdmissionRecorded.generation)) return;
   const result = await sendCommand(context, { type: 'RecordAdmission', ...admission }, commandId, userId);
@@ -79,8 +84,8 @@ export async function record(context: Context, admission: Admission, userId: Use
 }
 
 /** Rejections and revocations must work even while the event log is unavailable. */
-export async function recordIfPossible(context: Context, admission: Admission): Promise<void> {
-  await record(context, admission).catch((error: unknown) =>
+export async function tryRecordAdmission(context: Context, admission: Admission): Promise<void> {
+  await recordAdmission(context, admission).catch((error: unknown) =>
     context.services.logger.warn({ error: String(error), ...admission }, 'could not add an entry to the moderation record'),
   );
 }

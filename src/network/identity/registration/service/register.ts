@@ -11,7 +11,7 @@ import { enforceAttemptLimit, checkPassword } from '../../accounts/check-passwor
 import { parseName } from '../../accounts/names.ts';
 import { openSession } from '../../accounts/open-session.ts';
 import type { SessionResult } from '../../accounts/open-session.ts';
-import { isPasswordOf } from '../applicants.ts';
+import { verifyApplicantPassword } from '../applicants.ts';
 import { isInvited } from '../invitations.ts';
 import { signUp } from '../sign-up.ts';
 import { requestEmailConfirmation } from '../mails.ts';
@@ -51,7 +51,7 @@ export async function register(context: Context, input: RegisterInput, app?: App
     async ownsApplication(application) {
       // This checks a password, so it counts as a login attempt.
       enforceAttemptLimit(await services.attempts.logIn(handle, context.clientInfo.address));
-      return isPasswordOf(services, application, password);
+      return verifyApplicantPassword(services, application, password);
     },
   });
   if (!result.ok) return result;
@@ -63,7 +63,7 @@ export async function register(context: Context, input: RegisterInput, app?: App
     const credentials = await checkPassword(context, handle, password, () => waitForPosition(services, ['network'], position));
     if (credentials === null) return fail('handle-taken', 'handle');
     if (credentials.suspended) return fail('account-suspended');
-    place = credentials.sessionsFrom;
+    place = credentials.sessionsValidFrom;
   }
   await requestEmailConfirmation(services, userId, { handle, mailbox }, context.clientInfo.address);
   return { ...result, ...openSession(context, userId, place, app) };

@@ -2,7 +2,7 @@ import DataLoader from 'dataloader';
 import type { NetworkServices } from '../../../model/context.ts';
 import { isImageId } from '../../../model/image.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { asEvidence, forRedraft } from '../urls.ts';
+import { evidenceSigningInput, redraftSigningInput } from '../urls.ts';
 
 /** Returns how the response may be cached, or undefined if the URL does not give access to the image. */
 export type AuthorizeDownload = (imageId: string, signature: unknown) => Promise<'public' | 'private' | undefined>;
@@ -15,9 +15,9 @@ export function createDownloadAuthorizer(services: NetworkServices): AuthorizeDo
 
   return async (id, signature) => {
     if (!isImageId(id)) return undefined;
-    if (signatures.verify(asEvidence(id), signature)) return 'private';
+    if (signatures.verify(evidenceSigningInput(id), signature)) return 'private';
     let access = await accesses.load(id);
-    if (signatures.verify(forRedraft(id), signature)) return access === 'none' ? undefined : 'private';
+    if (signatures.verify(redraftSigningInput(id), signature)) return access === 'none' ? undefined : 'private';
     if (signatures.verify(id, signature)) return access === 'none' || access === 'redraft' ? undefined : 'private';
     if (access === 'claimed') {
       // Its post may not have reached the read model yet.

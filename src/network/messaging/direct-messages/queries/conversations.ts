@@ -35,7 +35,7 @@ const unreadMax = 100;
  * Sending a message marks all earlier ones as read. `source` is SQL for rows shaped like `conversations`. The result column `accepted_senders` lists
  * the accepted senders, most recent first.
  */
-const statesOf = (source: string) => `
+const selectStates = (source: string) => `
   select mine.user_id, mine.id, mine.people, activity.*, marks.archived, coalesce(marks.muted, false) as muted, greatest(marks.read, activity.own, 0) as read
   from ${source} mine
   left join starling.conversation_marks marks on (marks.user_id, marks.conversation) = (mine.user_id, mine.id)
@@ -45,7 +45,7 @@ const statesOf = (source: string) => `
       coalesce(not bool_or(person.id = mine.user_id or ${doesFollow('mine.user_id', 'person.id')}), false) as is_request
     from ${latestAcceptedMessages}) activity`;
 
-export const conversationStates = statesOf(`${live}.conversations`);
+export const conversationStates = selectStates(`${live}.conversations`);
 
 /** Only each sender's newest request is listed, so that one sender cannot flood the list. */
 const listed = (viewer: string, requests: boolean) => `
@@ -104,11 +104,11 @@ export async function findConversation(database: Queryable, viewer: UserId, id: 
 }
 
 /** Also works before the first message has been sent. */
-export async function conversationWith(database: Queryable, viewer: UserId, others: readonly UserId[]): Promise<ConversationRow> {
+export async function findConversationWith(database: Queryable, viewer: UserId, others: readonly UserId[]): Promise<ConversationRow> {
   const members = [viewer, ...others];
   const [found] = await database.query<ConversationRow>({
     name: 'conversation with',
-    text: `select ${columns} from (${statesOf('(select $1::uuid as user_id, $2::uuid as id, $3::text[] as people)')}) mine`,
+    text: `select ${columns} from (${selectStates('(select $1::uuid as user_id, $2::uuid as id, $3::text[] as people)')}) mine`,
     values: [viewer, conversationIdOf(members), plainArray(members)],
   });
   return found!;

@@ -3,23 +3,23 @@ import { readPage } from '../../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../../projections/pages.ts';
 import { live } from '../../../model/live-schema.ts';
 import { conversationStates } from './conversations.ts';
-import { rows } from './messages.ts';
+import { messageRows } from './messages.ts';
 import type { MessageRow, Reads } from './messages.ts';
 import { ownDeliveries } from './rules.ts';
 
 const lists = {
-  accepted: listOf('accepted messages', 'true'),
-  notifying: listOf('notifying messages', 'delivery.sender <> $3 and not mine.is_request and not mine.muted'),
+  accepted: defineInboxList('accepted messages', 'true'),
+  notifying: defineInboxList('notifying messages', 'delivery.sender <> $3 and not mine.is_request and not mine.muted'),
 };
 
 export type InboxFilter = keyof typeof lists;
 
 /** Reads messages across all of the viewer's conversations, newest first. */
 export function readInbox({ database, logId }: Reads, viewer: UserId, filter: InboxFilter, range: PageRange): Promise<Page<MessageRow>> {
-  return readPage(database, logId, lists[filter], rows, range, [viewer]);
+  return readPage(database, logId, lists[filter], messageRows, range, [viewer]);
 }
 
-function listOf(name: string, isWanted: string): List {
+function defineInboxList(name: string, isWanted: string): List {
   return {
     name,
     schema: live,

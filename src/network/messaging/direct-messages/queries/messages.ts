@@ -10,7 +10,7 @@ import type { Image } from '../../../model/image.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import { userColumns, userRow } from '../../../model/user-row.ts';
 import type { UserColumns, UserRow } from '../../../model/user-row.ts';
-import { timeOfMessage } from '../events.ts';
+import { messageTime } from '../events.ts';
 import type { ConversationId, MessageId } from '../events.ts';
 import { isReadable } from './rules.ts';
 
@@ -36,7 +36,7 @@ export interface MessageRow {
 
 type Columns = UserColumns & { readonly place: string; readonly message: Omit<MessageRow, 'position' | 'sender'> };
 
-export const rows: Rows<Columns, MessageRow> = {
+export const messageRows: Rows<Columns, MessageRow> = {
   columns: `delivery.place, ${userColumns}, json_build_object(
     'id', messages.id, 'conversationId', delivery.conversation, 'createdAt', sent_at, 'text', messages.text, 'media', messages.media::json,
     'contentWarning', messages.content_warning, 'sensitive', messages.sensitive, 'inReplyTo', messages.in_reply_to,
@@ -45,7 +45,7 @@ export const rows: Rows<Columns, MessageRow> = {
   from: `delivery join ${live}.messages on messages.id = delivery.message_id join ${live}.users on users.id = delivery.sender`,
   toRow: (logId, found) => ({
     ...found.message,
-    createdAt: timeOfMessage(found.message.id, found.message.createdAt),
+    createdAt: messageTime(found.message.id, found.message.createdAt),
     position: unpackPosition(logId, found.place),
     sender: userRow(found),
   }),
@@ -64,10 +64,10 @@ export function readMessages(
   conversations: readonly ConversationId[],
   range: PageRange,
 ): Promise<Page<MessageRow>[]> {
-  return readPages(database, logId, list, rows, range, conversations, [viewer]);
+  return readPages(database, logId, list, messageRows, range, conversations, [viewer]);
 }
 
-/** Undefined unless the viewer may read it. */
+/** Returns undefined unless the viewer may read the message. */
 export async function findMessage(
   { database, logId }: Reads,
   viewer: UserId,
@@ -76,10 +76,10 @@ export async function findMessage(
   const [column, value] = typeof wanted === 'string' ? ['id', wanted] : ['place', positionParameter(wanted)];
   const [found] = await database.query<Columns>({
     name: `message by ${column}`,
-    text: `select ${rows.columns} from ${live}.deliveries ${rows.from} where delivery.user_id = $1 and messages.${column} = $2 and ${isReadable}`,
+    text: `select ${messageRows.columns} from ${live}.deliveries ${messageRows.from} where delivery.user_id = $1 and messages.${column} = $2 and ${isReadable}`,
     values: [viewer, value],
   });
-  return found && rows.toRow(logId, found);
+  return found && messageRows.toRow(logId, found);
 }
 
 export interface SentMessage {

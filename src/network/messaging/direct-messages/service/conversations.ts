@@ -15,7 +15,7 @@ import type { AtLeast } from '../../../model/read-your-writes.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { parseConversationId } from '../events.ts';
 import type { ConversationId } from '../events.ts';
-import { conversationWith, countUnread, findConversation, findConversationId, readConversations } from '../queries/conversations.ts';
+import { findConversationWith, countUnread, findConversation, findConversationId, readConversations } from '../queries/conversations.ts';
 import type { ConversationRow } from '../queries/conversations.ts';
 import type { MessageRow } from '../queries/messages.ts';
 
@@ -83,7 +83,7 @@ export function loadConversation(context: Context, id: ConversationId): Promise<
 }
 
 /** Reads each conversation only once per request. */
-export function loadConversationOf(context: Context, { conversationId }: MessageRow): Promise<ConversationRow | undefined> {
+export function loadMessageConversation(context: Context, { conversationId }: MessageRow): Promise<ConversationRow | undefined> {
   return context.loaders.once(`conversation ${conversationId}`, () => loadConversation(context, conversationId));
 }
 
@@ -94,13 +94,13 @@ export function expandConversationId(context: Context, prefix: string): Promise<
 
 export async function loadMembers({ loaders }: Context, ids: readonly UserId[]): Promise<Members> {
   const users = await Promise.all(ids.map((id) => loaders.users.load(id)));
-  return { available: users.filter((user) => user !== null), unavailableIds: ids.filter((_, at) => users[at] === null) };
+  return { available: users.filter((user) => user !== null), unavailableIds: ids.filter((_, index) => users[index] === null) };
 }
 
 export async function listReadReceipts({ loaders, services }: Context, { readReceipts }: ConversationRow): Promise<ReadReceipt[]> {
   const users = await Promise.all(readReceipts.map(({ userId }) => loaders.users.load(userId)));
-  return readReceipts.flatMap(({ place }, at) =>
-    users[at] ? { user: users[at], upTo: toNumericId(unpackPosition(services.logId, place)) } : [],
+  return readReceipts.flatMap(({ place }, index) =>
+    users[index] ? { user: users[index], upTo: toNumericId(unpackPosition(services.logId, place)) } : [],
   );
 }
 
@@ -120,5 +120,5 @@ async function findByHandles(context: Context, handles: readonly string[]): Prom
   const others = [...new Set(found)].filter((other) => other !== viewerId);
   if (others.length === 0 || others.length >= limits.conversationPeopleMax)
     throw badUserInput(serverMessage('error.recipientsInvalid', { max: limits.conversationPeopleMax - 1 }));
-  return conversationWith(context.services.database, viewerId, others);
+  return findConversationWith(context.services.database, viewerId, others);
 }

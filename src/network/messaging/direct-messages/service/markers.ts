@@ -36,7 +36,7 @@ export function muteConversation(context: Context, { id, muted }: MuteConversati
   return updateMarkers(context, id, (viewerId, found) => setMuted(context.services.database, viewerId, found, muted));
 }
 
-/** `update` may return the users whose subscriptions learn of the change. By default, only the viewer's do. */
+/** `update` may return the users whose subscriptions are notified of the change. The default is only the viewer. */
 async function updateMarkers(
   context: Context,
   id: string,

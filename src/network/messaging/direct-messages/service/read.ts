@@ -15,7 +15,7 @@ import type { AtLeast } from '../../../model/read-your-writes.ts';
 import { parseMessageId } from '../events.ts';
 import type { ConversationId, MessageId } from '../events.ts';
 import { shouldNotify } from '../policy.ts';
-import { conversationWith } from '../queries/conversations.ts';
+import { findConversationWith } from '../queries/conversations.ts';
 import type { ConversationRow } from '../queries/conversations.ts';
 import { readInbox } from '../queries/inbox.ts';
 import type { InboxFilter } from '../queries/inbox.ts';
@@ -95,7 +95,7 @@ export async function loadOwnMessageFromLog(
   const commit = await context.services.evidenceLog.commitAt(position);
   const event = commit?.events[position.index];
   if (!commit || event?.type !== 'MessageSent' || streamOwner(commit.stream) !== viewerId) return undefined;
-  const conversation = await conversationWith(context.services.database, viewerId, event.to);
+  const conversation = await findConversationWith(context.services.database, viewerId, event.to);
   const { messageId: id, text, media = [], contentWarning = null, sensitive = false, inReplyTo = null } = event;
   const content = { text, media, contentWarning, sensitive, inReplyTo, likerIds: [] };
   return { message: { id, conversationId: conversation.id, position, createdAt: commit.time, ...content }, conversation };

@@ -10,8 +10,8 @@ import { normalizeText, parsePostOptions } from '../../../content/posts/input.ts
 import type { MediaInput } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../../model/result.ts';
-import type { Idempotent, Result } from '../../../model/result.ts';
+import { fail, toResult } from '../../../model/result.ts';
+import type { IdempotentInput, Result } from '../../../model/result.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import type { SendMessage } from '../commands.ts';
@@ -25,7 +25,7 @@ import { getConversation } from './conversations.ts';
 import { claimAttachments } from '../../../instance/media/service/claim.ts';
 
 /** Needs either `to` or `conversationId`. */
-export interface SendMessageInput extends Idempotent {
+export interface SendMessageInput extends IdempotentInput {
   readonly to?: readonly string[] | null;
   readonly conversationId?: string | null;
   readonly text: string;
@@ -36,7 +36,7 @@ export interface SendMessageInput extends Idempotent {
   readonly inReplyTo?: MessageRow | PostRow | undefined;
 }
 
-export interface MessageInput extends Idempotent {
+export interface MessageInput extends IdempotentInput {
   readonly id: string;
 }
 
@@ -68,14 +68,14 @@ export async function sendMessage(context: Context, input: SendMessageInput): Pr
   const reply = await sendCommand(context, command, input.commandId);
   // A retry returns the id from the first attempt.
   const messageId = (reply.accepted && reply.messageId) || command.messageId;
-  return resultOf(reply, command.standing === 'closed' ? recipientField : 'text', { messageId });
+  return toResult(reply, command.standing === 'closed' ? recipientField : 'text', { messageId });
 }
 
 export async function deleteMessage(context: Context, { id, commandId }: MessageInput): Promise<Result<{ readonly deletedId: MessageId }>> {
   viewerOf(context);
   const messageId = parseMessageId(id);
   if (messageId === undefined) return fail('message-not-found', 'id');
-  return resultOf(await sendCommand(context, { type: 'DeleteMessage', messageId }, commandId), 'id', { deletedId: messageId });
+  return toResult(await sendCommand(context, { type: 'DeleteMessage', messageId }, commandId), 'id', { deletedId: messageId });
 }
 
 export function likeMessage(context: Context, input: MessageInput): Promise<MessageResult> {
@@ -96,7 +96,7 @@ async function changeLike(
   const messageId = parseMessageId(id);
   const message = messageId && (await findMessage(context.services, viewerId, messageId));
   if (!message) return fail('message-not-found', 'id');
-  return resultOf(await sendCommand(context, commandFor(message), commandId), 'id', { messageId });
+  return toResult(await sendCommand(context, commandFor(message), commandId), 'id', { messageId });
 }
 
 async function findDestination(context: Context, { conversationId, to }: SendMessageInput): Promise<ConversationRow | undefined> {

@@ -7,7 +7,7 @@ import { hashPassword } from '../../../../gateway/sessions/passwords.ts';
 import { parseName } from '../../../identity/accounts/names.ts';
 import { purgeAddress, revokeUndoLinks } from '../../../identity/email/confirm.ts';
 import type { CommandLine } from '../../../identity/roles/caller.ts';
-import { resultOf } from '../../../model/result.ts';
+import { toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { isDeletedAccount, readAccounts, similarHandles } from '../queries.ts';
 import type { AccountFilter, AccountRow } from '../queries.ts';
@@ -102,5 +102,5 @@ export function unlockLogins({ services }: CommandLine): Promise<boolean> {
 async function send(caller: CommandLine, handle: Handle, command: Command): Promise<AccountResult> {
   const userId = userIdOf(handle, caller.services.namespace);
   const reply = await caller.send(userId, command);
-  return resultOf(reply, 'handle', { userId, changed: reply.accepted && !reply.repeated });
+  return toResult(reply, 'handle', { userId, changed: reply.accepted && !reply.repeated });
 }

@@ -2,7 +2,7 @@ import type { Handle } from '../../../../platform/handle.ts';
 import type { CommandLine } from '../../../identity/roles/caller.ts';
 import { parsePostId } from '../../../model/post-id.ts';
 import type { PostId } from '../../../model/post-id.ts';
-import { fail, resultOf } from '../../../model/result.ts';
+import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { findAuthor } from '../queries.ts';
 
@@ -15,5 +15,5 @@ export async function deleteAnyPost(
   const author = postId && (await findAuthor(caller.services.database, postId));
   if (!author) return fail('post-not-found', 'id');
   const reply = await caller.send(author.id, { type: 'DeletePost', postId, authorId: author.id, byOperator: true });
-  return resultOf(reply, 'id', { postId, author: author.handle });
+  return toResult(reply, 'id', { postId, author: author.handle });
 }

@@ -4,8 +4,8 @@ import { requireReauthentication } from '../../../identity/accounts/reauthentica
 import { issueResetLink } from '../../../identity/password-reset/link.ts';
 import { isCommandLine, sendAs } from '../../../identity/roles/caller.ts';
 import type { Caller } from '../../../identity/roles/caller.ts';
-import { roleOf } from '../../../identity/roles/roles.ts';
-import { fail, resultOf } from '../../../model/result.ts';
+import { findRole } from '../../../identity/roles/roles.ts';
+import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { findAccountByHandle } from '../../decisions/accounts.ts';
 import { notifyUser } from '../../decisions/notify.ts';
@@ -27,13 +27,13 @@ export async function giveResetLink(caller: Caller, { handle, password, publicUr
   if (account === undefined) return fail('user-not-found', 'handle');
   const context = isCommandLine(caller) ? undefined : caller;
   // The link grants access to the account, so its holder would gain the account's role.
-  if (context && (await roleOf(context.services, account.id)) !== null) return fail('no-link-for-staff', 'handle');
+  if (context && (await findRole(context.services, account.id)) !== null) return fail('no-link-for-staff', 'handle');
   if (account.suspended) return fail('account-suspended', 'handle');
   const failure = context && (await requireReauthentication(context, password));
   if (failure) return failure;
 
-  // The entry comes first, so that no link is missing from the record.
-  const recorded = resultOf(await sendAs(caller, account.id, { type: 'RecordResetLink', by: issuer.id }), 'handle');
+  // Record the action first, so that no link is missing from the moderation record.
+  const recorded = toResult(await sendAs(caller, account.id, { type: 'RecordResetLink', by: issuer.id }), 'handle');
   if (!recorded.ok) return recorded;
   if (context) await notifyUser(context.services, account.id, { kind: 'RESET_LINK' });
   const link = await issueResetLink(caller.services, account.id, publicUrl, issuer);

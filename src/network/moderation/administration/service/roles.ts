@@ -3,12 +3,12 @@ import { requireOperator } from '../../../model/operators.ts';
 import { deleteLinks } from '../../../identity/email/links.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../../model/result.ts';
-import type { Idempotent, Result } from '../../../model/result.ts';
+import { fail, toResult } from '../../../model/result.ts';
+import type { IdempotentInput, Result } from '../../../model/result.ts';
 import { findAccountByHandle } from '../../decisions/accounts.ts';
 import { notifyUser } from '../../decisions/notify.ts';
 
-export interface SetModeratorInput extends Idempotent {
+export interface SetModeratorInput extends IdempotentInput {
   readonly handle: string;
   readonly moderator: boolean;
 }
@@ -24,5 +24,5 @@ export async function setModerator(context: Context, { handle, moderator, comman
   if (moderator) await deleteLinks(services.database, account.id, ['reset']);
   const reply = await sendCommand(context, { type: 'SetRole', by, moderator }, commandId, account.id);
   if (reply.accepted && !reply.repeated) await notifyUser(services, account.id, { kind: moderator ? 'ROLE_GIVEN' : 'ROLE_TAKEN' });
-  return resultOf(reply, 'handle');
+  return toResult(reply, 'handle');
 }

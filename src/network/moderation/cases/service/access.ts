@@ -11,7 +11,7 @@ export async function requireCurrentModerator(context: Context): Promise<UserId>
   return requireModerator(context);
 }
 
-/** The same check for reads, made once per request. */
+/** Like `requireCurrentModerator`, but checks only once per request. Use it for reads. */
 export function requireReviewer(context: Context): Promise<UserId> {
   return context.loaders.once('reviewer', () => requireCurrentModerator(context));
 }

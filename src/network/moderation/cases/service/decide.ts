@@ -3,12 +3,12 @@ import type { UserId } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import type { CommandResult } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
-import { roleOf, staffOf } from '../../../identity/roles/roles.ts';
+import { findRole, findStaff } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { fail, resultOf } from '../../../model/result.ts';
-import type { Failure, Idempotent, Result } from '../../../model/result.ts';
+import { fail, toResult } from '../../../model/result.ts';
+import type { Failure, IdempotentInput, Result } from '../../../model/result.ts';
 import { findAccountByHandle } from '../../decisions/accounts.ts';
 import type { Decide } from '../../decisions/commands.ts';
 import { parseDecisionId } from '../../decisions/events.ts';
@@ -25,20 +25,20 @@ import { findAppealRejection, hasSuspensionAuthority } from '../authority.ts';
 import { withOperatorLock } from '../queries.ts';
 import { requireCurrentModerator } from './access.ts';
 
-export interface DecideInput extends MeasuresInput, Idempotent {
+export interface DecideInput extends MeasuresInput, IdempotentInput {
   readonly handle: string;
   /** The id of the last decision about the account that the moderator has seen. */
   readonly seen?: string | null;
 }
 
-export interface DecideAppealInput extends Idempotent {
+export interface DecideAppealInput extends IdempotentInput {
   readonly handle: string;
   readonly decisionId: string;
   readonly granted: boolean;
   readonly words?: string | null;
 }
 
-export interface NoteInput extends Idempotent {
+export interface NoteInput extends IdempotentInput {
   readonly handle: string;
   readonly words: string;
 }
@@ -107,13 +107,13 @@ export async function addStaffNote(context: Context, input: NoteInput): Promise<
   const account = await findAccountByHandle(context.services, input.handle);
   if (account === undefined) return fail('user-not-found', 'handle');
   if (account.id === by) return fail('not-your-own', 'handle');
-  return resultOf(await sendCommand(context, { type: 'MakeNote', by, words }, input.commandId, account.id), 'handle');
+  return toResult(await sendCommand(context, { type: 'MakeNote', by, words }, input.commandId, account.id), 'handle');
 }
 
 /** Staff cannot moderate themselves, and only operators can moderate other staff. */
 async function checkRank({ services }: Context, by: UserId, userId: UserId): Promise<Failure | undefined> {
   if (by === userId) return fail('not-your-own', 'handle');
-  if (services.operators.named.includes(by) || (await roleOf(services, userId)) === null) return undefined;
+  if (services.operators.named.includes(by) || (await findRole(services, userId)) === null) return undefined;
   return fail('operators-only', 'handle');
 }
 
@@ -138,7 +138,7 @@ async function unlessLastOperator<Reply>({ services }: Context, userId: UserId, 
   if (!operators.named.includes(userId)) return suspend();
   return withOperatorLock(services.database, async (database) => {
     await waitForLogTail(services);
-    const hasOtherOperator = (await staffOf({ operators, database })).some((id) => id !== userId && operators.named.includes(id));
+    const hasOtherOperator = (await findStaff({ operators, database })).some((id) => id !== userId && operators.named.includes(id));
     return hasOtherOperator ? suspend() : fail('last-operator', 'handle');
   });
 }
@@ -148,7 +148,7 @@ async function decisionResultOf(
   reply: CommandResult,
   findEarlier: () => Promise<RecordEntry | undefined>,
 ): Promise<DecisionResult> {
-  const result = resultOf(reply, 'handle');
+  const result = toResult(reply, 'handle');
   if (reply.accepted || reply.rejection !== 'already-decided') return result;
   await waitForLogTail(services);
   return { ...result, earlier: (await findEarlier()) ?? null };

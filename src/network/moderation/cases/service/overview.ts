@@ -1,7 +1,7 @@
 import { pageRange } from '../../../../gateway/connections.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import { countApplications } from '../../../identity/registration/applications.ts';
-import { staffOf } from '../../../identity/roles/roles.ts';
+import { findStaff } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';
 import { findAccount } from '../../decisions/accounts.ts';
 import type { ModeratedAccount } from '../../decisions/accounts.ts';
@@ -50,7 +50,7 @@ export async function listRecord(context: Context, input: RecordInput): Promise<
 export async function listStaff(context: Context): Promise<ModeratedAccount[]> {
   const { services } = context;
   await requireReviewer(context);
-  const accounts = await Promise.all((await staffOf(services)).map((id) => findAccount(services.database, id)));
+  const accounts = await Promise.all((await findStaff(services)).map((id) => findAccount(services.database, id)));
   return accounts.filter((account) => account !== undefined);
 }
 

@@ -1,6 +1,6 @@
 import type { Handle } from '../../../../platform/handle.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { roleOf } from '../../../identity/roles/roles.ts';
+import { findRole } from '../../../identity/roles/roles.ts';
 import type { Role } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';
@@ -91,7 +91,7 @@ export async function canChangeSuspension(context: Context, userId: UserId): Pro
 
 export async function getAccountRole(context: Context, userId: UserId): Promise<Role | null> {
   await requireReviewer(context);
-  return roleOf(context.services, userId);
+  return findRole(context.services, userId);
 }
 
 export async function getLastDecisionId(context: Context, userId: UserId): Promise<DecisionId | null> {

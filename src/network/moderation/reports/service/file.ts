@@ -9,8 +9,8 @@ import { enforceAttemptLimit } from '../../../identity/accounts/check-password.t
 import type { Context } from '../../../model/context.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import { newReportId } from '../../../model/report-id.ts';
-import { resultOf } from '../../../model/result.ts';
-import type { Idempotent, Result } from '../../../model/result.ts';
+import { toResult } from '../../../model/result.ts';
+import type { IdempotentInput, Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { notifyStaff } from '../../decisions/notify.ts';
 import { readOpenReports } from '../open-reports.ts';
@@ -18,7 +18,7 @@ import { findSubject } from '../subject.ts';
 import type { ReportTarget } from '../subject.ts';
 
 /** Needs exactly one of `postId`, `messageId` and `handle`. */
-export interface ReportInput extends Idempotent {
+export interface ReportInput extends IdempotentInput {
   readonly postId?: string | null;
   /** The handle of the post's author. Needed to report a post that the viewer can no longer see. */
   readonly author?: string | null;
@@ -79,7 +79,7 @@ async function file(context: Context, target: ReportTarget, reason: string, comm
   const reply = await sendCommand(context, { type: 'MakeReport', reportId, ...subject, reason }, commandId);
   // All reports about one post form one case, so only the first notifies the staff.
   if (reply.accepted && !reply.repeated && !earlier) await notifyStaff(services, 'reports.pending', [viewerId, subject.userId]);
-  return resultOf(reply, 'commandId');
+  return toResult(reply, 'commandId');
 }
 
 /** Validates what the reporter typed. A `category` is prepended and does not count as characters. @throws BAD_USER_INPUT */

@@ -1,7 +1,7 @@
 import type { CommandLine } from '../../../identity/roles/caller.ts';
 import { parseReportId } from '../../../model/report-id.ts';
 import type { ReportId } from '../../../model/report-id.ts';
-import { resultOf } from '../../../model/result.ts';
+import { toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { eventAt } from '../../evidence/posts.ts';
 import type { EvidenceServices } from '../../evidence/posts.ts';
@@ -53,7 +53,7 @@ export async function closeReport(
   { id, reporterId, closedAt }: ReportRow,
 ): Promise<Result<{ readonly changed: boolean }>> {
   if (closedAt !== null) return { ok: true, changed: false };
-  return resultOf(await caller.send(reporterId, { type: 'CloseReport', reportId: id, byOperator: true }), 'id', { changed: true });
+  return toResult(await caller.send(reporterId, { type: 'CloseReport', reportId: id, byOperator: true }), 'id', { changed: true });
 }
 
 /** Null if the text was erased when the log was copied. */
