@@ -129,7 +129,7 @@ export const directMessagesTexts = {
   'messages.you': { en: 'You', de: 'Du', es: 'Tú', fr: 'Toi', ja: 'あなた', ar: 'أنت' },
   'messages.requestsHint': {
     en: 'Messages from people you do not follow are requests. Until you reply, you get no notifications and they get no read receipts.',
-    de: 'Nachrichten von Personen, denen du nicht folgst, sind Anfragen. Bis du antwortest, erhältst du keine Benachrichtigungen und sie keine Lesebestätigungen.',
+    de: 'Nachrichten von Personen, denen du nicht folgst, sind Anfragen. Bis du antwortest, erhältst du keine Mitteilungen und sie keine Lesebestätigungen.',
     es: 'Los mensajes de personas que no sigues son solicitudes. Hasta que respondas, no recibirás notificaciones ni sabrán que los has leído.',
     fr: 'Les messages des personnes que tu ne suis pas sont des demandes. Tant que tu ne réponds pas, il n’y a ni notification ni confirmation de lecture.',
     ja: 'フォローしていない人からのメッセージは、返信するまで通知されません。既読も相手に表示されません。',

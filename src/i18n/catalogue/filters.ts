@@ -137,7 +137,7 @@ export const filtersTexts = {
   },
   'filters.mutedWordsHint': {
     en: 'Posts that contain these words are hidden from your timelines, notifications and search results. Only whole words match, in upper or lower case.',
-    de: 'Beiträge mit diesen Wörtern werden in Timelines, Benachrichtigungen und Suchergebnissen ausgeblendet. Es zählen nur ganze Wörter, unabhängig von der Großschreibung.',
+    de: 'Beiträge mit diesen Wörtern werden in Timelines, Mitteilungen und Suchergebnissen ausgeblendet. Es zählen nur ganze Wörter, unabhängig von der Großschreibung.',
     es: 'Las publicaciones que las contienen desaparecen de tus cronologías, notificaciones y búsquedas. Cuentan palabras enteras, con o sin mayúsculas.',
     fr: 'Les publications qui les contiennent sont masquées dans tes fils, notifications et recherches. Les mots entiers comptent, avec ou sans majuscules.',
     ja: 'これらを含む投稿は、タイムライン、通知、検索に表示されません。日本語は部分一致、英語などは単語単位で判定します。',

@@ -1,7 +1,7 @@
 import type { Texts } from '../text.ts';
 
 export const loginTexts = {
-  'login.logIn': { en: 'Log in', de: 'Anmelden', es: 'Entrar', fr: 'Connexion', ja: 'ログイン', ar: 'تسجيل الدخول' },
+  'login.logIn': { en: 'Log in', de: 'Anmelden', es: 'Entrar', fr: 'Connexion', ja: 'ログイン', ar: 'دخول' },
   'login.title': {
     en: 'Welcome back',
     de: 'Willkommen zurück',

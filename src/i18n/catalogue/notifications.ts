@@ -3,7 +3,7 @@ import type { Texts } from '../text.ts';
 export const notificationsTexts = {
   'notifications.title': {
     en: 'Notifications',
-    de: 'Benachrichtigungen',
+    de: 'Mitteilungen',
     es: 'Notificaciones',
     fr: 'Notifications',
     ja: '通知',
@@ -30,7 +30,7 @@ export const notificationsTexts = {
   },
   'notifications.filterHint': {
     en: 'Notifications from people you do not follow go to the Filtered tab without alerting you. The senders will not know.',
-    de: 'Benachrichtigungen von Personen, denen du nicht folgst, landen lautlos im Tab „Gefiltert“. Die Absender erfahren das nicht.',
+    de: 'Mitteilungen von Personen, denen du nicht folgst, landen lautlos im Tab „Gefiltert“. Die Absender erfahren das nicht.',
     es: 'Las notificaciones de personas que no sigues van a la pestaña Filtradas sin avisarte. Esas personas no lo sabrán.',
     fr: 'Les notifications des personnes que tu ne suis pas vont dans l’onglet Filtrées, sans alerte. Ces personnes ne le sauront pas.',
     ja: 'フォローしていない人からの通知は「フィルター済み」タブに振り分けられます。相手には知らされません。',
@@ -71,7 +71,7 @@ export const notificationsTexts = {
   },
   'notifications.like': {
     en: { other: '{names} liked your post' },
-    de: '{names} gefällt dein Beitrag',
+    de: { one: '{names} hat deinen Beitrag mit „Gefällt mir“ markiert', other: '{names} haben deinen Beitrag mit „Gefällt mir“ markiert' },
     es: { one: 'A {names} le gustó tu publicación', other: 'A {names} les gustó tu publicación' },
     fr: { one: '{names} a aimé ta publication', other: '{names} ont aimé ta publication' },
     ja: '{names}があなたの投稿にいいねしました',

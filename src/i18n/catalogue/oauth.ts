@@ -101,7 +101,7 @@ export const oauthTexts = {
   },
   'oauth.scope.push': {
     en: 'Receive your notifications and direct messages as push notifications',
-    de: 'Deine Benachrichtigungen und Nachrichten per Push empfangen',
+    de: 'Deine Mitteilungen und Nachrichten per Push empfangen',
     es: 'Recibir tus notificaciones y mensajes por push',
     fr: 'Recevoir tes notifications et messages par push',
     ja: '通知とメッセージをプッシュで受け取る',

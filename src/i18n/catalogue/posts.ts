@@ -138,15 +138,6 @@ export const postsTexts = {
     ja: '{name}さんへの返信',
     ar: 'ردًا على {name}',
   },
-  'posts.repostedBy': {
-    en: 'Reposted by',
-    de: 'Geteilt von',
-    es: 'Compartida por',
-    fr: 'Repartagée par',
-    ja: 'リポストした人',
-    ar: 'من أعاد النشر',
-  },
-  'posts.likedBy': { en: 'Liked by', de: 'Gefällt diesen Personen', es: 'Le gusta a', fr: 'Aimée par', ja: 'いいねした人', ar: 'المعجبون' },
   'posts.likes': { en: 'Likes', de: 'Gefällt mir', es: 'Me gusta', fr: 'J’aime', ja: 'いいね', ar: 'الإعجابات' },
   'posts.reposts': {
     en: 'Reposts',

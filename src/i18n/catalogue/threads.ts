@@ -12,7 +12,7 @@ export const threadsTexts = {
   },
   'threads.left': {
     en: 'You will no longer be notified about this thread.',
-    de: 'Du erhältst keine Benachrichtigungen mehr zu diesem Thread.',
+    de: 'Du erhältst keine Mitteilungen mehr zu diesem Thread.',
     es: 'Ya no recibirás notificaciones de este hilo.',
     fr: 'Tu ne recevras plus de notifications de ce fil.',
     ja: 'このスレッドの通知は届かなくなります。',

@@ -2,7 +2,7 @@ import { to } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { fullTime } from '../../../ui/time.tsx';
 import { UserAvatar } from '../../components/user-avatar.tsx';
-import { ReactionLinks } from '../reactions/who-reacted.tsx';
+import { ReactionLinks } from '../reactions/reaction-links.tsx';
 import { FollowButton } from '../../graph/relationships/user-row.tsx';
 import { PostActions } from './post-actions.tsx';
 import type { MoreItems } from './post-actions.tsx';

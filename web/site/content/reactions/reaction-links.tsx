@@ -8,12 +8,12 @@ import { UserRow } from '../../graph/relationships/user-row.tsx';
 import { QuoteCount } from '../quotes/count.tsx';
 import type { Post } from '../../model/fragments.generated.ts';
 import { repostedByQuery, likedByQuery } from './operations.generated.ts';
-import './who-reacted.css';
+import './reaction-links.css';
 
 const queries = { likeCount: likedByQuery, repostCount: repostedByQuery };
 type Count = keyof typeof queries;
 
-const titles: Record<Count, string> = { repostCount: t('posts.repostedBy'), likeCount: t('posts.likedBy') };
+const titles: Record<Count, string> = { repostCount: t('posts.reposts'), likeCount: t('posts.likes') };
 
 export function ReactionLinks({ post }: { readonly post: Post }) {
   const [open, setOpen] = useState<Count>();
