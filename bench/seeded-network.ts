@@ -4,7 +4,7 @@ import { live } from '../src/network/model/live-schema.ts';
 import { hashtags, posts } from '../src/network/content/posts/tables.ts';
 import { postWords, userWords } from '../src/network/feeds/search/tables.ts';
 import { inSchema } from '../src/projections/tables/table-sql.ts';
-import { sqlOf } from '../src/projections/tables/table.ts';
+import { toTableSql } from '../src/projections/tables/table.ts';
 import type { Table } from '../src/projections/tables/table.ts';
 
 // Seeds the tables for timelines and search directly with SQL. There is no event log, so commands, imports and replays cannot be measured
@@ -40,7 +40,7 @@ export function seedStatements(size: SeedSize): string[] {
 
 /** Indexes come last, and a table that was emptied in the same transaction needs no WAL. */
 function fill(table: Table, rows: string): string {
-  const { name, indexes, key } = sqlOf(table);
+  const { name, indexes, key } = toTableSql(table);
   return [
     `truncate schema.${name}`,
     `alter table schema.${name} drop constraint ${name}_pkey`,

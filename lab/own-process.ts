@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { identityOf } from '../src/platform/disk/process-identity.ts';
+import { readProcessIdentity } from '../src/platform/disk/process-identity.ts';
 import { removeCpuLimits } from './cpu-limit.ts';
 import type { LabOptions } from './options.ts';
 import { exitCodes } from './verdict.ts';
@@ -69,6 +69,6 @@ export async function removeLeftOvers(parent = tmpdir()): Promise<void> {
 
 /** Identifies a process even if its pid is reused. Returns undefined if it has exited. */
 export async function ownerName(pid: number): Promise<string | undefined> {
-  const found = await identityOf(pid);
+  const found = await readProcessIdentity(pid);
   return found && `${pid}-${found.start}`;
 }

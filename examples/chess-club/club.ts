@@ -6,7 +6,7 @@ import { sendCommand } from '../../src/gateway/send-command.ts';
 import type { GatewayContext } from '../../src/gateway/context.ts';
 import { badUserInput } from '../../src/gateway/errors.ts';
 import type { Application } from '../../src/node/application.ts';
-import { projectionOf } from '../../src/projections/tables/projection-of.ts';
+import { createProjection } from '../../src/projections/tables/create-projection.ts';
 import { table } from '../../src/projections/tables/table.ts';
 
 type Join = { readonly type: 'Join'; readonly name: string };
@@ -54,6 +54,6 @@ const Mutation = {
 export const club: Application = {
   eventTypes: { ...engineEvents, Joined: defineIdEvent<Joined>('Joined', 'name', 1) },
   decider: createDecider<Player>([{ initial: { isMember: false }, commands: [join], rejections: ['already-a-member'], changes }]),
-  projections: [projectionOf({ name: 'club', schema: 'club', version: 1, tables: [members] })],
+  projections: [createProjection({ name: 'club', schema: 'club', version: 1, tables: [members] })],
   loadApi: async () => ({ api: { typeDefs, resolvers: [{ Query, Mutation }] } }),
 };

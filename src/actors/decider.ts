@@ -23,7 +23,7 @@ const commonRejections = ['user-not-found', 'command-id-reused'] as const;
 export type Rejection = RegisteredAs<'rejection', string> | (typeof commonRejections)[number];
 
 /** Extra fields in the reply to an accepted command, such as the id of a newly created entity. */
-export type ReplyFields = RegisteredAs<'made', object>;
+export type ReplyFields = RegisteredAs<'replyFields', object>;
 
 /** The state that one user's commands are decided on. Each concern adds the fields that its decisions need. */
 export interface ActorState {

@@ -57,12 +57,12 @@ export async function readActivity(metrics: Metrics, nodeId: string): Promise<Ac
     countsBy('field', pushes),
   ]);
   const [gateway, transport, actor, log, projection, push] = await Promise.all([
-    sumsOf(metrics.httpSeconds, ({ route }) => route === '/graphql'),
-    sumsOf(metrics.transportSeconds),
-    sumsOf(metrics.actorSeconds),
-    sumsOf(metrics.appendSeconds),
-    sumsOf(metrics.projectionSeconds, (labels) => labels['projection'] !== 'statistics'),
-    sumsOf(metrics.pushSeconds),
+    readHistogram(metrics.httpSeconds, ({ route }) => route === '/graphql'),
+    readHistogram(metrics.transportSeconds),
+    readHistogram(metrics.actorSeconds),
+    readHistogram(metrics.appendSeconds),
+    readHistogram(metrics.projectionSeconds, (labels) => labels['projection'] !== 'statistics'),
+    readHistogram(metrics.pushSeconds),
   ]);
   // Exclude the throughput subscription, so that watching an idle site does not make it look busy.
   delete pushCounts['throughput'];
@@ -71,7 +71,7 @@ export async function readActivity(metrics: Metrics, nodeId: string): Promise<Ac
     nodeId,
     counts: { commands: commandCounts, projected: projectedCounts, pushes: pushCounts },
     times: { gateway, transport, actor, log, projection, push },
-    servedSeconds: (await sumsOf(metrics.httpSeconds, ({ route }) => !probes.has(route))).seconds,
+    servedSeconds: (await readHistogram(metrics.httpSeconds, ({ route }) => !probes.has(route))).seconds,
     replay: total === 0 ? null : { done, total },
   };
 }
@@ -85,7 +85,7 @@ async function countsBy(label: string, metric: Measured): Promise<Record<string,
   return counts;
 }
 
-async function sumsOf(histogram: Measured, counts: (labels: Sums['labels']) => boolean = () => true): Promise<StageSums> {
+async function readHistogram(histogram: Measured, counts: (labels: Sums['labels']) => boolean = () => true): Promise<StageSums> {
   const within = new Map<number, number>();
   let [count, seconds] = [0, 0];
   for (const { labels, value, metricName = '' } of (await histogram.get()).values) {

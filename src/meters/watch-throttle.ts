@@ -11,11 +11,11 @@ export async function watchThrottle(ports: {
   readonly clock: Clock;
 }): Promise<Throttle & { readonly stop: Stop }> {
   const throttle = createThrottle(ports.clock, () => performance.eventLoopUtilization().active);
-  const secondsOfNodes = new Map<string, number>();
+  const secondsByNode = new Map<string, number>();
   const stop = await subscribeActivity(ports, ({ nodeId, times, servedSeconds = times.gateway.seconds }) => {
-    const before = secondsOfNodes.get(nodeId) ?? servedSeconds;
-    secondsOfNodes.set(nodeId, servedSeconds);
-    if (servedSeconds > before) throttle.served((servedSeconds - before) * 1_000);
+    const before = secondsByNode.get(nodeId) ?? servedSeconds;
+    secondsByNode.set(nodeId, servedSeconds);
+    if (servedSeconds > before) throttle.recordServed((servedSeconds - before) * 1_000);
   });
   return { ...throttle, stop };
 }

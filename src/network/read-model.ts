@@ -9,14 +9,14 @@ import { findPosts } from './content/posts/queries.ts';
 import { findRelations } from './graph/relationships/queries.ts';
 import { findUsersById } from './identity/accounts/queries.ts';
 import { projections } from './tables.ts';
-import { positionsOf } from '../projections/runner/checkpoints.ts';
+import { createPositions } from '../projections/runner/checkpoints.ts';
 import type { PostLookup } from './model/viewer-state.ts';
 import type { ReadModel } from './model/read-model.ts';
 
 /** Implements the model's shared reads with the queries of the features that own the tables. */
 export function createReadModel(database: Database, logId: LogId): ReadModel {
   return {
-    ...positionsOf(database, logId, projections),
+    ...createPositions(database, logId, projections),
     usersById: findUsersById.bind(null, database),
     postsById: findPosts.bind(null, database, logId),
     relations: findRelations.bind(null, database),

@@ -13,7 +13,7 @@ type Ports = Pick<GatewayServices, 'database' | 'clock' | 'logger' | 'metrics'>;
 /** Returns a function that stops the job. */
 export function startRetention(ports: Ports): () => Promise<void> {
   const failure = 'could not delete expired data and data of deleted accounts; retrying every minute';
-  return repeat(ports, { firstMs: 1_000, everyMs: 60_000, failure }, () => applyRetention(ports));
+  return repeat(ports, { firstMs: 1_000, intervalMs: 60_000, failure }, () => applyRetention(ports));
 }
 
 export async function applyRetention(ports: Ports): Promise<void> {

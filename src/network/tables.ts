@@ -1,4 +1,4 @@
-import { projectionOf } from '../projections/tables/projection-of.ts';
+import { createProjection } from '../projections/tables/create-projection.ts';
 import { stateOriginTable } from './state-loss.ts';
 import { accountCleanup } from './account-cleanup.ts';
 import type { Projection } from '../projections/projection.ts';
@@ -12,7 +12,7 @@ import type { StateTableSql } from '../projections/migrate.ts';
 const tables = inWriteOrder(features.flatMap((feature) => feature.tables ?? []));
 
 /** Users, the social graph, posts and reactions. Timelines join these tables, so they share one projection and one checkpoint. */
-export const networkProjection = projectionOf({
+export const networkProjection = createProjection({
   name: 'network',
   schema: live,
   formerSchemas: ['network', 'network2', 'network3', 'network4'],

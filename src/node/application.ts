@@ -27,13 +27,13 @@ export interface Application {
   /** The application's read models. Nodes advertise the version of the first one in their heartbeats. */
   readonly projections: NonEmpty<Projection>;
   readonly stateMigrations?: readonly StateTableSql[];
-  /** Starts background workers on the nodes that have the `projections` role. */
-  startWorkers?(ports: WorkerPorts, config: Config, stack: ShutdownStack): Promise<void>;
+  /** Starts background tasks on the nodes that have the `projections` role. */
+  startBackgroundTasks?(ports: BackgroundTaskPorts, config: Config, stack: ShutdownStack): Promise<void>;
   /** Called only on gateways, concurrently with the rest of startup, because GraphQL is the slowest part to load. */
   loadApi(): Promise<ApiModule>;
 }
 
-export interface WorkerPorts {
+export interface BackgroundTaskPorts {
   readonly nodeId: string;
   readonly log: EventLog;
   readonly database: Database;
@@ -61,7 +61,7 @@ export interface StartedApi {
   readonly ready?: () => Promise<Readiness>;
 }
 
-export interface GatewayPorts extends WorkerPorts {
+export interface GatewayPorts extends BackgroundTaskPorts {
   readonly commands: CommandClient;
   readonly transport: Transport;
   readonly space: string;

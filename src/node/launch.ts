@@ -11,7 +11,7 @@ import { launchDatabase, needsDatabase } from './launch-database.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { Node } from './node.ts';
 import { createShutdownStack } from './shutdown-stack.ts';
-import { networkFileSystemOf } from '../platform/disk/network-file-system.ts';
+import { detectNetworkFileSystem } from '../platform/disk/network-file-system.ts';
 import { openTemporaryDirectory } from '../platform/disk/temporary-directory.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
@@ -73,7 +73,7 @@ export async function launchNode(
 
 /** On a network file system, the directory lock does not protect against other machines, and a sync may not reach the disk. */
 async function warnIfNetworkFileSystem(path: string, logger: Logger): Promise<void> {
-  const fileSystem = await networkFileSystemOf(path);
+  const fileSystem = await detectNetworkFileSystem(path);
   if (fileSystem === undefined) return;
   const message = 'the data directory is on a network file system, which may lose or damage it: use a local disk';
   logger.warn({ directory: path, fileSystem }, message);

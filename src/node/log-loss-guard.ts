@@ -2,7 +2,7 @@ import type { Clock } from '../platform/clock.ts';
 import type { EventLog } from '../events/event-log.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { Database } from '../projections/postgres/database.ts';
-import { findLostEnd } from '../projections/runner/checkpoints.ts';
+import { detectLostCommits } from '../projections/runner/checkpoints.ts';
 import type { Transport } from '../transport/transport.ts';
 import type { Projection } from '../projections/projection.ts';
 
@@ -46,7 +46,7 @@ export class LogLossGuard {
     const { log, database, projections, transport, clock, logger } = this.#ports;
     const losses = transport.losses();
     const before = this.#problem;
-    this.#problem = (await findLostEnd(database, log, projections))?.message;
+    this.#problem = (await detectLostCommits(database, log, projections))?.message;
     this.#lossesSeen = losses;
     this.#checkedAt = clock.monotonicMs();
     if (this.#problem !== undefined && before === undefined)

@@ -65,12 +65,12 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
   stack.push('rate limiter', () => rateLimiter.stop());
   const messageWatchers = new MessageWatchers(ports);
   stack.push('message watchers', () => messageWatchers.close());
-  const shareOf = (megabytes: number) => Math.floor((megabytes * 1024 ** 2) / siblings.count);
+  const bytesPerGateway = (megabytes: number) => Math.floor((megabytes * 1024 ** 2) / siblings.count);
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
     readModel: createTimelineReads(database, ports.log.id),
-    bytesMax: shareOf(config.timelineMemoryMb),
-    postsBytesMax: shareOf(config.postsMemoryMb),
+    bytesMax: bytesPerGateway(config.timelineMemoryMb),
+    postsBytesMax: bytesPerGateway(config.postsMemoryMb),
     mutedWords,
     throughput,
     sessions,

@@ -12,7 +12,7 @@ export const network: Application = {
   decider,
   projections,
   stateMigrations,
-  async startWorkers(ports, config, stack) {
+  async startBackgroundTasks(ports, config, stack) {
     stack.push('retention', startRetention(ports));
     const sourceOf = createSources(config.sources, ports);
     const trackers = startTrackerWorker({ ...ports, node: ports.nodeId, sourceOf, keepDays: config.keepDays });

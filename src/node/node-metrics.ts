@@ -49,7 +49,7 @@ async function sampleGauges({ metrics, membership, ready, log, logDirectory }: M
   // An unavailable log must not fail the scrape.
   const [tail, replicas] = await Promise.all([log.tail().catch(() => undefined), log.replicas?.().catch(() => undefined)]);
   if (tail !== undefined) metrics.logCommits.set(tail.position.commit);
-  if (replicas !== undefined) metrics.logCopies.set(replicas.all);
-  metrics.logCopiesAnswering.set(replicas === undefined ? 0 : replicas.all - replicas.silent.length);
+  if (replicas !== undefined) metrics.logReplicas.set(replicas.all);
+  metrics.logReplicasResponding.set(replicas === undefined ? 0 : replicas.all - replicas.silent.length);
   if (logDirectory !== undefined) metrics.logBytes.set(await folderBytes(logDirectory));
 }

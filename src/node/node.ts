@@ -25,7 +25,7 @@ import { watchThrottle } from '../meters/watch-throttle.ts';
 import type { Throttle } from '../platform/throttle.ts';
 import { measureTransport } from '../transport/measured-transport.ts';
 import type { Transport } from '../transport/transport.ts';
-import { rolesOfMain } from './cores/plan.ts';
+import { mainProcessRoles } from './cores/plan.ts';
 import type { Workers } from './cores/workers.ts';
 import { joinCluster } from './join-cluster.ts';
 import type { LaunchedDatabase } from './launch-database.ts';
@@ -61,7 +61,7 @@ export interface Node {
   /** The same object as `log` if the log is stored in this node's data directory. */
   readonly embeddedLog: LmdbEventLog | undefined;
   /** Resolves if the log fails permanently. The process must then be restarted. */
-  readonly logStopped: Promise<Error>;
+  readonly logFailed: Promise<Error>;
   /** Resolves if a worker process dies. The node must then be restarted. */
   readonly workerFailed: Promise<Error> | undefined;
   readonly transport: Transport;
@@ -103,7 +103,7 @@ export interface NodeOptions {
 /** Starts the components in dependency order. If this throws, the caller must stop `options.stack`. */
 export async function startNode(application: Application, config: Config, options: NodeOptions): Promise<Node> {
   const { roles, directory, logger, stack, workers } = options;
-  const ownRoles = workers ? rolesOfMain(workers.plan) : roles;
+  const ownRoles = workers ? mainProcessRoles(workers.plan) : roles;
   const { eventTypes, decider, projections } = application;
   const [clock, random, metrics] = [systemClock, systemRandom, createMetrics({ process: true })];
   const [id, startedAt] = [Buffer.from(random.bytes(6)).toString('hex'), clock.now()];
@@ -111,10 +111,11 @@ export async function startNode(application: Application, config: Config, option
   // Avoid an unhandled rejection if another component fails before this promise is awaited.
   loadingGateway?.catch(() => undefined);
 
-  const { log, embeddedLog, logStopped, space } = await openLog(config, directory, { eventTypes, clock, random, logger, metrics }, stack);
+  const { log, embeddedLog, logFailed, space } = await openLog(config, directory, { eventTypes, clock, random, logger, metrics }, stack);
 
   const bareTransport = await openTransport(config, { nodeId: id, clock, random, logger, metrics }, stack);
   const transport = measureTransport(bareTransport, clock, metrics);
+  // Meters are counters that nodes publish for the live throughput. They are separate from the Prometheus metrics.
   const meters = startMeters({ transport, space, nodeId: id, clock });
   stack.push('meters', () => meters.stop());
   const activity = startActivityReports({ transport, space, nodeId: id, clock, metrics });
@@ -122,7 +123,7 @@ export async function startNode(application: Application, config: Config, option
   const throttle = await watchThrottle({ transport, space, clock });
   stack.push('job throttle', () => throttle.stop());
   let actors: ActorHost | undefined;
-  const describe = () => actors ?? { activeActors: 0, commandsCompleted: 0 };
+  const getActorStats = () => actors ?? { activeActors: 0, commandsCompleted: 0 };
   const membership = await joinCluster(
     application,
     {
@@ -132,7 +133,7 @@ export async function startNode(application: Application, config: Config, option
       clock,
       logger,
       metrics,
-      getActorStats: describe,
+      getActorStats,
     },
     stack,
   );
@@ -160,12 +161,13 @@ export async function startNode(application: Application, config: Config, option
   const readSide = target && (await startReadSide(target));
 
   if (roles.includes('actors')) actors = await startActors(config, directory, ports, stack);
-  // Only an external log needs to be checked continuously for lost commits. An embedded log was compared with the database at startup.
+  // Only an external log needs to be checked continuously for lost commits. An embedded log is opened only once, so comparing it with the
+  // database at startup is enough.
   const lossGuard = readSide && !embeddedLog ? new LogLossGuard({ ...ports, database: readSide.database }) : undefined;
   const commands = createCommandClient({ ...ports, ...(lossGuard && { canAppend: () => lossGuard.canAppend() }) });
   const ready = createReadiness({ ...ports, readSide, lossGuard });
 
-  const node = { ...ports, id, roles, startedAt, embeddedLog, logStopped, readSide, actors, commands, ready };
+  const node = { ...ports, id, roles, startedAt, embeddedLog, logFailed, readSide, actors, commands, ready };
   await startMetrics(config, { ...ports, roles, ready, logDirectory: embeddedLog && directory.inside(logFolder) }, stack);
   const gateway = loadingGateway
     ? readSide && (await (await loadingGateway)({ ...node, ...readSide }, config, stack))
@@ -183,7 +185,7 @@ export async function startNode(application: Application, config: Config, option
   async function startReadSide(at: DatabaseTarget): Promise<ReadSide> {
     const opened = await openReadSide(at, readSidePorts(), stack);
     if (workers) return workers.startReadModels(at, opened, ports);
-    if (roles.includes('projections')) await application.startWorkers?.({ ...ports, ...opened }, config, stack);
+    if (roles.includes('projections')) await application.startBackgroundTasks?.({ ...ports, ...opened }, config, stack);
     return opened;
   }
 

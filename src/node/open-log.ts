@@ -15,7 +15,7 @@ export interface OpenedLog {
   /** The same object as `log` if the log is stored in the data directory. */
   readonly embeddedLog: LmdbEventLog | undefined;
   /** Resolves if the log fails permanently. The process must then be restarted. */
-  readonly logStopped: Promise<Error>;
+  readonly logFailed: Promise<Error>;
   /** The prefix that separates this site's transport subjects from those of other sites. */
   readonly space: string;
 }
@@ -28,15 +28,15 @@ export async function openLog(
   stack: ShutdownStack,
 ): Promise<OpenedLog> {
   let onStopped: (error: Error) => void = () => undefined;
-  const logStopped = new Promise<Error>((resolve) => (onStopped = resolve));
-  const { log, embeddedLog } = await openEngine(config, directory, { ...ports, onStopped });
+  const logFailed = new Promise<Error>((resolve) => (onStopped = resolve));
+  const { log, embeddedLog } = await openAdapter(config, directory, { ...ports, onStopped });
   stack.push('event log', () => log.close());
-  return { log, embeddedLog, logStopped, space: config.space ?? embeddedLog?.id ?? defaultSpace };
+  return { log, embeddedLog, logFailed, space: config.space ?? embeddedLog?.id ?? defaultSpace };
 }
 
 const defaultSpace = 'starling';
 
-async function openEngine(
+async function openAdapter(
   { logEngine, natsUrl, natsFiles, logReplicas, eventStoreDbUrl, space = defaultSpace }: Config,
   directory: DataDirectory,
   {

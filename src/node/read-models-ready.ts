@@ -30,15 +30,15 @@ export class ReadModelsReady {
   }
 
   /** Explains to operators why a read model is not ready, or returns undefined if it is. `end` is the log's last commit number. */
-  problemOf(status: ProjectionStatus, end: number): string | undefined {
+  findProblem(status: ProjectionStatus, end: number): string | undefined {
     const { name, position, lagEvents, stoppedBy } = status;
     // This is the empty status that is returned when the database has just become unavailable.
     if (position === null && lagEvents === 0 && end > 0) return undefined;
     const { completeAt, progressedAt } = this.#update(status, end);
     if (stoppedBy !== null) return `the read model "${name}" has stopped: run "starling status" to see which event caused it`;
     const behind = `the read model "${name}" is behind by ${lagEvents.toLocaleString('en-US')} ${lagEvents === 1 ? 'event' : 'events'}`;
-    if (completeAt !== null || lagEvents > limits.readyLagCommitsMax) return `${behind}${reasonOf(status)}`;
-    if (this.#clock.monotonicMs() - progressedAt > limits.readyStillMs) return `${behind} and has stalled${reasonOf(status)}`;
+    if (completeAt !== null || lagEvents > limits.readyLagCommitsMax) return `${behind}${explainLag(status)}`;
+    if (this.#clock.monotonicMs() - progressedAt > limits.readyStillMs) return `${behind} and has stalled${explainLag(status)}`;
     return undefined;
   }
 
@@ -58,7 +58,7 @@ export class ReadModelsReady {
   }
 }
 
-function reasonOf({ heldBy, waitsFor }: ProjectionStatus): string {
+function explainLag({ heldBy, waitsFor }: ProjectionStatus): string {
   if (waitsFor !== null) return `: ${waitsFor}`;
   return heldBy === null ? ', and no node of this version is building it: start one with the role projections' : '';
 }

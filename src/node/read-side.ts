@@ -6,12 +6,18 @@ import type { Metrics } from '../platform/metrics.ts';
 import type { Throttle } from '../platform/throttle.ts';
 import type { CaughtUp } from '../projections/runner/caught-up.ts';
 import { createCaughtUp } from '../projections/runner/caught-up.ts';
-import { dropOutdated, ensureLive, positionsOf, assertDatabaseOfLog, assertSameHistory } from '../projections/runner/checkpoints.ts';
+import {
+  dropOutdated,
+  ensureLive,
+  createPositions,
+  assertDatabaseMatchesLog,
+  assertSameHistory,
+} from '../projections/runner/checkpoints.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import { explainDatabaseUrlError } from '../projections/postgres/failures.ts';
 import { watchDatabase } from '../projections/runner/database-watch.ts';
 import { recreateMissingTables } from '../projections/runner/missing-tables.ts';
-import { leaseIdleInTransactionMs, sessionName } from '../projections/runner/lease.ts';
+import { leaseIdleInTransactionMs, connectionName } from '../projections/runner/lease.ts';
 import { migrate } from '../projections/migrate.ts';
 import { openDatabase } from '../projections/postgres/pg-database.ts';
 import type { DatabaseTarget } from '../config/addresses/database.ts';
@@ -63,7 +69,7 @@ export interface ReadSidePorts {
   /** True if no other node serves requests. */
   readonly isSingleNode: boolean;
   /** Reports whether requests in this node's other processes are waiting for a projection. */
-  readonly isAwaited?: CaughtUp['isAwaited'];
+  readonly hasWaiters?: CaughtUp['hasWaiters'];
   /** Returns whether this node is partitioned from the cluster. */
   readonly isPartitioned: () => boolean;
   /** Returns whether every node uses this read model version or a later one. */
@@ -86,19 +92,19 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   });
   // A node that only runs a job accepts read models that are ahead of the log, because a replay is how they are repaired.
   if (roles.includes('actors') || roles.includes('projections')) await assertSameHistory(database, log, projections);
-  else await assertDatabaseOfLog(database, log.id);
+  else await assertDatabaseMatchesLog(database, log.id);
   // A gateway may start before any projection node, so it creates the tables too. Jobs skip this, so that a replay can upgrade outdated
   // tables.
   if (roles.length > 0) for (const projection of projections) await ensureLive(database, projection, log.id);
   if (roles.includes('projections') && ports.isClusterUpToDate()) await dropOutdated(database, projections);
   await ports.beforeServing?.(database, log);
-  const positions = positionsOf(database, log.id, projections);
+  const positions = createPositions(database, log.id, projections);
   const caughtUp = createCaughtUp({ readModel: positions, clock });
   stack.push('read model waiters', () => caughtUp.close());
   // In a cluster, assume that a request on another node is always waiting.
-  const isAwaited = ports.isSingleNode ? (ports.isAwaited ?? caughtUp.isAwaited) : () => true;
+  const hasWaiters = ports.isSingleNode ? (ports.hasWaiters ?? caughtUp.hasWaiters) : () => true;
   const running = roles.includes('projections')
-    ? await startProjections(target, { ...ports, caughtUp, isAwaited, poolSize: share.projections }, stack)
+    ? await startProjections(target, { ...ports, caughtUp, hasWaiters, poolSize: share.projections }, stack)
     : [];
   const restore = async () => roles.length > 0 && recreateMissingTables(database, { projections, stateMigrations, logId: log.id, logger });
   const watch = await watchDatabase({ database, clock, logger, caughtUp, projections: running, restore });
@@ -121,14 +127,14 @@ function shareConnections({ databaseConnections: all, roles, projections }: Read
 
 async function startProjections(
   target: DatabaseTarget,
-  ports: ReadSidePorts & Pick<ProjectionOptions, 'isAwaited'> & { readonly caughtUp: CaughtUp; readonly poolSize: number },
+  ports: ReadSidePorts & Pick<ProjectionOptions, 'hasWaiters'> & { readonly caughtUp: CaughtUp; readonly poolSize: number },
   stack: ShutdownStack,
 ): Promise<RunningProjection[]> {
   const { log, logger, clock, nodeId, poolSize, projections } = ports;
   const own = await openDatabase(target, {
     logger,
     clock,
-    applicationName: sessionName(nodeId),
+    applicationName: connectionName(nodeId),
     poolSize,
     idleInTransactionMs: leaseIdleInTransactionMs,
     responseTimeoutMs: batchTimeoutMs,

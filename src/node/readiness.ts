@@ -65,12 +65,12 @@ export function createReadiness({ log, transport, readSide, lossGuard, clock, lo
         catchUpWaitMs,
       );
     const statuses = await readStatuses(reading, log).catch(() => []);
-    return statuses.map((status) => ({ status, problem: readModels.problemOf(status, logStatus.tail?.commit ?? 0) }));
+    return statuses.map((status) => ({ status, problem: readModels.findProblem(status, logStatus.tail?.commit ?? 0) }));
   }
 
   return async () => {
     const logStatus = await checkLog();
-    const [privileges, readModelResults, lostEnd] = await Promise.all([
+    const [privileges, readModelResults, lostCommitsProblem] = await Promise.all([
       readSide && checkPrivileges(readSide),
       readSide ? checkReadModels(readSide, logStatus) : [],
       lossGuard?.check().catch(() => undefined),
@@ -79,7 +79,7 @@ export function createReadiness({ log, transport, readSide, lossGuard, clock, lo
     const problems = [
       logStatus === undefined && 'the event log is not responding',
       logStatus?.readOnlyReason !== undefined && `the event log is not writable: ${logStatus.readOnlyReason}`,
-      lostEnd,
+      lostCommitsProblem,
       readSide !== undefined && privileges === undefined && 'the database is not responding',
       privileges?.missing && `this node may not read ${privileges.missing.table}`,
       !connected && 'this node is not connected to the cluster',

@@ -13,14 +13,14 @@ export type { Html };
 
 /** A template tag that escapes interpolated values. Attribute values must be quoted in the template. */
 export function html(markup: TemplateStringsArray, ...contents: readonly Content[]): Html {
-  return new Html(String.raw({ raw: markup }, ...contents.map(markupOf)));
+  return new Html(String.raw({ raw: markup }, ...contents.map(toMarkup)));
 }
 
 const escapes: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' };
 
-function markupOf(content: Content): string {
+function toMarkup(content: Content): string {
   if (content === null || content === undefined || content === false) return '';
   if (content instanceof Html) return content.markup;
-  if (typeof content === 'object') return content.map(markupOf).join('');
+  if (typeof content === 'object') return content.map(toMarkup).join('');
   return String(content).replaceAll(/[&<>"']/g, (character) => escapes[character]!);
 }

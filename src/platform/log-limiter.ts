@@ -4,10 +4,10 @@ import type { Clock } from './clock.ts';
 const logIntervalMs = 10_000;
 
 /**
- * Returns a function that runs its callback at most once per `everyMs`, passing the number of calls suppressed since the last run.
+ * Returns a function that runs its callback at most once per `intervalMs`, passing the number of calls suppressed since the last run.
  * Use it to log errors, because a broken dependency can fail in the same way a thousand times per second.
  */
-export function createLogLimiter(clock: Clock, everyMs = logIntervalMs) {
+export function createLogLimiter(clock: Clock, intervalMs = logIntervalMs) {
   let quietUntil = -Infinity;
   let skipped = 0;
 
@@ -16,7 +16,7 @@ export function createLogLimiter(clock: Clock, everyMs = logIntervalMs) {
       skipped++;
       return;
     }
-    quietUntil = clock.monotonicMs() + everyMs;
+    quietUntil = clock.monotonicMs() + intervalMs;
     work(skipped);
     skipped = 0;
   };

@@ -47,8 +47,8 @@ export function createMetrics(options: { process?: boolean } = {}) {
     ready: gauge('starling_ready', '1 if this node is ready, as reported by /readyz'),
     shards: gauge('starling_shards', 'User shards owned by this node'),
     logCommits: gauge('starling_log_commits', 'Commits in the event log'),
-    logCopies: gauge('starling_log_copies', 'Configured replicas of the event log; 0 for an embedded log'),
-    logCopiesAnswering: gauge('starling_log_copies_answering', 'Event log replicas that are responding; 0 while the log has no leader'),
+    logReplicas: gauge('starling_log_copies', 'Configured replicas of the event log; 0 for an embedded log'),
+    logReplicasResponding: gauge('starling_log_copies_answering', 'Event log replicas that are responding; 0 while the log has no leader'),
     logBytes: gauge('starling_log_bytes', 'Size of the event log in the data directory'),
     mailboxDepth: gauge('starling_mailbox_depth', 'Commands waiting in all mailboxes of this node'),
     activeActors: gauge('starling_active_actors', 'Actors in memory on this node'),
@@ -112,9 +112,9 @@ function aggregatorOf(name: string): 'first' | 'min' | 'max' | 'sum' {
 }
 
 /** Longer delays come from catching up after an outage. They are ignored, because they say nothing about normal operation. */
-const delayMaxMs = 60_000;
+const delayMsMax = 60_000;
 
 /** Records the age of an event in a delay histogram. */
 export function observeDelay(delay: { observe(seconds: number): void }, ms: number): void {
-  if (ms < delayMaxMs) delay.observe(Math.max(0, ms) / 1_000);
+  if (ms < delayMsMax) delay.observe(Math.max(0, ms) / 1_000);
 }

@@ -2,8 +2,8 @@ import type { Clock } from './clock.ts';
 import type { Logger } from './logger.ts';
 
 interface Schedule {
-  readonly everyMs: number;
-  /** The delay before the first round. Defaults to `everyMs`. */
+  readonly intervalMs: number;
+  /** The delay before the first round. Defaults to `intervalMs`. */
   readonly firstMs?: number;
   /** The message to log when a round fails. Consecutive failures are logged only once. */
   readonly failure: string;
@@ -14,7 +14,7 @@ interface Schedule {
  */
 export function repeat(
   { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
-  { everyMs, firstMs = everyMs, failure }: Schedule,
+  { intervalMs, firstMs = intervalMs, failure }: Schedule,
   round: (signal: AbortSignal) => Promise<unknown>,
 ): () => Promise<void> {
   const stopping = new AbortController();
@@ -32,7 +32,7 @@ export function repeat(
         if (!isFailing && !signal.aborted) logger.warn({ error: String(cause) }, failure);
         isFailing = true;
       }
-      await clock.sleep(typeof nextMs === 'number' ? Math.min(nextMs, everyMs) : everyMs, signal);
+      await clock.sleep(typeof nextMs === 'number' ? Math.min(nextMs, intervalMs) : intervalMs, signal);
     }
   }
 

@@ -25,24 +25,24 @@ const ratioPerRequest = 1.5;
 const ratioMax = 5;
 
 /** A longer pause would not help the requests that the previous step delayed. */
-const pauseMaxMs = 250;
+const pauseMsMax = 250;
 
 /** An adaptive pause ratio grows quickly while a resource is saturated, and decays slowly otherwise. */
-const adaptation = { sampleEveryMs: 100, grow: 1.5, shrink: 0.85, ratioMin: 0.1 };
+const adaptation = { sampleIntervalMs: 100, grow: 1.5, shrink: 0.85, ratioMin: 0.1 };
 
 /** Returns a function that gives the current pause ratio. `wasSaturated` reports on the `ms` milliseconds since its previous call. */
 function adaptivePauseRatio(clock: Clock, limit: number, wasSaturated: (ms: number) => boolean): () => number {
   let [at, ratio] = [clock.monotonicMs(), 0];
   return () => {
     const ms = clock.monotonicMs() - at;
-    if (ms < adaptation.sampleEveryMs) return ratio;
+    if (ms < adaptation.sampleIntervalMs) return ratio;
     at += ms;
     return (ratio = wasSaturated(ms) ? Math.min(limit, ratio * adaptation.grow + adaptation.ratioMin) : ratio * adaptation.shrink);
   };
 }
 
 /** Returns a function that gives the increase of a counter since its previous call. */
-function deltaOf(sum: () => number): () => number {
+function trackDelta(sum: () => number): () => number {
   let before = sum();
   return () => {
     const grown = sum() - before;
@@ -57,26 +57,26 @@ function deltaOf(sum: () => number): () => number {
  */
 const thread = { busyMax: 0.7, ratioMax: 15 };
 
-/** `busyMs` returns this thread's cumulative busy time. Call `served` with the total duration of recently completed requests. */
-export function createThrottle(clock: Clock, busyMs = () => 0): Throttle & { served(ms: number): void } {
+/** `busyMs` returns this thread's cumulative busy time. Call `recordServed` with the total duration of recently completed requests. */
+export function createThrottle(clock: Clock, busyMs = () => 0): Throttle & { recordServed(ms: number): void } {
   let reports: { readonly at: number; readonly ms: number }[] = [];
   const recentReports = () => reports.filter(({ at }) => clock.monotonicMs() - at < windowMs);
-  const busySince = deltaOf(busyMs);
+  const busySince = trackDelta(busyMs);
   const threadRatio = adaptivePauseRatio(clock, thread.ratioMax, (ms) => busySince() > thread.busyMax * ms);
   return {
-    served: (ms) => void (reports = [...recentReports(), { at: clock.monotonicMs(), ms }]),
+    recordServed: (ms) => void (reports = [...recentReports(), { at: clock.monotonicMs(), ms }]),
     isThrottling: () => reports.length > 0 && clock.monotonicMs() - reports.at(-1)!.at < idleAfterMs,
     pauseMsAfter(workedMs) {
       // Little's law.
       const inFlight = recentReports().reduce((sum, { ms }) => sum + ms, 0) / windowMs;
       if (inFlight === 0) return 0;
-      return Math.min(pauseMaxMs, workedMs * Math.max(threadRatio(), Math.min(ratioMax, inFlight * ratioPerRequest)));
+      return Math.min(pauseMsMax, workedMs * Math.max(threadRatio(), Math.min(ratioMax, inFlight * ratioPerRequest)));
     },
   };
 }
 
-/** The machine is saturated when fewer than `idleMin` cores are idle and normal-priority processes use more than `usualMin` cores. */
-const machine = { idleMin: 0.6, usualMin: 0.25 };
+/** The machine is saturated when fewer than `idleMin` cores are idle and normal-priority processes use more than `normalMin` cores. */
+const machine = { idleMin: 0.6, normalMin: 0.25 };
 
 /** Maximum pause ratios. A job in Linux's idle class interferes less, but still competes with requests for caches and memory. */
 export const machinePauseMax = { lowPriority: 5, idleClass: 3 };
@@ -84,21 +84,21 @@ export const machinePauseMax = { lowPriority: 5, idleClass: 3 };
 /**
  * Throttles a low-priority job that runs in its own process and receives no request reports. Priority alone does not protect requests,
  * because it applies only within one session or container.
- * `idleMs` and `usualMs` return the cumulative idle and normal-priority CPU time of all cores.
+ * `idleMs` and `normalMs` return the cumulative idle and normal-priority CPU time of all cores.
  */
 export function createMachineThrottle(
   clock: Clock,
-  times: { idleMs(): number; usualMs(): number },
+  times: { idleMs(): number; normalMs(): number },
   limit = machinePauseMax.lowPriority,
 ): Throttle {
-  const [idleSince, usualSince] = [deltaOf(times.idleMs), deltaOf(times.usualMs)];
+  const [idleSince, normalSince] = [trackDelta(times.idleMs), trackDelta(times.normalMs)];
   const ratio = adaptivePauseRatio(clock, limit, (ms) => {
-    const [idle, usual] = [idleSince() / ms, usualSince() / ms];
-    return idle < machine.idleMin && usual > machine.usualMin;
+    const [idle, normal] = [idleSince() / ms, normalSince() / ms];
+    return idle < machine.idleMin && normal > machine.normalMin;
   });
   return {
     isThrottling: () => ratio() >= adaptation.ratioMin,
-    pauseMsAfter: (workedMs) => Math.min(pauseMaxMs, workedMs * ratio()),
+    pauseMsAfter: (workedMs) => Math.min(pauseMsMax, workedMs * ratio()),
   };
 }
 

@@ -117,7 +117,7 @@ function logConnection(connection: NatsConnection, logger: Logger): void {
 
 function toTransportError(cause: unknown, closing: boolean): unknown {
   if (!(cause instanceof NatsRequestFailed)) return cause;
-  if (cause.certain) return new NoResponders(cause.message, { cause });
+  if (cause.isUndelivered) return new NoResponders(cause.message, { cause });
   if (closing) return new TransportClosed('the transport was closed before a reply arrived', { cause });
   return new RequestTimeout(cause.message, { cause });
 }

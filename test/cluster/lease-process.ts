@@ -2,7 +2,7 @@ import { systemClock } from '../../src/platform/clock.ts';
 import { openLmdbLog } from '../../src/events/lmdb/log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { createMetrics } from '../../src/platform/metrics.ts';
-import { sessionName } from '../../src/projections/runner/lease.ts';
+import { connectionName } from '../../src/projections/runner/lease.ts';
 import { networkProjection } from '../../src/network/tables.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import type { Projection } from '../../src/projections/projection.ts';
@@ -31,7 +31,7 @@ const projection: Projection = {
 // The nodes' clocks are skewed by minutes, to prove that leases do not depend on them.
 const clock = { ...systemClock, now: () => systemClock.now() + Number(offsetMs) };
 const log = await openLmdbLog({ eventTypes, directory, readOnly: true, random: systemRandom, logger: silentLogger });
-const pool = await openDatabase({ host, user, database }, { logger: silentLogger, applicationName: sessionName(nodeId), poolSize: 4 });
+const pool = await openDatabase({ host, user, database }, { logger: silentLogger, applicationName: connectionName(nodeId), poolSize: 4 });
 const running = await startProjection({
   projection,
   nodeId,

@@ -9,7 +9,7 @@ test('runs a task on schedule, logs each outage once, and does not log a failure
   const ports = { clock: { ...systemClock, sleep: async (ms: number) => void pauses.push(ms) }, logger: { ...silentLogger, warn } };
   const outcomes = [7, 'fails', 'fails', Infinity, 'fails', undefined, 'fails'];
   await new Promise<void>((resolve) => {
-    const stop = repeat(ports, { firstMs: 1, everyMs: 60, failure: 'failed' }, async () => {
+    const stop = repeat(ports, { firstMs: 1, intervalMs: 60, failure: 'failed' }, async () => {
       const outcome = outcomes.shift();
       if (outcomes.length === 0) resolve(stop());
       if (outcome === 'fails') throw new Error('away');

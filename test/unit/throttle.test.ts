@@ -45,7 +45,7 @@ it('pauses a job longer as request load grows, up to a maximum, and not at all w
     return pauseIfDue() !== undefined;
   };
   expect(await pauses()).toBe(false);
-  const [few, many, crowd] = [10, 4_000, 1e9].map((ms) => (throttle.served(ms), throttle.pauseMsAfter(10)));
+  const [few, many, crowd] = [10, 4_000, 1e9].map((ms) => (throttle.recordServed(ms), throttle.pauseMsAfter(10)));
   expect(few).toBeLessThan(0.1);
   // With two requests in flight, a job gets a quarter of the time.
   expect(many).toBeCloseTo(30, 0);
@@ -61,7 +61,7 @@ it('pauses a job as soon as its thread is saturated, before requests slow down',
     for (let tenth = 0; tenth < tenths; tenth++) {
       await clock.advance(100);
       busyMs += 100 * share;
-      throttle.served(1);
+      throttle.recordServed(1);
       throttle.pauseMsAfter(1);
     }
     return throttle.pauseMsAfter(1);
@@ -75,7 +75,7 @@ it('pauses a job as soon as its thread is saturated, before requests slow down',
 it('pauses a job in a separate process only if other processes saturate the machine', async () => {
   const clock = createManualClock();
   const times = { idle: 0, usual: 0 };
-  const throttle = createMachineThrottle(clock, { idleMs: () => times.idle, usualMs: () => times.usual });
+  const throttle = createMachineThrottle(clock, { idleMs: () => times.idle, normalMs: () => times.usual });
   const pauseWith = async (cores: typeof times) => {
     for (let tenth = 0; tenth < 50; tenth++) {
       await clock.advance(100);
@@ -102,7 +102,7 @@ it('limits the read model lag of an import only while users are being served', a
   await send();
 
   sent = 0;
-  throttle.served(1);
+  throttle.recordServed(1);
   const sending = send();
   expect(sent).toBe(throttledUsersMax);
   await clock.advance(500);
@@ -133,7 +133,7 @@ it("reduces an import's batch size once users are being served", async () => {
   const sizes: number[] = [];
   const sendAll: CommandClient['sendAll'] = async (_, requests) => {
     sizes.push(requests.length);
-    throttle.served(1);
+    throttle.recordServed(1);
     return requests.map(() => ({ outcome: 'accepted' }) as CommandReply);
   };
   async function* items() {

@@ -33,7 +33,7 @@ export async function runUntilStopped(
   const running = await runNode(config, config.roles, logger);
   const crash = watchCrashes(terminal);
   // Exit so that a supervisor can restart the process. Otherwise the node would reject every command from now on.
-  void running.node.logStopped.then((error) => crash.report(`the event log has failed: ${error.message}`));
+  void running.node.logFailed.then((error) => crash.report(`the event log has failed: ${error.message}`));
   void running.node.workerFailed?.then((error) =>
     crash.report(`${error.message}. All acknowledged writes are on disk. Start Starling again.`),
   );

@@ -1,7 +1,7 @@
 import { counted } from '../../text/counted.ts';
 import { readConfig } from '../../config/config.ts';
 import { controlSocketOf } from '../../platform/disk/data-directory.ts';
-import { holderOf } from '../../platform/disk/directory-lock.ts';
+import { findLockHolder } from '../../platform/disk/directory-lock.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { shardCount } from '../../transport/subjects.ts';
 import { serverSettings } from '../../config/settings.ts';
@@ -56,7 +56,7 @@ async function show(args: Arguments, context: CommandContext, onNodes: (nodes: r
     })) as StatusReport;
   } catch (error) {
     if (!(error instanceof NotRunning)) throw error;
-    const pid = await holderOf(config.dataDirectory).catch(() => undefined);
+    const pid = await findLockHolder(config.dataDirectory).catch(() => undefined);
     if (pid === undefined && config.natsUrl !== undefined && !config.dataDirectoryGiven) return showCluster(args, context, onNodes);
     if (json) terminal.print(JSON.stringify({ running: false, starting: pid !== undefined, healthy: false }));
     else

@@ -10,7 +10,7 @@ import { lastSequenceIn } from './fence.ts';
  */
 export function toAppendError(error: unknown, stream: StreamName, last: number, replicas: number): Error {
   if (error instanceof NatsRequestFailed) {
-    if (error.certain) return new LogUnavailable(`the append was not delivered: ${error.message}`, { cause: error });
+    if (error.isUndelivered) return new LogUnavailable(`the append was not delivered: ${error.message}`, { cause: error });
     return new AppendOutcomeUnknown(`${stream}: ${error.message}`, { cause: error });
   }
   const actual = lastSequenceIn(error);

@@ -3,7 +3,7 @@ import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
 import type { Database, Queryable } from '../../projections/postgres/database.ts';
 import type { Attempt, AttemptLimits } from './attempt-limits.ts';
-import { networkOf } from './client-network.ts';
+import { clientSubnet } from './client-network.ts';
 import { isRegistrationOpen } from '../sessions/operator-locks.ts';
 import type { Siblings } from '../siblings.ts';
 import { createLoginQueue } from './login-queue.ts';
@@ -35,10 +35,10 @@ export function createPostgresAttemptLimits(ports: {
       .digest(),
     max,
   });
-  const countersOf = (handle: string, address: string) =>
+  const loginCounters = (handle: string, address: string) =>
     [
-      counter(limits.logInAttemptsPerHandleMax, 'handle at address', handle, networkOf(address)),
-      counter(limits.logInAttemptsPerAddressMax, 'address', networkOf(address)),
+      counter(limits.logInAttemptsPerHandleMax, 'handle at address', handle, clientSubnet(address)),
+      counter(limits.logInAttemptsPerAddressMax, 'address', clientSubnet(address)),
       counter(limits.logInAttemptsPerHandleAnywhereMax, 'handle', handle),
     ] as const;
 
@@ -48,9 +48,9 @@ export function createPostgresAttemptLimits(ports: {
     const rejected = await findExhausted(database, counters, now);
     if (rejected !== undefined) return rejected;
     try {
-      await withAsyncCommit(async (session) => {
+      await withAsyncCommit(async (db) => {
         // Rows are always locked in the same order, to avoid deadlocks.
-        for (const each of counters) await increment(session, each, now);
+        for (const each of counters) await increment(db, each, now);
       });
       return { allowed: true };
     } catch (error) {
@@ -60,34 +60,34 @@ export function createPostgresAttemptLimits(ports: {
   }
 
   /** Skips waiting for fsync, so a database crash may lose a few attempts. */
-  function withAsyncCommit<T>(work: (session: Queryable) => Promise<T>): Promise<T> {
+  function withAsyncCommit<T>(work: (db: Queryable) => Promise<T>): Promise<T> {
     return database.transaction({ synchronousCommit: false }, work);
   }
 
   return {
     enqueue: createLoginQueue(ports.siblings),
 
-    logIn: (handle, address) => count(countersOf(handle, address)),
+    logIn: (handle, address) => count(loginCounters(handle, address)),
 
     async loggedIn(handle, address) {
-      const [handleAndAddress, ...others] = countersOf(handle, address);
-      await withAsyncCommit(async (session) => {
-        await reset(session, handleAndAddress);
-        for (const each of others) await decrement(session, each);
+      const [handleAndAddress, ...others] = loginCounters(handle, address);
+      await withAsyncCommit(async (db) => {
+        await reset(db, handleAndAddress);
+        for (const each of others) await decrement(db, each);
       });
     },
 
     async refund(handle, address) {
-      await withAsyncCommit(async (session) => {
-        for (const each of countersOf(handle, address)) await decrement(session, each);
+      await withAsyncCommit(async (db) => {
+        for (const each of loginCounters(handle, address)) await decrement(db, each);
       });
     },
 
     isRegistrationOpen: () => isRegistrationOpen(database),
 
-    register: (address) => count([counter(limits.registrationsPerAddressMax, 'register', networkOf(address))]),
+    register: (address) => count([counter(limits.registrationsPerAddressMax, 'register', clientSubnet(address))]),
 
-    app: (address) => count([counter(limits.appsPerAddressMax, 'app', networkOf(address))]),
+    app: (address) => count([counter(limits.appsPerAddressMax, 'app', clientSubnet(address))]),
 
     report: (userId) => count([counter(limits.reportsPerUserMax, 'report', userId)]),
   };
@@ -97,8 +97,8 @@ export async function deleteOldAttempts(database: Database, now: number): Promis
   await database.query({ text: 'delete from starling.log_in_attempts where window_start <= $1', values: [now - limits.logInWindowMs] });
 }
 
-async function findExhausted(session: Queryable, counters: readonly Counter[], now: number): Promise<Attempt | undefined> {
-  const rows = await session.query<{ window_start: string }>({
+async function findExhausted(db: Queryable, counters: readonly Counter[], now: number): Promise<Attempt | undefined> {
+  const rows = await db.query<{ window_start: string }>({
     name: 'find-full-attempts',
     text: `select window_start from starling.log_in_attempts attempts join unnest($1::bytea[], $2::integer[]) as counters (key, max) using (key)
       where attempts.count >= counters.max and attempts.window_start > $3 and attempts.window_start < $4 order by window_start desc limit 1`,
@@ -117,8 +117,8 @@ class CounterFull extends Error {
 }
 
 /** @throws {CounterFull} */
-async function increment(session: Queryable, { key, max }: Counter, now: number): Promise<void> {
-  const [row] = await session.query<{ window_start: string; count: number }>({
+async function increment(db: Queryable, { key, max }: Counter, now: number): Promise<void> {
+  const [row] = await db.query<{ window_start: string; count: number }>({
     name: 'count-attempt',
     text: `insert into starling.log_in_attempts as attempts (key, window_start, count) values ($1, $2, 1)
       on conflict (key) do update set
@@ -130,13 +130,13 @@ async function increment(session: Queryable, { key, max }: Counter, now: number)
   if (row!.count > max) throw new CounterFull(Number(row!.window_start));
 }
 
-async function reset(session: Queryable, { key }: Counter): Promise<void> {
-  await session.query({ name: 'forget-attempts', text: 'delete from starling.log_in_attempts where key = $1', values: [key] });
+async function reset(db: Queryable, { key }: Counter): Promise<void> {
+  await db.query({ name: 'forget-attempts', text: 'delete from starling.log_in_attempts where key = $1', values: [key] });
 }
 
-async function decrement(session: Queryable, { key }: Counter): Promise<void> {
+async function decrement(db: Queryable, { key }: Counter): Promise<void> {
   const text = 'update starling.log_in_attempts set count = greatest(count - 1, 0) where key = $1';
-  await session.query({ name: 'take-back-attempt', text, values: [key] });
+  await db.query({ name: 'take-back-attempt', text, values: [key] });
 }
 
 function rateLimited(windowStart: number, now: number): Attempt {

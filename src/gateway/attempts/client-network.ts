@@ -4,7 +4,7 @@ import { isIPv6 } from 'node:net';
  * Returns the rate limit key for an IP address. IPv6 addresses are reduced to their /64 prefix, because one client usually controls all of
  * it.
  */
-export function networkOf(address: string): string {
+export function clientSubnet(address: string): string {
   const plain = address.replace(/^::ffff:(?=\d+\.\d+\.\d+\.\d+$)/i, '');
   if (!isIPv6(plain)) return plain;
   const [head = '', tail] = plain.split('%', 1)[0]!.split('::');

@@ -1,7 +1,7 @@
 import type { EventOf } from '../../events/event-types.ts';
 import type { Api, Resolvers } from '../../gateway/graphql/schema.ts';
 import type { StateTableSql } from '../../projections/migrate.ts';
-import type { AfterBatchHook } from '../../projections/tables/projection-of.ts';
+import type { AfterBatchHook } from '../../projections/tables/create-projection.ts';
 import type { Exporter } from './export/exporter.ts';
 import type { StateTable } from './state-table.ts';
 import type { ReadModelTable } from './table.ts';
@@ -44,6 +44,6 @@ declare module '../../platform/registered.ts' {
     event: EventsOf<Declared<'events'>>;
     command: NonNullable<ReturnType<DeclaredConcern['commands'][number]['parse']>>;
     rejection: DeclaredConcern['rejections'][number];
-    made: CreatedIds;
+    replyFields: CreatedIds;
   }
 }

@@ -19,7 +19,7 @@ type Settings = Pick<Config, 'cores' | 'logEngine' | 'natsUrl' | 'databaseUrl' |
 const gatewaysMax = 8;
 
 /** Connections per process. One is used for LISTEN, and a replay or the projections use up to four. */
-const [connectionsMin, connectionsAmple] = [6, 8];
+const [connectionsMin, connectionsPreferred] = [6, 8];
 
 /** Returns undefined if the node should run as a single process. @throws {ConfigError} */
 export function planProcesses(settings: Settings): Plan | undefined {
@@ -29,10 +29,10 @@ export function planProcesses(settings: Settings): Plan | undefined {
     throw new ConfigError('--cores: with NATS or EventStoreDB a node is one process: start more nodes to use more cores');
   const wanted = gatewaysFor(cores);
   // Do not raise the default for an external server, whose connections may be shared with other applications.
-  const all = databaseConnections ?? (databaseUrl === undefined ? (2 + wanted) * connectionsAmple : limits.databaseConnections);
+  const all = databaseConnections ?? (databaseUrl === undefined ? (2 + wanted) * connectionsPreferred : limits.databaseConnections);
   const gateways = Math.min(wanted, Math.floor(all / connectionsMin) - 2);
   if (gateways >= 2) {
-    const own = Math.min(connectionsAmple, Math.floor(all / (2 + gateways)));
+    const own = Math.min(connectionsPreferred, Math.floor(all / (2 + gateways)));
     return { gateways, connections: { main: own, projections: own, gateway: Math.floor((all - 2 * own) / gateways) } };
   }
   const main = all - connectionsMin;
@@ -42,7 +42,7 @@ export function planProcesses(settings: Settings): Plan | undefined {
 /** Only a standalone node uses workers. A cluster scales by adding nodes. */
 export const canUseWorkers = ({ logEngine, natsUrl }: Settings): boolean => logEngine === 'lmdb' && natsUrl === undefined;
 
-export const rolesOfMain = ({ gateways }: Plan): readonly Role[] => (gateways > 0 ? ['actors'] : ['gateway', 'actors']);
+export const mainProcessRoles = ({ gateways }: Plan): readonly Role[] => (gateways > 0 ? ['actors'] : ['gateway', 'actors']);
 
 /** Describes the plan for the operator, or returns undefined for two cores or fewer. */
 export function describePlan(settings: Settings): string | undefined {

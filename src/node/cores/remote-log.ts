@@ -58,7 +58,7 @@ export async function openRemoteLog(channel: Channel, eventTypes: EventTypes): P
     return remote;
   }
 
-  async function* batchesOf(source: Source, signal?: AbortSignal): AsyncGenerator<readonly RecordedCommit[]> {
+  async function* readBatches(source: Source, signal?: AbortSignal): AsyncGenerator<readonly RecordedCommit[]> {
     if (signal?.aborted) return;
     const id = ++lastId;
     const end = () => void (readers.delete(end) && oneWay.end(id));
@@ -88,8 +88,8 @@ export async function openRemoteLog(channel: Channel, eventTypes: EventTypes): P
       const found = await log().commitAt(position);
       return found && decode(found);
     },
-    read: (stream, fromVersion) => batchesOf({ stream, fromVersion }),
-    subscribe: (after, signal) => batchesOf({ after }, signal),
+    read: (stream, fromVersion) => readBatches({ stream, fromVersion }),
+    subscribe: (after, signal) => readBatches({ after }, signal),
     async close() {
       isClosed = true;
       for (const end of readers) end();

@@ -19,10 +19,10 @@ import { openReadSide } from '../read-side.ts';
 import type { ReadSide } from '../read-side.ts';
 import { createShutdownStack } from '../shutdown-stack.ts';
 import type { ShutdownStack } from '../shutdown-stack.ts';
-import { subscribeAwaited, publishAwaited } from './awaited.ts';
+import { subscribeWaiters, publishWaiters } from './waiters.ts';
 import { Channel } from './channel.ts';
 import type { Frame } from './channel.ts';
-import { followNode } from './follow-node.ts';
+import { mirrorMembership } from './mirror-membership.ts';
 import { openRemoteLog } from './remote-log.ts';
 import { joinSiblings } from './remote-siblings.ts';
 import { openRemoteTransport } from './remote-transport.ts';
@@ -75,9 +75,9 @@ export async function runWorker(application: Application, role: WorkerRole): Pro
       const siblings = joinSiblings(channel, { count: gateways, isFirst: number === 1 });
       const ports = await openPorts(application, assignment, { role, channel, metrics }, stack);
       running = ports.running;
-      if (startGateway === undefined) return void (await application.startWorkers?.(ports, config, stack));
+      if (startGateway === undefined) return void (await application.startBackgroundTasks?.(ports, config, stack));
 
-      const [membership] = await Promise.all([followNode(ports), node.announce()]);
+      const [membership] = await Promise.all([mirrorMembership(ports), node.announce()]);
       const commands = createCommandClient({ ...ports, decider: application.decider, membership });
       return startGateway({ ...ports, membership, commands, siblings, ready: () => node.ready() }, config, stack).finally(siblings.open);
     },
@@ -120,11 +120,11 @@ async function openPorts(
       databaseConnections: connections,
       onApplied: (events) => meters.count('eventsProjected', events),
       isSingleNode: true,
-      ...(role === 'projections' && { isAwaited: await subscribeAwaited(ports) }),
+      ...(role === 'projections' && { hasWaiters: await subscribeWaiters(ports) }),
       isPartitioned: () => false,
       isClusterUpToDate: () => true,
     },
     stack,
   );
-  return { ...ports, ...readSide, meters, caughtUp: publishAwaited(readSide.caughtUp, ports) };
+  return { ...ports, ...readSide, meters, caughtUp: publishWaiters(readSide.caughtUp, ports) };
 }

@@ -1,6 +1,6 @@
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { identityOf } from '../../platform/disk/process-identity.ts';
+import { readProcessIdentity } from '../../platform/disk/process-identity.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 
 // A backup collects its files in `FILE.partial-PID`, packs them into `FILE.partial-PID.tar.gz`, and renames that to FILE. A killed backup
@@ -35,7 +35,7 @@ async function removeLeftovers(file: string): Promise<void> {
   const partial = `${basename(file)}.partial-`;
   for (const name of await readdir(dirname(file))) {
     const pid = name.startsWith(partial) ? /^(\d{1,10})(\.tar\.gz)?$/.exec(name.slice(partial.length))?.[1] : undefined;
-    if (pid === undefined || (Number(pid) !== process.pid && (await identityOf(Number(pid))) !== undefined)) continue;
+    if (pid === undefined || (Number(pid) !== process.pid && (await readProcessIdentity(Number(pid))) !== undefined)) continue;
     await rm(join(dirname(file), name), { recursive: true, force: true });
   }
 }

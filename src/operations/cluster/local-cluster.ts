@@ -1,7 +1,7 @@
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { DataDirectoryError } from '../../platform/disk/data-directory-error.ts';
-import { holderOf } from '../../platform/disk/directory-lock.ts';
+import { findLockHolder } from '../../platform/disk/directory-lock.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import { roles } from '../../config/settings.ts';
 import type { SettingName } from '../../config/settings.ts';
@@ -37,7 +37,7 @@ export async function localClusterSettings(dataDirectory: string): Promise<Parti
   const cluster = await findLocalCluster(dataDirectory);
   if (cluster === undefined) return undefined;
   const { directory, natsUrl, databaseUrl } = cluster;
-  if ((await holderOf(directory)) === undefined)
+  if ((await findLockHolder(directory)) === undefined)
     throw new DataDirectoryError(`the servers of this cluster are not running: start them with "starling cluster --data ${directory}"`);
   return { log: 'jetstream', nats: natsUrl, database: databaseUrl, media: join(directory, 'media') };
 }

@@ -1,7 +1,7 @@
 import { mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Clock } from '../../platform/clock.ts';
-import { identityOf, parseIdentity, isStillRunning } from '../../platform/disk/process-identity.ts';
+import { readProcessIdentity, parseIdentity, isStillRunning } from '../../platform/disk/process-identity.ts';
 
 const orphanPollMs = 20;
 
@@ -16,7 +16,7 @@ export async function openStartedProcesses(directory: string, clock: Clock): Pro
   await mkdir(directory, { recursive: true, mode: 0o700 });
   return {
     async record(name, pid) {
-      await writeFile(join(directory, name), JSON.stringify(await identityOf(pid)) ?? '', { mode: 0o600 });
+      await writeFile(join(directory, name), JSON.stringify(await readProcessIdentity(pid)) ?? '', { mode: 0o600 });
     },
     async killOrphans() {
       const killed: string[] = [];

@@ -1,6 +1,6 @@
 import { findLastCommit } from '../../events/confirmed-end.ts';
 import { unpackCommitNumber } from '../../events/position.ts';
-import { findCheckpoint, assertDatabaseOfLog } from '../../projections/runner/checkpoints.ts';
+import { findCheckpoint, assertDatabaseMatchesLog } from '../../projections/runner/checkpoints.ts';
 import { waitingUntilClean, waitUntilClean } from '../../projections/runner/until-clean.ts';
 import { projections } from '../../network/tables.ts';
 import { systemClock } from '../../platform/clock.ts';
@@ -25,7 +25,7 @@ export async function compareReadModels(ports: Ports): Promise<void> {
   const onWait = () => report({ phase: waitingUntilClean, done: 0, total: 0, unit: 'rows' });
   const waiting = { database, clock: systemClock, signal, onWait };
   if (!(await hasRows(database, `select where to_regclass('starling.checkpoints') is not null`))) return;
-  await assertDatabaseOfLog(database, log.id);
+  await assertDatabaseMatchesLog(database, log.id);
   for (const projection of projections) {
     const commit = await checkpointOf(projection, database, ports);
     if (commit === undefined) continue;

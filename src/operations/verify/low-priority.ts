@@ -3,7 +3,7 @@ import { cpus } from 'node:os';
 import { join } from 'node:path';
 import type { Clock } from '../../platform/clock.ts';
 import { postgresFolder } from '../../platform/disk/data-directory.ts';
-import { lowerPriority, lowerSession, useIdleTime } from '../../platform/disk/process-priority.ts';
+import { lowerPriority, lowerSessionPriority, useIdleTime } from '../../platform/disk/process-priority.ts';
 import { createPauser, createMachineThrottle } from '../../platform/throttle.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import type { Database, Queryable } from '../../projections/postgres/database.ts';
@@ -29,7 +29,7 @@ export async function withLowPriority(system: System, dataDirectory: string, clo
 }
 
 export function createLocalThrottle(clock: Clock, pauseMax?: number): Throttle {
-  return createMachineThrottle(clock, { idleMs: () => totalCpuTime('idle'), usualMs: () => totalCpuTime('user') }, pauseMax);
+  return createMachineThrottle(clock, { idleMs: () => totalCpuTime('idle'), normalMs: () => totalCpuTime('user') }, pauseMax);
 }
 
 /** `user` excludes time spent at low priority. */
@@ -56,6 +56,6 @@ async function lowerBackend(db: Queryable, cluster: string, lowered: Set<number>
   const [found, own] = await Promise.all([`/proc/${pid}/cwd`, cluster].map((path) => realpath(path).catch(() => undefined)));
   if (own === undefined || found !== own) return;
   // `useIdleTime` runs only once per backend, because spawning a program briefly blocks a large process.
-  await (lowered.has(pid) ? lowerSession(pid) : useIdleTime(pid));
+  await (lowered.has(pid) ? lowerSessionPriority(pid) : useIdleTime(pid));
   lowered.add(pid);
 }

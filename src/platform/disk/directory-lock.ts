@@ -1,6 +1,6 @@
 import { link, readFile, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { identityOf, parseIdentity, isStillRunning } from './process-identity.ts';
+import { readProcessIdentity, parseIdentity, isStillRunning } from './process-identity.ts';
 
 // A directory lock that is released when its holder dies, even by kill -9. To acquire it, a process writes its identity to `lock.N`, where
 // N is one more than the highest existing number. The highest-numbered file is the lock, and it is held for as long as that process runs
@@ -31,7 +31,7 @@ const lockFile = /^lock\.(\d{1,15})$/;
 
 /** @throws {DirectoryInUse} with the pid of the process that holds the lock. */
 export async function lockDirectory(directory: string): Promise<DirectoryLock> {
-  const self = await identityOf(process.pid);
+  const self = await readProcessIdentity(process.pid);
   const tempFile = join(directory, `lock.draft.${process.pid}`);
   try {
     await writeFile(tempFile, JSON.stringify(self), { mode: 0o600 });
@@ -67,17 +67,17 @@ async function tryLink(tempFile: string, path: string): Promise<boolean> {
 }
 
 /** Returns the pid of the process that holds the lock, if any. */
-export async function holderOf(directory: string): Promise<number | undefined> {
+export async function findLockHolder(directory: string): Promise<number | undefined> {
   const highest = (await lockNumbers(directory)).at(-1);
-  return highest === undefined ? undefined : await holder(directory, highest);
+  return highest === undefined ? undefined : await readHolder(directory, highest);
 }
 
 async function throwIfHeld(directory: string, number: number): Promise<void> {
-  const pid = await holder(directory, number);
+  const pid = await readHolder(directory, number);
   if (pid !== undefined) throw new DirectoryInUse(directory, pid);
 }
 
-async function holder(directory: string, number: number): Promise<number | undefined> {
+async function readHolder(directory: string, number: number): Promise<number | undefined> {
   const text = await readFile(join(directory, `lock.${number}`), 'utf8').catch(() => '');
   const found = parseIdentity(text);
   return found !== undefined && (await isStillRunning(found)) ? found.pid : undefined;

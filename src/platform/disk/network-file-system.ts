@@ -13,7 +13,7 @@ const networkFileSystems = new Map([
 ]);
 
 /** Returns the name of the network file system that a folder is on, or undefined for a local disk. */
-export async function networkFileSystemOf(
+export async function detectNetworkFileSystem(
   folder: string,
   statFileSystem: (folder: string) => Promise<{ readonly type: number }> = statfs,
 ): Promise<string | undefined> {

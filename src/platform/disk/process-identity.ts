@@ -9,7 +9,7 @@ export interface ProcessIdentity {
 }
 
 /** Returns undefined if there is no such process. On systems without /proc, only the pid is filled in. */
-export async function identityOf(pid: number): Promise<ProcessIdentity | undefined> {
+export async function readProcessIdentity(pid: number): Promise<ProcessIdentity | undefined> {
   try {
     const [stat, boot] = await Promise.all([readFile(`/proc/${pid}/stat`, 'utf8'), readFile('/proc/sys/kernel/random/boot_id', 'utf8')]);
     // Field 2 is the name in parentheses, and may itself contain spaces and parentheses. Field 3 is the state, and field 22 is the start
@@ -28,8 +28,8 @@ export async function identityOf(pid: number): Promise<ProcessIdentity | undefin
 }
 
 export async function isStillRunning(process: ProcessIdentity): Promise<boolean> {
-  const now = await identityOf(process.pid);
-  return now !== undefined && now.start === process.start && now.boot === process.boot;
+  const current = await readProcessIdentity(process.pid);
+  return current !== undefined && current.start === process.start && current.boot === process.boot;
 }
 
 /** Parses an identity from JSON. Returns undefined for invalid input, such as a partially written file. */

@@ -26,13 +26,13 @@ export async function lowerPriority(pid: number): Promise<void> {
 export async function useIdleTime(pid: number): Promise<void> {
   await lowerPriority(pid);
   await promisify(execFile)('chrt', ['--idle', '--all-tasks', '--pid', '0', String(pid)]).catch(() => undefined);
-  await lowerSession(pid);
+  await lowerSessionPriority(pid);
 }
 
 /**
  * Lowers the priority of the session's autogroup, because Linux may divide the CPU among sessions first. The job still gets a tenth of a
  * fully loaded machine. The kernel rejects changes made in quick succession.
  */
-export async function lowerSession(pid: number): Promise<void> {
+export async function lowerSessionPriority(pid: number): Promise<void> {
   await writeFile(`/proc/${pid}/autogroup`, String(lowPriority)).catch(() => undefined);
 }

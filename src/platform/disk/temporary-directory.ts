@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openDataDirectory } from './data-directory.ts';
 import type { DataDirectory } from './data-directory.ts';
-import { holderOf } from './directory-lock.ts';
+import { findLockHolder } from './directory-lock.ts';
 
 const prefix = 'starling-node-';
 
@@ -36,5 +36,5 @@ async function isOrphan(path: string): Promise<boolean> {
   const found = await lstat(path);
   if (!found.isDirectory() || found.uid !== process.getuid?.()) return false;
   await lstat(join(path, 'version'));
-  return (await holderOf(path)) === undefined;
+  return (await findLockHolder(path)) === undefined;
 }

@@ -16,14 +16,14 @@ const invalidUrlMessage = 'a NATS server URL must have the form nats://HOST:4222
 export function parseNatsAddress(text: string): NatsAddress {
   try {
     const url = new URL(text.includes('://') ? text : `nats://${text}`);
-    if (/^(nats|tls):$/.test(url.protocol) && url.hostname !== '') return addressOf(url);
+    if (/^(nats|tls):$/.test(url.protocol) && url.hostname !== '') return toNatsAddress(url);
   } catch (cause) {
     throw new NatsUnreachable(invalidUrlMessage, { cause });
   }
   throw new NatsUnreachable(invalidUrlMessage);
 }
 
-function addressOf(url: URL): NatsAddress {
+function toNatsAddress(url: URL): NatsAddress {
   const name = decodeURIComponent(url.username);
   const pass = decodeURIComponent(url.password);
   return {

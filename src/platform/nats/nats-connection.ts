@@ -6,7 +6,7 @@ import type { Random } from '../random.ts';
 import './close-abandoned-sockets.ts';
 import { parseNatsAddress } from './nats-address.ts';
 import type { NatsAddress } from './nats-address.ts';
-import { unreachable } from './nats-unreachable.ts';
+import { toNatsUnreachable } from './nats-unreachable.ts';
 
 /**
  * The connection counts as lost after two unanswered pings. Pings are needed because a machine that fails does not close its connections.
@@ -61,7 +61,7 @@ export async function openNatsConnection(options: NatsOptions): Promise<NatsConn
     Object.assign(settings, await credentials(addresses, options), await tlsOptions(addresses, options));
     return await connectWithRetry(settings);
   } catch (cause) {
-    throw unreachable(servers, cause);
+    throw toNatsUnreachable(servers, cause);
   }
 }
 

@@ -85,14 +85,14 @@ export function createNatsRequests(
 }
 
 /** Settles with the first reply or the first failure of any attempt. */
-async function resendUntilReply(request: () => Promise<Msg>, everyMs: number, clock: Clock): Promise<Msg> {
+async function resendUntilReply(request: () => Promise<Msg>, intervalMs: number, clock: Clock): Promise<Msg> {
   const done = new AbortController();
   const attempts: Promise<Msg>[] = [];
   for (;;) {
     const reply = request().finally(() => done.abort());
     reply.catch(() => {});
     attempts.push(reply);
-    await clock.sleep(everyMs, done.signal);
+    await clock.sleep(intervalMs, done.signal);
     if (done.signal.aborted) return Promise.race(attempts);
   }
 }

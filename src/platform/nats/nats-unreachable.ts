@@ -5,7 +5,7 @@ export class NatsUnreachable extends Error {
 }
 
 /** Explains a NATS client error based on its code. `servers` must be `host:port` strings without credentials. */
-export function unreachable(servers: readonly string[], cause: unknown): NatsUnreachable {
+export function toNatsUnreachable(servers: readonly string[], cause: unknown): NatsUnreachable {
   const where = servers.map((server) => `nats://${server}`).join(', ');
   return new NatsUnreachable(messageFor(where, cause), { cause });
 }

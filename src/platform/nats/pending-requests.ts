@@ -2,7 +2,7 @@ import type { Msg } from 'nats';
 import type { Clock } from '../clock.ts';
 
 /**
- * A request got no reply. If `certain` is true, it was definitely not delivered. Otherwise it may have been, even after a permission error,
+ * A request got no reply. If `isUndelivered` is true, it was definitely not delivered. Otherwise it may have been, even after a permission error,
  * because the permission may have been revoked after the request was sent.
  */
 export class NatsRequestFailed extends Error {
@@ -12,7 +12,7 @@ export class NatsRequestFailed extends Error {
     super(message, options);
     this.why = why;
   }
-  get certain(): boolean {
+  get isUndelivered(): boolean {
     return this.why !== 'no-answer' && this.why !== 'not-allowed';
   }
 }

@@ -42,8 +42,8 @@ export interface ReplayOptions {
   readonly logger: Logger;
   readonly throttle?: Throttle;
   /**
-   * Overrides for the long-running phases: separate connections to the same database and, optionally, functions that read the log
-   * elsewhere.
+   * Overrides for the long-running phases: separate connections to the same database and, optionally, functions that run those phases in
+   * another process.
    */
   readonly background?:
     | {
@@ -72,7 +72,7 @@ export interface ProjectionReplay {
 
 export interface ReplayReport {
   readonly projections: readonly ProjectionReplay[];
-  /** Events read from the log, once for all projections. */
+  /** The number of events read from the log. All projections share one pass. */
   readonly events: number;
   readonly seconds: number;
 }
@@ -138,7 +138,7 @@ async function rebuild(options: ReplayOptions, assertLockHeld: () => Promise<voi
       for (const [at, { projection, held }] of shadows.entries()) {
         await swapIn(database, clock, projection, { kind: 'shadow', isEqual: compared[at]!.outcome === 'equal' }, async (db, place) => {
           await assertLockHeld();
-          await bringUpTo(options, db, projection, held, place, signal);
+          await advanceTo(options, db, projection, held, place, signal);
         });
       }
     } else {
@@ -155,7 +155,7 @@ async function rebuild(options: ReplayOptions, assertLockHeld: () => Promise<voi
 }
 
 /** Applies the remaining commits up to `place`, inside the swap's transaction. */
-async function bringUpTo(
+async function advanceTo(
   { log, throttle = fullSpeed }: ReplayOptions,
   db: Queryable,
   projection: Projection,
@@ -208,7 +208,7 @@ export function rollback(
       await catchUp([{ projection, held }], { ...options, database, throttle, signal });
       await swapIn(database, clock, projection, { kind: 'old', isEqual: false }, async (db, place) => {
         await assertLockHeld();
-        await bringUpTo(options, db, projection, held, place, signal);
+        await advanceTo(options, db, projection, held, place, signal);
       });
     }
     logger.info({ projections: projections.map(({ name }) => name) }, 'rolled back to the rows from before the last replay');

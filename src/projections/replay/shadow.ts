@@ -7,7 +7,7 @@ import {
   findCheckpoint,
   deleteOrphanedCheckpoint,
   lockSchemas,
-  assertDatabaseOfLog,
+  assertDatabaseMatchesLog,
   rejectForeignSchema,
 } from '../runner/checkpoints.ts';
 import type { Checkpoint } from '../runner/checkpoints.ts';
@@ -26,11 +26,12 @@ import type { TableDigest } from './digest.ts';
  */
 const replayConnectionsPerProjection = 2;
 
-const oneCore = 'set local max_parallel_maintenance_workers = 0; set local max_parallel_workers_per_gather = 0';
+const singleCoreSql = 'set local max_parallel_maintenance_workers = 0; set local max_parallel_workers_per_gather = 0';
 
 /** A read model that is being rebuilt next to the live one, with the state of the live one when the replay began. */
 export interface Shadow {
   readonly projection: Projection;
+  /** The replay's claim on the shadow schema. */
   readonly held: SchemaWriter;
   /** The commit to load up to: the live checkpoint if the two will be compared, and otherwise the end of the log. */
   readonly targetCommit: number;
@@ -47,7 +48,7 @@ export async function createShadow(database: Database, projection: Projection, l
   const schema: SchemaName = `${projection.schema}_shadow`;
   await database.transaction({}, async (db) => {
     await lockSchemas(db);
-    await assertDatabaseOfLog(db, log.id);
+    await assertDatabaseMatchesLog(db, log.id);
     // The swap will need this schema name, so fail now rather than after loading everything.
     await rejectForeignSchema(db, `${projection.schema}_old`);
     await assertOwnsSchemas(db, projection.schema);
@@ -146,7 +147,7 @@ export async function finishShadow(
       await db.query({
         text: 'set local enable_seqscan = on; set local default_statistics_target = 10',
       });
-      if (throttle.isThrottling()) await db.query({ text: oneCore });
+      if (throttle.isThrottling()) await db.query({ text: singleCoreSql });
       for (const sql of statements) await db.query({ text: inSchema(sql, held.schema) });
     });
   const unindexed = projection.tables.filter(({ indexedAfterLoad }) => indexedAfterLoad);

@@ -27,7 +27,7 @@ interface Incoming {
 /**
  * Replaces the live schema in one transaction, and keeps the previous one as `_old`.
  *
- * Locking the live checkpoint stops the runner, so `bringUpTo` can advance the incoming schema to exactly that position. If the log ends
+ * Locking the live checkpoint stops the runner, so `advanceTo` can advance the incoming schema to exactly that position. If the log ends
  * before it, the live schema is dropped instead of kept: once the log has grown past it, nothing could detect that it was built from lost
  * commits.
  *
@@ -39,7 +39,7 @@ export async function swapIn(
   clock: Clock,
   projection: Projection,
   { kind, isEqual }: Incoming,
-  bringUpTo: (db: Queryable, place: string | null) => Promise<void>,
+  advanceTo: (db: Queryable, place: string | null) => Promise<void>,
 ): Promise<void> {
   const name = projection.schema;
   const incoming = `${name}_${kind}` as const;
@@ -47,13 +47,13 @@ export async function swapIn(
     await notifySwap(db);
     await lockSchemas(db);
     await prepare(db, projection, kind);
-    for (let done = 0; done < catchUpPasses; done++) await bringUpTo(db, (await findCheckpoint(db, name))?.place ?? null);
+    for (let done = 0; done < catchUpPasses; done++) await advanceTo(db, (await findCheckpoint(db, name))?.place ?? null);
 
     const [live] = await db.query<{ place: string | null; epoch: string; generation: string }>({
       text: 'select place, epoch, generation from starling.checkpoints where projection = $1 for update',
       values: [name],
     });
-    await bringUpTo(db, live?.place ?? null);
+    await advanceTo(db, live?.place ?? null);
     const { place } = (await findCheckpoint(db, incoming))!;
     const isCoveredByLog = live?.place == null || (place !== null && BigInt(place) >= BigInt(live.place));
     const isSame = isEqual && place === live?.place && !(await projection.cleanUp?.isNeeded(db, incoming));
@@ -78,12 +78,12 @@ async function prepare(db: Queryable, projection: Projection, kind: Incoming['ki
   if (kind === 'old') await dropSchema(db, `${name}_shadow`);
   else if (hasLive) await dropSchema(db, `${name}_old`);
   // Take these locks early, because autovacuum releases a table only after a lock request has waited for a second.
-  await db.query({ text: `lock table ${tablesOf(projection, `${name}_${kind}`)} in access exclusive mode` });
-  if (hasLive) await db.query({ text: `lock table ${tablesOf(projection, name)} in share update exclusive mode` });
+  await db.query({ text: `lock table ${tableListSql(projection, `${name}_${kind}`)} in access exclusive mode` });
+  if (hasLive) await db.query({ text: `lock table ${tableListSql(projection, name)} in share update exclusive mode` });
   await transferOwnership(db, `${name}_${kind}`);
 }
 
-const tablesOf = ({ tables }: Projection, schema: SchemaName) => tables.map((table) => `${schema}.${table.name}`).join(', ');
+const tableListSql = ({ tables }: Projection, schema: SchemaName) => tables.map((table) => `${schema}.${table.name}`).join(', ');
 
 async function rename(db: Queryable, from: SchemaName, to: SchemaName): Promise<void> {
   await db.query({ text: `alter schema ${from} rename to ${to}` });
@@ -95,7 +95,7 @@ async function rename(db: Queryable, from: SchemaName, to: SchemaName): Promise<
  * Queries lock their tables in arbitrary order, so this backs off before PostgreSQL would detect a deadlock.
  */
 async function lockTables(db: Queryable, clock: Clock, projection: Projection, schema: SchemaName): Promise<void> {
-  const tables = tablesOf(projection, schema);
+  const tables = tableListSql(projection, schema);
   for (let attempts = 1; ; attempts += 1) {
     await db.query({ text: `savepoint before_lock; set local lock_timeout = ${swapLockMs + attempts}` });
     try {

@@ -70,11 +70,11 @@ export async function applyOrBisect(
   database: Database,
   writer: SchemaWriter,
   commits: readonly RecordedCommit[],
-  rowsOf: (commits: readonly RecordedCommit[]) => WriteRows,
+  prepareWrite: (commits: readonly RecordedCommit[]) => WriteRows,
 ): Promise<void> {
   const last = commits.at(-1)!;
   try {
-    await writeUpTo(database, writer, last, rowsOf(commits), eventsIn(commits) <= smallBatchEvents);
+    await writeUpTo(database, writer, last, prepareWrite(commits), eventCount(commits) <= smallBatchEvents);
   } catch (cause) {
     if (!isCausedByEvent(cause)) throw cause;
     if (commits.length === 1) {
@@ -85,12 +85,12 @@ export async function applyOrBisect(
       );
     }
     const half = Math.ceil(commits.length / 2);
-    await applyOrBisect(database, writer, commits.slice(0, half), rowsOf);
-    await applyOrBisect(database, writer, commits.slice(half), rowsOf);
+    await applyOrBisect(database, writer, commits.slice(0, half), prepareWrite);
+    await applyOrBisect(database, writer, commits.slice(half), prepareWrite);
   }
 }
 
-export const eventsIn = (commits: readonly RecordedCommit[]) => commits.reduce((sum, { events }) => sum + events.length, 0);
+export const eventCount = (commits: readonly RecordedCommit[]) => commits.reduce((sum, { events }) => sum + events.length, 0);
 
 /**
  * Returns whether an event caused the error: PostgreSQL rejected its data (SQLSTATE classes 22 and 23), or the projection's code threw.

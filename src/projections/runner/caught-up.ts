@@ -6,11 +6,11 @@ import { swapped } from './checkpoints.ts';
 import type { Positions } from './checkpoints.ts';
 
 /** Polling backs off while a projection is not advancing: the interval is a sixteenth of the time since it last advanced. */
-const caughtUpQuietShare = 16;
+const pollBackoffDivisor = 16;
 
 /** How often to poll a checkpoint while a request is waiting for it. The longer interval is for projections that send notifications. */
 export const caughtUpPollMs = 3;
-export const caughtUpHintedPollMs = 50;
+export const caughtUpFallbackPollMs = 50;
 
 /**
  * Provides read-your-writes consistency by letting a request wait until the read models include a position. All waiters share one polling
@@ -19,11 +19,11 @@ export const caughtUpHintedPollMs = 50;
 export interface CaughtUp {
   /**
    * Resolves to true once all `projections` have reached `position`, or to false after `timeoutMs`.
-   * Set `isPatient` if a few more milliseconds do not matter, so that the projections need not shorten their pauses.
+   * Set `isLowPriority` if a few more milliseconds do not matter, so that the projections need not shorten their pauses.
    */
-  waitFor(projections: readonly ProjectionName[], position: Position, timeoutMs: number, isPatient?: boolean): Promise<boolean>;
-  /** Returns whether a caller in this process is waiting for the projection without `isPatient`. */
-  isAwaited(projection: ProjectionName): boolean;
+  waitFor(projections: readonly ProjectionName[], position: Position, timeoutMs: number, isLowPriority?: boolean): Promise<boolean>;
+  /** Returns whether a caller in this process is waiting for the projection without `isLowPriority`. */
+  hasWaiters(projection: ProjectionName): boolean;
   /** Called by a projection in this process when its checkpoint changes. */
   advanced(projection: ProjectionName, position: Position): void;
   /** Returns whether the projection runs in this process, in which case a query cannot return a newer position than the cached one. */
@@ -35,8 +35,8 @@ export interface CaughtUp {
    * The map is replaced whenever rows may have been swapped or lost, so callers can detect that by its identity.
    */
   readonly positions: ReadonlyMap<ProjectionName, Position> | undefined;
-  /** The projection no longer runs in this process. */
-  moved(projection: ProjectionName): void;
+  /** Called when the projection no longer runs in this process. Its position then comes from notifications and polling. */
+  leaseReleased(projection: ProjectionName): void;
   /** Invalidates the cached positions, because the database may have crashed and lost the latest rows. */
   databaseLost(): void;
   /** Resumes caching positions after a reconnect. */
@@ -49,7 +49,7 @@ interface Waiter {
   readonly projections: readonly ProjectionName[];
   readonly position: Position;
   readonly deadline: number;
-  readonly isPatient: boolean;
+  readonly isLowPriority: boolean;
   readonly resolve: (reached: boolean) => void;
 }
 
@@ -62,13 +62,13 @@ export function createCaughtUp(options: { readModel: Positions; clock: Clock }):
   let known: Map<ProjectionName, Position> | undefined = new Map();
   let isListening = false;
   // The projections that report their own progress. They are still polled, in case notifications stop.
-  const hinted = new Set<ProjectionName>();
+  const notifying = new Set<ProjectionName>();
   const local = new Set<ProjectionName>();
   const waiters = new Set<Waiter>();
   const closing = new AbortController();
   let polling = false;
-  // When a projection was last seen to move, or the polling began.
-  let movedAt = 0;
+  // When a projection last advanced, or polling began.
+  let advancedAt = 0;
 
   const reached = (projections: readonly ProjectionName[], position: Position) =>
     projections.every((projection) => {
@@ -95,25 +95,25 @@ export function createCaughtUp(options: { readModel: Positions; clock: Clock }):
       const position = await readModel.position(projection).catch(() => null);
       // A position that was reported during the query is newer than its result.
       if (position === null || cache.get(projection) !== before) continue;
-      if (before === undefined || comparePositions(position, before) !== 0) movedAt = clock.monotonicMs();
+      if (before === undefined || comparePositions(position, before) !== 0) advancedAt = clock.monotonicMs();
       cache.set(projection, position);
     }
-    return [...wanted].every((projection) => hinted.has(projection));
+    return [...wanted].every((projection) => notifying.has(projection));
   };
 
   const poll = async () => {
     polling = true;
-    movedAt = clock.monotonicMs();
+    advancedAt = clock.monotonicMs();
     // A notification usually arrives before the first poll.
-    let pauseMs: number = hinted.size > 0 ? caughtUpHintedPollMs : 0;
+    let pauseMs: number = notifying.size > 0 ? caughtUpFallbackPollMs : 0;
     while (waiters.size > 0 && !closing.signal.aborted) {
       const now = clock.monotonicMs();
       const untilDeadline = Math.min(...[...waiters].map(({ deadline }) => deadline - now));
       await clock.sleep(Math.max(0, Math.min(pauseMs, untilDeadline)), closing.signal);
       if (waiters.size === 0) break;
-      const allHinted = await pollAll();
-      const quietMs = (clock.monotonicMs() - movedAt) / caughtUpQuietShare;
-      pauseMs = allHinted ? caughtUpHintedPollMs : Math.min(Math.max(caughtUpPollMs, quietMs), caughtUpHintedPollMs);
+      const areAllNotifying = await pollAll();
+      const quietMs = (clock.monotonicMs() - advancedAt) / pollBackoffDivisor;
+      pauseMs = areAllNotifying ? caughtUpFallbackPollMs : Math.min(Math.max(caughtUpPollMs, quietMs), caughtUpFallbackPollMs);
       settleReached();
       const later = clock.monotonicMs();
       for (const waiter of waiters) if (later >= waiter.deadline) settle(waiter, false);
@@ -128,7 +128,7 @@ export function createCaughtUp(options: { readModel: Positions; clock: Clock }):
   };
 
   const record = (projection: ProjectionName, position: Position) => {
-    hinted.add(projection);
+    notifying.add(projection);
     known?.set(projection, position);
     settleReached();
   };
@@ -147,23 +147,23 @@ export function createCaughtUp(options: { readModel: Positions; clock: Clock }):
       resetPositions(known);
       return onNotification;
     },
-    waitFor: (projections, position, timeoutMs, isPatient = false) => {
+    waitFor: (projections, position, timeoutMs, isLowPriority = false) => {
       if (reached(projections, position)) return Promise.resolve(true);
       if (closing.signal.aborted) return Promise.resolve(false);
       return new Promise((resolve) => {
-        waiters.add({ projections, position, deadline: clock.monotonicMs() + timeoutMs, isPatient, resolve });
+        waiters.add({ projections, position, deadline: clock.monotonicMs() + timeoutMs, isLowPriority, resolve });
         if (!polling) void poll();
       });
     },
-    isAwaited: (projection) => [...waiters].some(({ isPatient, projections }) => !isPatient && projections.includes(projection)),
+    hasWaiters: (projection) => [...waiters].some(({ isLowPriority, projections }) => !isLowPriority && projections.includes(projection)),
     advanced: (projection, position) => {
       local.add(projection);
       record(projection, position);
     },
     runsHere: (projection) => local.has(projection),
-    moved: (projection) => {
+    leaseReleased: (projection) => {
       local.delete(projection);
-      hinted.delete(projection);
+      notifying.delete(projection);
     },
     databaseLost: () => resetPositions(undefined),
     databaseRestored: () => resetPositions(new Map()),

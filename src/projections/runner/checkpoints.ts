@@ -45,7 +45,7 @@ export class FenceLost extends Error {
 }
 
 /** @throws {DatabaseOfAnotherLog} with a suggested fix. */
-export async function assertDatabaseOfLog(db: Queryable, logId: LogId): Promise<void> {
+export async function assertDatabaseMatchesLog(db: Queryable, logId: LogId): Promise<void> {
   const all = await db.query<{ log_id: string; projection: SchemaName }>({
     text: 'select log_id, projection from starling.checkpoints order by projection',
   });
@@ -64,13 +64,13 @@ export async function assertDatabaseOfLog(db: Queryable, logId: LogId): Promise<
  * @throws {DatabaseOfAnotherLog} @throws {DatabaseAheadOfLog} with a suggested fix.
  */
 export async function assertSameHistory(db: Queryable, log: EventLog, projections: readonly Projection[]): Promise<void> {
-  await assertDatabaseOfLog(db, log.id);
-  const lost = await findLostEnd(db, log, projections);
+  await assertDatabaseMatchesLog(db, log.id);
+  const lost = await detectLostCommits(db, log, projections);
   if (lost !== undefined) throw lost;
 }
 
 /** Returns an error if a checkpoint is past the end of the log. @throws {DatabaseUnavailable} @throws {LogUnavailable} */
-export async function findLostEnd(
+export async function detectLostCommits(
   db: Queryable,
   log: EventLog,
   projections: readonly Projection[],
@@ -173,7 +173,7 @@ export async function ensureLive(database: Database, projection: Projection, log
 
 async function ensure(db: Queryable, projection: Projection, logId: LogId): Promise<void> {
   await lockSchemas(db);
-  await assertDatabaseOfLog(db, logId);
+  await assertDatabaseMatchesLog(db, logId);
   await deleteOrphanedCheckpoint(db, projection.schema);
   const found = await findCheckpoint(db, projection.schema);
   if (found === undefined) {
@@ -267,7 +267,7 @@ export interface Positions {
   parseNotification?(payload: string): { readonly projection: ProjectionName; readonly position: Position } | undefined;
 }
 
-export function positionsOf(db: Queryable, logId: LogId, projections: readonly Projection[]): Positions {
+export function createPositions(db: Queryable, logId: LogId, projections: readonly Projection[]): Positions {
   const schemas = new Map(projections.map(({ name, schema }) => [name, schema]));
   return {
     position: async (name) => positionOrNull(logId, (await findCheckpoint(db, schemas.get(name)!))?.place ?? null),

@@ -24,7 +24,7 @@ export const leaseRenewMs = 1_000;
 export const leaseIdleInTransactionMs = 3_000;
 
 /** The `application_name` of a node's connections. Other nodes look for it to check whether the node is alive. */
-export const sessionName = (nodeId: string): string => `starling projections ${nodeId}`;
+export const connectionName = (nodeId: string): string => `starling projections ${nodeId}`;
 
 /** The status that the holder stores with each renewal, for all nodes to read. */
 export interface LeaseReport {
@@ -50,7 +50,7 @@ export interface LeaseOptions {
   readonly nodeId: string;
   readonly clock: Clock;
   readonly logger: Logger;
-  describe(): LeaseReport;
+  getReport(): LeaseReport;
   /** Returns whether this node is partitioned from the cluster, in which case it leaves the lease to other nodes. */
   isPartitioned(): boolean;
 }
@@ -72,7 +72,7 @@ export async function acquireLease(options: LeaseOptions): Promise<Lease | undef
   const released = new AbortController();
 
   async function renew(): Promise<void> {
-    const { eventsPerSecond, stoppedBy } = options.describe();
+    const { eventsPerSecond, stoppedBy } = options.getReport();
     const renewed = await database.query({
       name: 'renew lease',
       text: `update starling.leases set expires_at = clock_timestamp() + $3 * interval '1 ms', events_per_second = $4, stopped_by = $5
@@ -126,7 +126,7 @@ async function takeOver({ database, projection, version, nodeId }: LeaseOptions)
     });
     if (others.length > 0) return 'held';
     const seen = `exists (select from pg_stat_activity where application_name = $1 and datname = current_database())`;
-    const [self] = await db.query<{ seen: boolean }>({ text: `select ${seen} as seen`, values: [sessionName(nodeId)] });
+    const [self] = await db.query<{ seen: boolean }>({ text: `select ${seen} as seen`, values: [connectionName(nodeId)] });
     const values = [projection, nodeId, leaseMs, self!.seen];
     const inserted = await db.query({
       text: `insert into starling.leases (projection, node_id, expires_at, seen) values ($1, $2, clock_timestamp() + $3 * interval '1 ms', $4)
@@ -142,7 +142,7 @@ async function takeOver({ database, projection, version, nodeId }: LeaseOptions)
     });
     const { node_id: holder, expired } = found!;
     if (holder !== nodeId && !expired) {
-      const [alive] = await db.query<{ seen: boolean }>({ text: `select ${seen} as seen`, values: [sessionName(holder)] });
+      const [alive] = await db.query<{ seen: boolean }>({ text: `select ${seen} as seen`, values: [connectionName(holder)] });
       if (!found!.seen || alive!.seen) return 'held';
     }
     await db.query({
@@ -159,7 +159,7 @@ async function terminateSessions(database: Database, nodeId: string): Promise<vo
   await database
     .query({
       text: 'select pg_terminate_backend(pid) from pg_stat_activity where application_name = $1 and datname = current_database()',
-      values: [sessionName(nodeId)],
+      values: [connectionName(nodeId)],
     })
     .catch((cause: unknown) => {
       if (cause instanceof DatabaseUnavailable) throw cause;

@@ -4,27 +4,31 @@ import type { Clock } from '../../platform/clock.ts';
 // Under load, batching a few milliseconds of commits is much cheaper than one transaction per commit. So a projection pauses after each
 // batch while the next one accumulates. A commit that arrives after the pause is applied immediately.
 
-/** Too short for users to notice. */
+/** The default pause is too short for users to notice. */
 const defaultPauseMs: NonNullable<Projection['pauseMs']> = { min: 3, max: 25 };
 
 /**
- * The pause grows by one millisecond for this many events in the batch. In a batch of 100, an event costs a third less than in a batch of
- * 30.
+ * The pause grows by one millisecond for this many events in the batch. Longer pauses pay off under load, because an event costs a third
+ * less in a batch of 100 than in a batch of 30.
  */
 const eventsPerPauseMs = 2;
 
-/** The same ratio while a request may be waiting. Only imports and catch-ups have batches large enough to lengthen that pause. */
-const eventsPerPauseMsAwaited = 16;
+/**
+ * Events per millisecond of pause while a request may be waiting. Only imports and catch-ups have batches large enough to lengthen that
+ * pause.
+ */
+const eventsPerPauseMsWithWaiters = 16;
 
 /** The pause depends on the batch's size rather than its duration, which varies with the other load on the machine. */
-export function pauseMsAfter({ pauseMs = defaultPauseMs }: Pick<Projection, 'pauseMs'>, eventsOfBatch: number, isAwaited: boolean): number {
-  if (!isAwaited && pauseMs.withoutWaiters !== undefined) return pauseMs.withoutWaiters;
-  const eventsPerMs = isAwaited ? eventsPerPauseMsAwaited : eventsPerPauseMs;
-  return Math.min(pauseMs.max, Math.max(pauseMs.min, eventsOfBatch / eventsPerMs));
+export function pauseMsAfter({ pauseMs = defaultPauseMs }: Pick<Projection, 'pauseMs'>, eventCount: number, hasWaiters: boolean): number {
+  if (!hasWaiters && pauseMs.withoutWaiters !== undefined) return pauseMs.withoutWaiters;
+  const eventsPerMs = hasWaiters ? eventsPerPauseMsWithWaiters : eventsPerPauseMs;
+  return Math.min(pauseMs.max, Math.max(pauseMs.min, eventCount / eventsPerMs));
 }
 
 /**
- * Sleeps in steps of the minimum pause. `ms` is reevaluated after each step, because a request may have started waiting for the projection.
+ * Sleeps in steps of the minimum pause, so the total is rounded up to whole steps. `ms` is reevaluated after each step, because a request
+ * may have started waiting for the projection.
  */
 export async function pause(
   { pauseMs = defaultPauseMs }: Pick<Projection, 'pauseMs'>,
@@ -36,10 +40,10 @@ export async function pause(
 }
 
 /** The bounds of the exponential backoff while the database or the log is unavailable. */
-const retryMs = 50;
-const retryMaxMs = 500;
+const retryMsMin = 50;
+const retryMsMax = 500;
 
 /** `failures` is the number of consecutive failures. */
 export function retryMsAfter(failures: number): number {
-  return Math.min(retryMs * 2 ** failures, retryMaxMs);
+  return Math.min(retryMsMin * 2 ** failures, retryMsMax);
 }

@@ -11,9 +11,9 @@ import type { Throttle } from '../../platform/throttle.ts';
 import type { CaughtUp } from './caught-up.ts';
 import type { Checkpoint } from './checkpoints.ts';
 import type { Lease } from './lease.ts';
-import { lagOf, readProjectionStatus } from './statuses.ts';
+import { measureLag, readProjectionStatus } from './statuses.ts';
 import type { ProjectionStatus } from './statuses.ts';
-import { eventsIn } from './apply.ts';
+import { eventCount } from './apply.ts';
 
 export interface ProjectionOptions {
   readonly projection: Projection;
@@ -30,14 +30,14 @@ export interface ProjectionOptions {
   /** Called with the number of events in each batch, for this node's throughput reports. */
   readonly onApplied?: (events: number) => void;
   /** Returns whether a request may currently be waiting for the projection. Defaults to always true. */
-  readonly isAwaited?: (projection: ProjectionName) => boolean;
+  readonly hasWaiters?: (projection: ProjectionName) => boolean;
   /** Returns whether this node is partitioned from the cluster. */
   readonly isPartitioned?: () => boolean;
 }
 
 /** The mutable state of a runner. The state machine itself is in runner.ts. */
 export interface Runner extends ProjectionOptions {
-  readonly stopping: AbortController;
+  readonly shutdown: AbortController;
   readonly rate: ReturnType<typeof createRate>;
   lease: Lease | undefined;
   /** The checkpoint at the time this node claimed it, or undefined if it has no claim. */
@@ -58,7 +58,7 @@ export function createRunner(options: ProjectionOptions): Runner {
   return {
     ...options,
     logger: options.logger.child({ projection: options.projection.name }),
-    stopping: new AbortController(),
+    shutdown: new AbortController(),
     rate: createRate(options.clock),
     lease: undefined,
     claimed: undefined,
@@ -77,7 +77,7 @@ export function setPosition(runner: Runner, place: string | null): void {
 
 /** Records a successful batch in the status and metrics, and returns its event count. */
 export function recordBatch(runner: Runner, commits: readonly RecordedCommit[]): number {
-  const events = eventsIn(commits);
+  const events = eventCount(commits);
   runner.failures = 0;
   runner.waitsFor = null;
   runner.stoppedBy = null;
@@ -90,7 +90,7 @@ export function recordBatch(runner: Runner, commits: readonly RecordedCommit[]):
 }
 
 /** Returns the status that the lease holder published, with fresher local values if this node is the holder. */
-export async function statusOf(runner: Runner): Promise<ProjectionStatus> {
+export async function readStatus(runner: Runner): Promise<ProjectionStatus> {
   const { database, log, projection, nodeId, rate, stoppedBy } = runner;
   const published = await readProjectionStatus(database, log, projection);
   const waitsFor = published.lagEvents === 0 ? null : runner.waitsFor;
@@ -109,7 +109,7 @@ export function registerLagMetric(runner: Runner): () => void {
     if (runner.lease === undefined) return metrics.projectionLag.remove(labels);
     try {
       const tail = await log.tail();
-      metrics.projectionLag.set(labels, await lagOf(log, runner.position, tail?.position));
+      metrics.projectionLag.set(labels, await measureLag(log, runner.position, tail?.position));
     } catch {
       // Keep the previous value while the log is unavailable.
     }

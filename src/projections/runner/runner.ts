@@ -4,7 +4,7 @@ import { fullSpeed } from '../../platform/throttle.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { ProjectionName } from '../projection.ts';
 import { applyCommits, cleanUpStep } from './apply.ts';
-import { recordBatch, createRunner, registerLagMetric, setPosition, statusOf } from './runner-state.ts';
+import { recordBatch, createRunner, registerLagMetric, setPosition, readStatus } from './runner-state.ts';
 import { openCommitSource } from './commit-source.ts';
 import { pause, pauseMsAfter, retryMsAfter } from './pauses.ts';
 import type { SchemaWriter } from './apply.ts';
@@ -55,10 +55,10 @@ export async function startProjection(options: ProjectionOptions): Promise<Runni
   const unregisterLag = registerLagMetric(runner);
   return {
     name: projection.name,
-    status: () => statusOf(runner),
+    status: () => readStatus(runner),
     resync: () => runner.resyncing.abort(),
     stop: async () => {
-      runner.stopping.abort();
+      runner.shutdown.abort();
       unregisterLag();
       await ended;
     },
@@ -80,7 +80,7 @@ type State = (runner: Runner) => Promise<State>;
 
 async function run(runner: Runner, first: State): Promise<void> {
   let state = first;
-  while (!runner.stopping.signal.aborted) state = await state(runner).catch((cause: unknown) => handleError(runner, cause));
+  while (!runner.shutdown.signal.aborted) state = await state(runner).catch((cause: unknown) => handleError(runner, cause));
   await releaseLease(runner);
 }
 
@@ -97,13 +97,13 @@ async function standBy(runner: Runner): Promise<State> {
     runner.failures += 1;
   }
   if (runner.lease !== undefined) return claimCheckpoint;
-  await runner.clock.sleep(leasePollMs, runner.stopping.signal);
+  await runner.clock.sleep(leasePollMs, runner.shutdown.signal);
   return standBy;
 }
 
 function tryAcquireLease(runner: Runner): Promise<Lease | undefined> {
   const { database, projection, nodeId, clock, logger, isPartitioned = () => false } = runner;
-  const describe = () => ({ eventsPerSecond: runner.rate.perSecond(), stoppedBy: runner.stoppedBy });
+  const getReport = () => ({ eventsPerSecond: runner.rate.perSecond(), stoppedBy: runner.stoppedBy });
   return acquireLease({
     database,
     projection: projection.schema,
@@ -111,7 +111,7 @@ function tryAcquireLease(runner: Runner): Promise<Lease | undefined> {
     nodeId,
     clock,
     logger,
-    describe,
+    getReport,
     isPartitioned,
   });
 }
@@ -134,13 +134,13 @@ async function claimCheckpoint(runner: Runner): Promise<State> {
 
 /** State 3, following: applies commits from the log for as long as this node holds the lease. */
 async function follow(runner: Runner): Promise<State> {
-  const { projection, database, log, clock, resyncing, throttle = fullSpeed, isAwaited = () => true } = runner;
-  const interrupted = AbortSignal.any([runner.stopping.signal, runner.lease!.lost, resyncing.signal]);
+  const { projection, database, log, clock, resyncing, throttle = fullSpeed, hasWaiters = () => true } = runner;
+  const interrupted = AbortSignal.any([runner.shutdown.signal, runner.lease!.lost, resyncing.signal]);
   const { epoch, place } = runner.claimed!;
   const writer: SchemaWriter = { schema: projection.schema, epoch, place };
   const source = openCommitSource(log, runner.position ?? 'start', { readAheadEvents: 2 * eventsPerBatchMax, signal: interrupted });
-  const { trigger } = projection.cleanUp ?? {};
-  let isClean = trigger === undefined;
+  const cleanupTrigger = projection.cleanUp?.trigger;
+  let isClean = cleanupTrigger === undefined;
   let nextCleanupAt = 0;
   try {
     for (;;) {
@@ -158,10 +158,11 @@ async function follow(runner: Runner): Promise<State> {
       }
       const commits = await source.take(eventsPerBatchMax);
       if (commits === undefined) return resyncing.signal.aborted ? claimCheckpoint : stepDown;
-      if (trigger !== undefined && commits.some((commit) => commit.events.some(({ type }) => type === trigger))) isClean = false;
+      if (cleanupTrigger !== undefined && commits.some((commit) => commit.events.some(({ type }) => type === cleanupTrigger)))
+        isClean = false;
       const events = await apply(runner, writer, commits);
       if (source.waiting() < eventsPerBatchMax)
-        await pause(projection, clock, () => pauseMsAfter(projection, events, isAwaited(projection.name)), interrupted);
+        await pause(projection, clock, () => pauseMsAfter(projection, events, hasWaiters(projection.name)), interrupted);
     }
   } finally {
     source.close();
@@ -184,7 +185,7 @@ async function apply(runner: Runner, writer: SchemaWriter, commits: readonly Rec
 
 async function handleError(runner: Runner, cause: unknown): Promise<State> {
   const { logger, clock, lease } = runner;
-  if (lease === undefined || lease.lost.aborted || runner.stopping.signal.aborted) return stepDown;
+  if (lease === undefined || lease.lost.aborted || runner.shutdown.signal.aborted) return stepDown;
   if (cause instanceof FenceLost) {
     logger.info({}, 'checkpoint changed unexpectedly; reloading it');
     return claimCheckpoint;
@@ -198,7 +199,7 @@ async function handleError(runner: Runner, cause: unknown): Promise<State> {
     runner.failures += 1;
     runner.waitsFor = cause.message;
     logger.warn({ error: cause.message, pauseMs }, 'waiting for the database or the log');
-    await clock.sleep(pauseMs, AbortSignal.any([runner.stopping.signal, lease.lost]));
+    await clock.sleep(pauseMs, AbortSignal.any([runner.shutdown.signal, lease.lost]));
     return claimCheckpoint;
   }
   const reason = cause instanceof Error ? cause.message : String(cause);
@@ -211,11 +212,11 @@ async function handleError(runner: Runner, cause: unknown): Promise<State> {
 async function stopped(runner: Runner, isFixed = async () => false): Promise<State> {
   const { database, projection, clock, claimed } = runner;
   const lease = runner.lease!;
-  const interrupted = AbortSignal.any([runner.stopping.signal, lease.lost, runner.resyncing.signal]);
+  const interrupted = AbortSignal.any([runner.shutdown.signal, lease.lost, runner.resyncing.signal]);
   await lease.report();
   const isSwapped = () =>
     findCheckpoint(database, projection.schema).then(
-      (now) => now?.epoch !== claimed?.epoch,
+      (checkpoint) => checkpoint?.epoch !== claimed?.epoch,
       () => false,
     );
   const retryAt = clock.monotonicMs() + stoppedRetryMs;
@@ -244,7 +245,7 @@ function stoppedPastEnd(runner: Runner): Promise<State> {
 /** Releases the lease and returns to standby. The pause prevents a busy loop when the log has been closed. */
 async function stepDown(runner: Runner): Promise<State> {
   await releaseLease(runner);
-  await runner.clock.sleep(leasePollMs, runner.stopping.signal);
+  await runner.clock.sleep(leasePollMs, runner.shutdown.signal);
   return standBy;
 }
 
@@ -253,6 +254,6 @@ async function releaseLease(runner: Runner): Promise<void> {
   if (lease === undefined) return;
   runner.lease = undefined;
   runner.claimed = undefined;
-  runner.caughtUp?.moved(runner.projection.name);
+  runner.caughtUp?.leaseReleased(runner.projection.name);
   await lease.release();
 }

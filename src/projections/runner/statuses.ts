@@ -32,7 +32,7 @@ export interface ProjectionStatus {
 /** Returns an empty status while the database or the log is unavailable. */
 export async function readProjectionStatus(database: Database, log: EventLog, projection: Projection): Promise<ProjectionStatus> {
   const statuses = await readProjectionStatuses(database, log, [projection]).catch(() => []);
-  const unknown = {
+  const emptyStatus = {
     name: projection.name,
     position: null,
     lagEvents: 0,
@@ -42,7 +42,7 @@ export async function readProjectionStatus(database: Database, log: EventLog, pr
     waitsFor: null,
     heldBy: null,
   };
-  return statuses[0] ?? unknown;
+  return statuses[0] ?? emptyStatus;
 }
 
 interface StatusRow {
@@ -69,7 +69,7 @@ export async function readProjectionStatuses(
       return {
         name: row.name,
         position,
-        lagEvents: await lagOf(log, position, tail),
+        lagEvents: await measureLag(log, position, tail),
         eventsPerSecond: row.held ? row.events_per_second : 0,
         rebuilding: row.rebuilding,
         stoppedBy: row.held ? row.stopped_by : null,
@@ -107,7 +107,7 @@ const rebuildingSql = (schema: string): string =>
         and database = (select oid from pg_database where datname = current_database())))`;
 
 /** Returns the lag in events. Nearly every commit has one event, so with consecutive commit numbers their difference is close enough. */
-export async function lagOf(log: EventLog, position: Position | null, tail: Position | undefined): Promise<number> {
+export async function measureLag(log: EventLog, position: Position | null, tail: Position | undefined): Promise<number> {
   if (tail === undefined || (position !== null && comparePositions(position, tail) >= 0)) return 0;
   if (log.dense) return tail.commit - (position?.commit ?? 0);
   const done = new AbortController();

@@ -1,5 +1,5 @@
 import type { Projection } from '../projection.ts';
-import { runs, eventsOfRuns, findRunBefore, startAndEndRuns, recordLastEvents } from './runs.ts';
+import { runs, assignEventsToRuns, findRunBefore, startAndEndRuns, recordLastEvents } from './runs.ts';
 import { seconds, countEvents, types } from './event-counts.ts';
 
 /** Counts events by type and second. It uses the events' own timestamps, so a replay produces the same figures. */
@@ -10,11 +10,11 @@ export const statisticsProjection: Projection = {
   // Statistics can tolerate more lag than other read models.
   pauseMs: { min: 20, max: 100, withoutWaiters: 250 },
   tables: [runs, seconds, types],
-  write: async (session, schema, commits) => {
-    const events = eventsOfRuns(commits, await findRunBefore(session, schema, commits[0]!.commit));
-    await startAndEndRuns(session, schema, commits);
+  write: async (db, schema, commits) => {
+    const events = assignEventsToRuns(commits, await findRunBefore(db, schema, commits[0]!.commit));
+    await startAndEndRuns(db, schema, commits);
     if (events.length === 0) return;
-    await recordLastEvents(session, schema, events);
-    await countEvents(session, schema, events);
+    await recordLastEvents(db, schema, events);
+    await countEvents(db, schema, events);
   },
 };

@@ -98,7 +98,7 @@ export interface RunRow {
   readonly id: RunId;
   readonly label: string;
   readonly startedAt: number;
-  /** Null while it is open. */
+  /** Null while the run is open. */
   readonly endedAt: number | null;
   readonly position: Position;
   readonly amount: number;

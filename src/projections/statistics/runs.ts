@@ -6,16 +6,16 @@ import { packEventPosition } from '../../events/position.ts';
 import { plainArray } from '../postgres/database.ts';
 import type { Queryable } from '../postgres/database.ts';
 import { inSchema } from '../tables/table-sql.ts';
-import { sqlOf } from '../tables/table.ts';
+import { toTableSql } from '../tables/table.ts';
 
 /** A run is the period from a start of the system until its shutdown. Times are in milliseconds since the epoch. */
-export const runs = sqlOf({
+export const runs = toTableSql({
   name: 'runs',
   columns: {
     id: 'uuid not null',
     place: 'bigint not null',
     started_at: 'bigint not null',
-    // Null while it is open.
+    // Null while the run is open.
     ended_at: 'bigint',
     // Null before the first event.
     last_event_at: 'bigint',
@@ -25,7 +25,7 @@ export const runs = sqlOf({
   uniqueIndexes: { runs_by_place: '(place)' },
 });
 
-export interface EventOfRun {
+export interface AssignedEvent {
   readonly run: RunId;
   readonly type: EventType;
   readonly time: number;
@@ -37,8 +37,8 @@ export interface EventOfRun {
  * Events before the first run are skipped.
  * `before` is the last run that started before these commits.
  */
-export function eventsOfRuns(commits: readonly RecordedCommit[], before: RunId | undefined): EventOfRun[] {
-  const found: EventOfRun[] = [];
+export function assignEventsToRuns(commits: readonly RecordedCommit[], before: RunId | undefined): AssignedEvent[] {
+  const found: AssignedEvent[] = [];
   let run = before;
   for (const { commit, time, events } of commits) {
     for (const [index, event] of events.entries()) {
@@ -82,7 +82,7 @@ export async function startAndEndRuns(db: Queryable, schema: SchemaName, commits
   }
 }
 
-export async function recordLastEvents(db: Queryable, schema: SchemaName, events: readonly EventOfRun[]): Promise<void> {
+export async function recordLastEvents(db: Queryable, schema: SchemaName, events: readonly AssignedEvent[]): Promise<void> {
   const last = new Map<RunId, number>();
   for (const { run, time } of events) last.set(run, Math.max(time, last.get(run) ?? time));
   await db.query({

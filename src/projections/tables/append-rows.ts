@@ -1,7 +1,7 @@
 import type { Write } from '../postgres/database.ts';
 import type { SchemaName } from '../projection.ts';
 import type { Row, RowChanges, Table } from './table.ts';
-import { addedSet, rowSets, statementOf, columnSignature, addSql, removeSql, changeSql, unnestSql, typeOf } from './table-sql.ts';
+import { addedSet, rowSets, createStatement, columnSignature, addSql, removeSql, changeSql, unnestSql, typeOf } from './table-sql.ts';
 
 // Bulk-loads a large table during a replay using only inserts. Deletions and updates are collected in staging tables, and applied at the
 // end.
@@ -24,12 +24,12 @@ export function createAppend(schema: SchemaName, declared: Table): Append {
       staged[verb].set(name, set.columns);
       return [
         { text: `create unlogged table if not exists ${schema}.${name} (${columns.join(', ')})` },
-        statementOf(schema, table, verb, `insert into schema.${name} select * from ${unnestSql(table, set.columns)}`, set),
+        createStatement(schema, table, verb, `insert into schema.${name} select * from ${unnestSql(table, set.columns)}`, set),
       ];
     });
   return {
     rows: ({ removed, added, changed }) => [
-      ...addedSet(table, added).map((set) => statementOf(schema, table, 'append', addSql(table, set.columns, []), set)),
+      ...addedSet(table, added).map((set) => createStatement(schema, table, 'append', addSql(table, set.columns, []), set)),
       ...stage('removed', removed),
       ...stage('changed', changed),
     ],

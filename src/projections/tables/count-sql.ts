@@ -8,7 +8,7 @@ export interface Count {
   readonly column: string;
 }
 
-export function countsOf(tables: readonly Table[]): Count[] {
+export function collectCounts(tables: readonly Table[]): Count[] {
   return tables.flatMap(({ name, countedIn = {} }) =>
     Object.entries(countedIn).map(([counted, by]) => {
       const [target, column] = counted.split('.') as [string, string];

@@ -1,14 +1,15 @@
 import { runAll } from '../postgres/database.ts';
 import type { Queryable } from '../postgres/database.ts';
 import type { SchemaName } from '../projection.ts';
-import { countsOf } from './count-sql.ts';
+import { collectCounts } from './count-sql.ts';
 import { writeRows } from './table-sql.ts';
 import type { ByEvent, EventContext, Row, RowChanges, Table } from './table.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 
+/** Reduces a sequence of events to their net changes to one table. */
 export interface RowFold {
   /** Must be called in log order. */
-  add(event: DomainEvent, about: EventContext): void;
+  add(event: DomainEvent, context: EventContext): void;
   /** Returns the net changes since the previous call. */
   take(): RowChanges;
 }
@@ -47,11 +48,11 @@ export function createRowFold({ key, addedBy, removedBy, keepsRemovedIn, changed
   };
 
   return {
-    add(event, about) {
-      const { place } = about;
-      forEachRow(removedBy, event, about, (match) => remove(match, place));
-      forEachRow(addedBy, event, about, (row) => append(row, place));
-      forEachRow(changedBy, event, about, (row) => change(row, place));
+    add(event, context) {
+      const { place } = context;
+      forEachRow(removedBy, event, context, (match) => remove(match, place));
+      forEachRow(addedBy, event, context, (row) => append(row, place));
+      forEachRow(changedBy, event, context, (row) => change(row, place));
     },
     take() {
       const changes = { removed, added: [...added.values()], changed: [...changed.values()] };
@@ -66,11 +67,11 @@ export function createRowFold({ key, addedBy, removedBy, keepsRemovedIn, changed
 function forEachRow(
   by: ByEvent<Row | readonly Row[]> | undefined,
   event: DomainEvent,
-  about: EventContext,
+  context: EventContext,
   take: (row: Row) => void,
 ): void {
   // Each handler accepts only its own event type, which TypeScript cannot infer here.
-  const rows = (by?.[event.type] as ((event: DomainEvent, about: EventContext) => Row | readonly Row[]) | undefined)?.(event, about);
+  const rows = (by?.[event.type] as ((event: DomainEvent, context: EventContext) => Row | readonly Row[]) | undefined)?.(event, context);
   if (Array.isArray(rows)) for (const row of rows as readonly Row[]) take(row);
   else if (rows !== undefined) take(rows as Row);
 }
@@ -83,12 +84,12 @@ export async function applyRemovals(
   db: Queryable,
   schema: SchemaName,
   tables: readonly Table[],
-  events: readonly { readonly event: DomainEvent; readonly about: EventContext }[],
+  events: readonly { readonly event: DomainEvent; readonly context: EventContext }[],
 ): Promise<void> {
-  const counts = countsOf(tables);
+  const counts = collectCounts(tables);
   const statements = tables.flatMap((table) => {
     const fold = createRowFold(table);
-    for (const { event, about } of events) fold.add(event, about);
+    for (const { event, context } of events) fold.add(event, context);
     return writeRows(schema, table, { ...fold.take(), added: [] }, counts);
   });
   await runAll(db, statements);

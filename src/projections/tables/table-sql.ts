@@ -22,13 +22,13 @@ export function writeRows(schema: SchemaName, table: Table, changes: RowChanges,
   return [
     ...rowSets(changes.removed).map((set) => {
       const sql = removeSql(table, set.columns, `${unnestSql(table, set.columns)} as gone (${set.columns.join(', ')})`);
-      return statementOf(schema, table, remove, countingSql(sql, own, '-'), set);
+      return createStatement(schema, table, remove, countingSql(sql, own, '-'), set);
     }),
     ...addedSet(table, changes.added).map((set) => {
       const sql = `${addSql(table, set.columns, counts ?? [])} on conflict (${table.key.join(', ')}) do nothing`;
-      return statementOf(schema, table, add, countingSql(sql, own, '+'), set);
+      return createStatement(schema, table, add, countingSql(sql, own, '+'), set);
     }),
-    ...rowSets(changes.changed).map((set) => statementOf(schema, table, 'change', changeSql(table, set.columns), set)),
+    ...rowSets(changes.changed).map((set) => createStatement(schema, table, 'change', changeSql(table, set.columns), set)),
   ];
 }
 
@@ -49,7 +49,7 @@ export function rowSets(rows: readonly Row[]): RowSet[] {
   return [...sets.values()];
 }
 
-export function statementOf(schema: SchemaName, table: Table, verb: string, sql: string, { columns, rows }: RowSet): Write {
+export function createStatement(schema: SchemaName, table: Table, verb: string, sql: string, { columns, rows }: RowSet): Write {
   return {
     name: `${schema} ${verb} ${table.name} ${columnSignature(table, columns)}`,
     text: inSchema(sql, schema),

@@ -61,7 +61,7 @@ type Filled<Columns> = {
   readonly [Name in keyof Columns as Name extends 'place' ? never : Columns[Name] extends 'count' ? never : Name]: Value;
 };
 export type ByEvent<Result> = {
-  readonly [Type in EventType]?: (event: Extract<DomainEvent, { readonly type: Type }>, about: EventContext) => Result;
+  readonly [Type in EventType]?: (event: Extract<DomainEvent, { readonly type: Type }>, context: EventContext) => Result;
 };
 
 export interface EventContext {
@@ -69,7 +69,7 @@ export interface EventContext {
   readonly user: UserId;
   /** Milliseconds since the epoch. */
   readonly time: number;
-  /** The event's position in the log. See `placeOf`. */
+  /** The event's packed position in the log. See `packPosition`. */
   readonly place: number;
 }
 
@@ -80,7 +80,7 @@ export function table<const Columns extends ColumnTypes>(declared: TableDeclarat
   return declared as unknown as Table;
 }
 
-export function sqlOf({ name, columns, key, indexes = {}, uniqueIndexes = {}, fillfactor }: TableShape): TableSql {
+export function toTableSql({ name, columns, key, indexes = {}, uniqueIndexes = {}, fillfactor }: TableShape): TableSql {
   const lines = Object.entries(columns).map(([column, type]) => `${column} ${type === 'count' ? 'bigint not null' : type}`);
   const all = { [`${name}_pkey`]: `(${key.join(', ')})`, ...uniqueIndexes };
   return {

@@ -3,7 +3,7 @@ import { systemClock } from '../../../src/platform/clock.ts';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
-import { projectionOf } from '../../../src/projections/tables/projection-of.ts';
+import { createProjection } from '../../../src/projections/tables/create-projection.ts';
 import { table } from '../../../src/projections/tables/table.ts';
 import { usePostgres } from './setup.ts';
 import { createWriter, postIdOf } from './writer.ts';
@@ -50,7 +50,7 @@ const fans = table({
 });
 
 it('declarative tables produce the same rows for any batching, for repeated events and in a replay', async () => {
-  const projection = projectionOf({ name: 'network', schema: live, version: 1, tables: [writers, bookmarked, bookmarks, fans] });
+  const projection = createProjection({ name: 'network', schema: live, version: 1, tables: [writers, bookmarked, bookmarks, fans] });
   const writer = createWriter();
   await writer.follow(1, 2);
   for (let user = 1; user <= 3; user += 1) await writer.register(user);

@@ -4,7 +4,7 @@ import { chmod, mkdir, readFile, readdir, rm, stat, symlink, writeFile } from 'n
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { controlSocketOf, openDataDirectory, requireDataDirectory } from '../../../src/platform/disk/data-directory.ts';
-import { DirectoryInUse, holderOf, lockDirectory } from '../../../src/platform/disk/directory-lock.ts';
+import { DirectoryInUse, findLockHolder, lockDirectory } from '../../../src/platform/disk/directory-lock.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 describe('openDataDirectory', () => {
@@ -64,7 +64,7 @@ describe('openDataDirectory', () => {
     const path = await tempDir();
     await prepare(path);
     await expect(openDataDirectory(path)).rejects.toThrow(message);
-    expect(await holderOf(path)).toBeUndefined();
+    expect(await findLockHolder(path)).toBeUndefined();
   });
 
   it('writes nothing to a directory with unrelated files', async () => {
@@ -112,10 +112,10 @@ describe('the directory lock', () => {
   it('names the process that holds it', async () => {
     const path = await tempDir();
     const lock = await lockDirectory(path);
-    expect(await holderOf(path)).toBe(process.pid);
+    expect(await findLockHolder(path)).toBe(process.pid);
     await expect(lockDirectory(path)).rejects.toThrow(new DirectoryInUse(path, process.pid));
     await lock.release();
-    expect(await holderOf(path)).toBeUndefined();
+    expect(await findLockHolder(path)).toBeUndefined();
     await (await lockDirectory(path)).release();
   });
 

@@ -2,7 +2,7 @@ import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { openTemporaryDirectory } from '../../../src/platform/disk/temporary-directory.ts';
-import { identityOf } from '../../../src/platform/disk/process-identity.ts';
+import { readProcessIdentity } from '../../../src/platform/disk/process-identity.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 it("removes a node's temporary directory on release, or at the next start if the node was killed", async () => {
@@ -11,7 +11,7 @@ it("removes a node's temporary directory on release, or at the next start if the
     await mkdir(join(parent, name));
     for (const [file, text] of Object.entries(files)) await writeFile(join(parent, name, file), text);
   };
-  const dead = JSON.stringify({ ...(await identityOf(process.pid)), pid: 4_194_304 });
+  const dead = JSON.stringify({ ...(await readProcessIdentity(process.pid)), pid: 4_194_304 });
   await create('starling-node-killed', { version: '1\n', 'lock.1': dead, 'control.sock': '' });
   await create('starling-node-unfinished', {});
   await create('starling-other', { version: '1\n', 'lock.1': dead });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { parseNatsAddress } from '../../../src/platform/nats/nats-address.ts';
-import { unreachable } from '../../../src/platform/nats/nats-unreachable.ts';
+import { toNatsUnreachable } from '../../../src/platform/nats/nats-unreachable.ts';
 
 it('parses NATS server URLs and extracts their credentials', () => {
   expect(parseNatsAddress('nats://127.0.0.1:4333')).toEqual({ server: '127.0.0.1:4333', tls: false });
@@ -12,11 +12,11 @@ it('parses NATS server URLs and extracts their credentials', () => {
 });
 
 it('explains each kind of connection failure', () => {
-  const messageFor = (code: string) => unreachable(['h:1', 'h:2'], Object.assign(new Error('odd'), { code })).message;
+  const messageFor = (code: string) => toNatsUnreachable(['h:1', 'h:2'], Object.assign(new Error('odd'), { code })).message;
   expect(messageFor('CONNECTION_REFUSED')).toContain('nats://h:1, nats://h:2 (connection refused): start nats-server');
   expect(messageFor('BAD_CREDS')).toContain('rejected the credentials');
   expect(messageFor('TLS')).toContain('certificate');
   expect(messageFor('TIMEOUT')).toContain('firewall');
   expect(messageFor('ENOTFOUND')).toContain('(odd)');
-  expect(unreachable(['h:1'], 'text').message).toContain('no reason given');
+  expect(toNatsUnreachable(['h:1'], 'text').message).toContain('no reason given');
 });

@@ -3,7 +3,7 @@ import { systemClock } from '../../../src/platform/clock.ts';
 import type { Clock } from '../../../src/platform/clock.ts';
 import type { LogId } from '../../../src/events/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
-import { createCaughtUp, caughtUpPollMs, caughtUpHintedPollMs } from '../../../src/projections/runner/caught-up.ts';
+import { createCaughtUp, caughtUpPollMs, caughtUpFallbackPollMs } from '../../../src/projections/runner/caught-up.ts';
 import { DatabaseUnavailable } from '../../../src/projections/postgres/database.ts';
 import type { ProjectionName } from '../../../src/projections/projection.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
@@ -49,9 +49,9 @@ describe('waiting until projections have caught up', () => {
     await clock.advance(2_000);
     const before = polls();
     await clock.advance(10_000);
-    expect(polls() - before).toBeLessThanOrEqual(10_000 / caughtUpHintedPollMs + 1);
+    expect(polls() - before).toBeLessThanOrEqual(10_000 / caughtUpFallbackPollMs + 1);
     checkpoints.network = 4;
-    await clock.advance(caughtUpHintedPollMs);
+    await clock.advance(caughtUpFallbackPollMs);
     checkpoints.network = 5;
     await clock.advance(2 * caughtUpPollMs);
     expect(await Promise.race([wait, Promise.resolve('still waiting')])).toBe(true);
@@ -114,7 +114,7 @@ describe('waiting until projections have caught up', () => {
     await clock.advance(1_000);
     expect(await Promise.race([wait, Promise.resolve('still waiting')])).toBe('still waiting');
     caughtUp.databaseRestored();
-    await clock.advance(caughtUpHintedPollMs);
+    await clock.advance(caughtUpFallbackPollMs);
     expect(await Promise.race([wait, Promise.resolve('still waiting')])).toBe(true);
     caughtUp.close();
   });
@@ -131,7 +131,7 @@ describe('waiting until projections have caught up', () => {
     resolvePoll(at(9));
     await clock.advance(0);
     expect(await Promise.race([wait, Promise.resolve('still waiting')])).toBe('still waiting');
-    await clock.advance(caughtUpHintedPollMs);
+    await clock.advance(caughtUpFallbackPollMs);
     resolvePoll(at(9));
     await clock.advance(0);
     expect(await Promise.race([wait, Promise.resolve('still waiting')])).toBe(true);
@@ -141,12 +141,12 @@ describe('waiting until projections have caught up', () => {
   it('reports a projection as awaited only for requests, not for background waiters', async () => {
     const { caughtUp } = withPolls(createManualClock());
     const background = caughtUp.waitFor(['network'], at(1), 60_000, true);
-    expect(caughtUp.isAwaited('network')).toBe(false);
+    expect(caughtUp.hasWaiters('network')).toBe(false);
     const request = caughtUp.waitFor(['network'], at(1), 60_000);
-    expect([caughtUp.isAwaited('network'), caughtUp.isAwaited('statistics')]).toEqual([true, false]);
+    expect([caughtUp.hasWaiters('network'), caughtUp.hasWaiters('statistics')]).toEqual([true, false]);
     caughtUp.advanced('network', at(1));
     expect(await Promise.all([background, request])).toEqual([true, true]);
-    expect(caughtUp.isAwaited('network')).toBe(false);
+    expect(caughtUp.hasWaiters('network')).toBe(false);
     caughtUp.close();
   });
 });

@@ -14,14 +14,14 @@ test('a projection pauses longer after larger batches, up to a maximum', () => {
 
 test('a projection pauses longer while no request is waiting, and resumes soon after one arrives', async () => {
   const clock = createManualClock();
-  let isAwaited = false;
+  let hasWaiters = false;
   let resumed = false;
-  const pausing = pause(networkProjection, clock, () => pauseMsAfter(networkProjection, 40, isAwaited), new AbortController().signal).then(
+  const pausing = pause(networkProjection, clock, () => pauseMsAfter(networkProjection, 40, hasWaiters), new AbortController().signal).then(
     () => (resumed = true),
   );
   await clock.advance(10);
   expect(resumed).toBe(false);
-  isAwaited = true;
+  hasWaiters = true;
   await clock.advance(3);
   expect(resumed).toBe(true);
   await pausing;

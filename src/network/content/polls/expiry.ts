@@ -18,7 +18,7 @@ type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'>
 export function startPollExpiry(ports: Ports): () => Promise<void> {
   const failure = 'could not end expired polls; retrying every minute';
   // The interval is the minimum poll duration, so a poll created between two checks cannot expire before the second.
-  return repeat(ports, { firstMs: firstCheckMs, everyMs: pollSecondsMin * 1_000, failure }, (signal) => endDuePolls(ports, signal));
+  return repeat(ports, { firstMs: firstCheckMs, intervalMs: pollSecondsMin * 1_000, failure }, (signal) => endDuePolls(ports, signal));
 }
 
 /** Returns the milliseconds until the next run is due. Skips inactive authors, whose actors would reject the command. */

@@ -17,7 +17,7 @@ type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'>
 export function startMuteExpiry(ports: Ports): () => Promise<void> {
   const failure = 'could not end expired mutes; retrying every minute';
   // The interval is the minimum mute duration, so a mute created between two checks cannot expire before the second.
-  return repeat(ports, { firstMs: firstCheckMs, everyMs: muteSecondsMin * 1_000, failure }, (signal) => expireDue(ports, signal));
+  return repeat(ports, { firstMs: firstCheckMs, intervalMs: muteSecondsMin * 1_000, failure }, (signal) => expireDue(ports, signal));
 }
 
 /** Skips inactive accounts, whose actors would reject the command. Their mutes end once the account is restored. */

@@ -5,8 +5,8 @@ import { packEventPosition } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Write } from '../../../projections/postgres/database.ts';
 import type { SchemaName } from '../../../projections/projection.ts';
-import type { AfterBatchHook } from '../../../projections/tables/projection-of.ts';
-import { countingSql, countsOf } from '../../../projections/tables/count-sql.ts';
+import type { AfterBatchHook } from '../../../projections/tables/create-projection.ts';
+import { countingSql, collectCounts } from '../../../projections/tables/count-sql.ts';
 import { inSchema } from '../../../projections/tables/table-sql.ts';
 import { followStartEvents } from './effective-follows.ts';
 import { follows } from '../follows/table.ts';
@@ -34,7 +34,7 @@ const isPending = `(exists (select from schema.locks where user_id = wanted.foll
 
 /** Builds a statement that applies `change` to `follows`, using the rows of the CTE `moved`, and updates the users' counts. */
 function withCounts(moved: string, change: string, sign: '+' | '-'): string {
-  return countingSql(change, countsOf([follows]), sign).replace('with', () => `with ${moved},`);
+  return countingSql(change, collectCounts([follows]), sign).replace('with', () => `with ${moved},`);
 }
 
 const demoteFollows = (condition: string) =>

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { networkOf } from '../../../gateway/attempts/client-network.ts';
+import { clientSubnet } from '../../../gateway/attempts/client-network.ts';
 import type { GatewayContext } from '../../../gateway/context.ts';
 import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
@@ -66,7 +66,7 @@ function selectQuota(context: GatewayContext, kind: string): { readonly client: 
   countByOperation.set(context, count);
   if (count > limits.challengesPerOperationMax)
     throw apiError('RATE_LIMITED', `One operation can begin at most ${limits.challengesPerOperationMax} logins.`, { retryAfterMs });
-  return { client: `${kind} ${networkOf(context.clientInfo.address)}`, max: limits.challengesPerAddressMax };
+  return { client: `${kind} ${clientSubnet(context.clientInfo.address)}`, max: limits.challengesPerAddressMax };
 }
 
 export function newSecret({ services }: GatewayContext): string {

@@ -1,4 +1,4 @@
-import { networkOf } from '../../../gateway/attempts/client-network.ts';
+import { clientSubnet } from '../../../gateway/attempts/client-network.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { consumeMailQuota } from '../../instance/mail/rate-limits.ts';
@@ -50,7 +50,7 @@ export async function changeEmail(context: Context, input: ChangeEmailInput): Pr
   if (!services.mail.enabled) return fail('no-mail');
   const failure = await requireReauthentication(context, input.password);
   if (failure) return failure;
-  enforceAttemptLimit(await consumeMailQuota(services, 'requests of client', networkOf(clientInfo.address)));
+  enforceAttemptLimit(await consumeMailQuota(services, 'requests of client', clientSubnet(clientInfo.address)));
   await sendConfirmationLink(services, viewer, recipient);
   return done;
 }

@@ -1,7 +1,7 @@
 import { parseEmailAddress } from '../../../config/addresses/mail-address.ts';
 import { userIdOf } from '../../../events/ids.ts';
 import { unpackPosition } from '../../../events/position.ts';
-import { networkOf } from '../../../gateway/attempts/client-network.ts';
+import { clientSubnet } from '../../../gateway/attempts/client-network.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { isLongEnough } from '../../../gateway/sessions/passwords.ts';
@@ -31,7 +31,7 @@ export async function requestPasswordReset({ services, clientInfo }: Context, in
   const handle = address === undefined ? parseHandleInput(input.account) : undefined;
   if (!address && !handle) throw badUserInput(serverMessage('error.usernameOrEmailRequired'));
   if (!mail.enabled) return fail('no-mail');
-  enforceAttemptLimit(await consumeMailQuota(services, 'requests of client', networkOf(clientInfo.address)));
+  enforceAttemptLimit(await consumeMailQuota(services, 'requests of client', clientSubnet(clientInfo.address)));
   mail.inBackground(async () => {
     const owners = await (handle ? findAddresses(database, [userIdOf(handle, namespace)]) : findByAddress(database, address!));
     await mailResetLinks(services, owners);

@@ -60,7 +60,7 @@ export async function chooseDefaultVisibility(context: GatewayContext, { visibil
 /** Records the choices that exist only as rows, as soon as every node can read the event. Returns a function that stops it. */
 export function startVisibilityMigration(services: GatewayServices): () => Promise<void> {
   const failure = 'could not migrate default post visibilities to the event log; retrying every minute';
-  return repeat(services, { firstMs: 0, everyMs: migrateIntervalMs, failure }, (signal) => migrateRows(services, signal));
+  return repeat(services, { firstMs: 0, intervalMs: migrateIntervalMs, failure }, (signal) => migrateRows(services, signal));
 }
 
 /** Returns the delay until the next round, in milliseconds. */

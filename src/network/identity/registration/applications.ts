@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import type { RegisterUser } from '../accounts/commands.ts';
 import { newEventId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
-import { networkOf } from '../../../gateway/attempts/client-network.ts';
+import { clientSubnet } from '../../../gateway/attempts/client-network.ts';
 import type { GatewayContext, GatewayServices } from '../../../gateway/context.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
@@ -49,7 +49,7 @@ export function createApplication(
 ): Promise<boolean> {
   const { database, clock, random, namespace } = services;
   const now = clock.now();
-  const network = hash('sha256', `${namespace} ${networkOf(clientInfo.address)}`, 'base64url');
+  const network = hash('sha256', `${namespace} ${clientSubnet(clientInfo.address)}`, 'base64url');
   return database.transaction({}, async (db) => {
     await db.query({ text: 'select pg_advisory_xact_lock(hashtextextended($1, 0))', values: [`applications ${network}`] });
     const pending = await db.query({

@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import { networkOf } from '../../../gateway/attempts/client-network.ts';
+import { clientSubnet } from '../../../gateway/attempts/client-network.ts';
 import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import { storeUnconfirmed, sendConfirmationLink } from '../email/confirm.ts';
 import type { NetworkServices } from '../../model/context.ts';
@@ -20,7 +20,7 @@ export async function requestEmailConfirmation(
   if (mailbox === null) return;
   await bestEffort(services, async () => {
     try {
-      if (clientAddress !== null) enforceAttemptLimit(await consumeMailQuota(services, 'requests of client', networkOf(clientAddress)));
+      if (clientAddress !== null) enforceAttemptLimit(await consumeMailQuota(services, 'requests of client', clientSubnet(clientAddress)));
       await sendConfirmationLink(services, { id, handle }, mailbox);
     } catch (error) {
       await storeUnconfirmed(services, id, mailbox);

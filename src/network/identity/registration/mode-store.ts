@@ -4,7 +4,7 @@ import type { ClusterView, GatewayServices } from '../../../gateway/context.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Projection } from '../../../projections/projection.ts';
-import { findLostEnd } from '../../../projections/runner/checkpoints.ts';
+import { detectLostCommits } from '../../../projections/runner/checkpoints.ts';
 import { registrationEvents, registrationStream } from './events.ts';
 import { readCachedMode, writeCachedMode } from './mode-cache.ts';
 import type { RegistrationMode } from './mode-cache.ts';
@@ -48,7 +48,7 @@ export function createRegistrationModeStore({ log, database, clock, cluster, pro
     if (mode === (recorded.mode ?? 'OPEN')) return true;
     if (recorded.mode === undefined && !cluster.understands?.(registrationEvents.RegistrationModeChanged.generation)) return false;
     // Appending to a truncated log would hide the data loss.
-    const lostEnd = await findLostEnd(db, log, projections);
+    const lostEnd = await detectLostCommits(db, log, projections);
     if (lostEnd) throw new LogUnavailable(lostEnd.message);
     await log.append(registrationStream, recorded.head, { time: clock.now(), events: [{ type: 'RegistrationModeChanged', mode }] });
     return true;
@@ -70,5 +70,5 @@ export async function startRegistrationSync(
   // A failure must not keep the gateway from starting. The next round logs it.
   const firstMs = await round().catch(() => retryMs);
   const failure = 'could not synchronize the registration mode with the event log; retrying every minute';
-  return repeat(ports, { firstMs, everyMs: synchronizeIntervalMs, failure }, round);
+  return repeat(ports, { firstMs, intervalMs: synchronizeIntervalMs, failure }, round);
 }

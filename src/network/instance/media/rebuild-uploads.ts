@@ -25,7 +25,7 @@ interface Ports extends Pick<GatewayServices, 'database' | 'caughtUp' | 'clock' 
 /** Returns a function that stops the job. */
 export function startRebuildingUploads(ports: Ports, store: MediaStore): () => Promise<void> {
   const failure = 'could not check the uploads table against the media store; retrying every hour';
-  return repeat(ports, { firstMs: 0, everyMs: rebuildIntervalMs, failure }, async (signal) => {
+  return repeat(ports, { firstMs: 0, intervalMs: rebuildIntervalMs, failure }, async (signal) => {
     const end = (await ports.log.tail())?.position;
     if (end && !(await ports.caughtUp.waitFor(['network'], end, retryMs, true))) return retryMs;
     await scanStoreOnce(ports.database, store, signal);

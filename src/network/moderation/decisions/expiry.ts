@@ -11,7 +11,7 @@ type Services = NotificationServices & Pick<NetworkServices, 'database' | 'comma
 /** Ends limits and suspensions that have expired. Every gateway runs this, and the actor ignores all but the first command. */
 export function startMeasureExpiry(services: Services): () => Promise<void> {
   const failure = 'could not lift expired limits and suspensions; retrying every minute';
-  return repeat(services, { everyMs: 60_000, failure }, (signal) => endExpiredMeasures(services, signal));
+  return repeat(services, { intervalMs: 60_000, failure }, (signal) => endExpiredMeasures(services, signal));
 }
 
 async function endExpiredMeasures(services: Services, signal: AbortSignal): Promise<void> {

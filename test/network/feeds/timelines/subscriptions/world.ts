@@ -215,10 +215,10 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
         waiters.add({ position, resolve });
         settle();
       }),
-    isAwaited: () => false,
+    hasWaiters: () => false,
     advanced: () => undefined,
     runsHere: () => false,
-    moved: () => undefined,
+    leaseReleased: () => undefined,
     listen: () => () => undefined,
     positions: undefined,
     databaseLost: () => undefined,

@@ -18,7 +18,7 @@ interface Ports {
  * Builds a worker's membership view from the main process's heartbeats, and resolves after the first one. The view never changes, because a
  * node with workers is the only node, and outlives them.
  */
-export function followNode({ nodeId, transport, space, clock }: Ports): Promise<MembersView> {
+export function mirrorMembership({ nodeId, transport, space, clock }: Ports): Promise<MembersView> {
   const table = new MemberTable({ id: 'only listens', clockOffset: readClocks(clock) });
   const never = new AbortController().signal;
   setMaxListeners(0, never);

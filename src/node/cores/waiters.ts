@@ -11,15 +11,15 @@ interface Ports {
 }
 
 const subject = 'node.awaited';
-const [publishEveryMs, ttlMs] = [25, 50];
+const [publishIntervalMs, ttlMs] = [25, 50];
 
-export function publishAwaited(caughtUp: CaughtUp, { transport, clock }: Ports): CaughtUp {
+export function publishWaiters(caughtUp: CaughtUp, { transport, clock }: Ports): CaughtUp {
   const publishedAt = new Map<ProjectionName, number>();
   const overrides: Pick<CaughtUp, 'waitFor'> = {
     waitFor(projections, ...rest) {
       const [waiting, now] = [caughtUp.waitFor(projections, ...rest), clock.monotonicMs()];
       for (const name of projections) {
-        if (now - (publishedAt.get(name) ?? -Infinity) < publishEveryMs || !caughtUp.isAwaited(name)) continue;
+        if (now - (publishedAt.get(name) ?? -Infinity) < publishIntervalMs || !caughtUp.hasWaiters(name)) continue;
         publishedAt.set(name, now);
         transport.publish(subject, { type: 'Awaited', format: 1, body: name });
       }
@@ -31,7 +31,7 @@ export function publishAwaited(caughtUp: CaughtUp, { transport, clock }: Ports):
 }
 
 /** The subscription lasts until the transport closes. */
-export async function subscribeAwaited({ transport, clock }: Ports): Promise<CaughtUp['isAwaited']> {
+export async function subscribeWaiters({ transport, clock }: Ports): Promise<CaughtUp['hasWaiters']> {
   const receivedAt = new Map<unknown, number>();
   await transport.subscribe(subject, ({ body }) => receivedAt.set(body, clock.monotonicMs()));
   return (name) => clock.monotonicMs() - (receivedAt.get(name) ?? -Infinity) < ttlMs;

@@ -5,10 +5,10 @@ import type { Write } from '../postgres/database.ts';
 import { packEventPosition } from '../../events/position.ts';
 import type { Loader, Projection, SchemaName } from '../projection.ts';
 import { completeSql, createAppend } from './append-rows.ts';
-import { countAllSql, countsOf } from './count-sql.ts';
+import { countAllSql, collectCounts } from './count-sql.ts';
 import { writeRows } from './table-sql.ts';
 import type { RowChanges, Table } from './table.ts';
-import { sqlOf } from './table.ts';
+import { toTableSql } from './table.ts';
 import type { EventType } from '../../events/event-types.ts';
 import { createRowFold } from './row-fold.ts';
 import type { RowFold } from './row-fold.ts';
@@ -28,7 +28,7 @@ export interface AfterBatchHook {
  * Builds a projection from table declarations. Tables are written in the given order, so a table with counters must precede the tables that
  * it counts.
  */
-export function projectionOf({
+export function createProjection({
   tables,
   afterBatch = [],
   ...options
@@ -36,19 +36,19 @@ export function projectionOf({
   readonly tables: readonly Table[];
   readonly afterBatch?: readonly AfterBatchHook[];
 }): Projection {
-  const counts = countsOf(tables);
+  const counts = collectCounts(tables);
   const tablesByEvent = indexByEventType(tables);
   return {
     ...options,
-    tables: tables.map((table) => ({ ...sqlOf(table), indexedAfterLoad: table.appendedByReplay ?? false })),
-    write: async (session, schema, commits) => {
+    tables: tables.map((table) => ({ ...toTableSql(table), indexedAfterLoad: table.appendedByReplay ?? false })),
+    write: async (db, schema, commits) => {
       const fold = createFold(tables, tablesByEvent);
       for (const commit of commits) fold.add(commit);
       const statements = fold.take((table, changes) => writeRows(schema, table, changes, counts));
       for (const hook of afterBatch)
         if (commits.some(({ events }) => events.some(({ type }) => hook.after.includes(type))))
           statements.push(...hook.statements(schema, commits));
-      await runAll(session, statements);
+      await runAll(db, statements);
     },
     startLoad: (schema) =>
       startLoad(
@@ -83,13 +83,13 @@ function startLoad(
     add: fold.add,
     take() {
       const statements = fold.take((table, changes) => appends.get(table)?.rows(changes) ?? writeRows(schema, table, changes));
-      return (session) => runAll(session, statements);
+      return (db) => runAll(db, statements);
     },
     afterLoad: () => [
       ...[...appends.values()].flatMap((append) => append.afterLoad()),
       ...exclusions,
       ...tables.flatMap(completeSql),
-      ...countAllSql(countsOf(tables)),
+      ...countAllSql(collectCounts(tables)),
       ...afterBatch.map(({ afterLoad }) => afterLoad),
     ],
   };
@@ -120,7 +120,7 @@ function createFold(tables: readonly Table[], tablesByEvent = indexByEventType(t
         }
       }
     },
-    take: (statementsOf: (table: Table, changes: RowChanges) => Write[]): Write[] =>
-      tables.filter((table) => folds.has(table)).flatMap((table) => statementsOf(table, folds.get(table)!.take())),
+    take: (toStatements: (table: Table, changes: RowChanges) => Write[]): Write[] =>
+      tables.filter((table) => folds.has(table)).flatMap((table) => toStatements(table, folds.get(table)!.take())),
   };
 }
