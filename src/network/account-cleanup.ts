@@ -86,7 +86,7 @@ export function accountCleanup(tables: readonly Table[]): CleanUp {
       if (first === undefined) return false;
       const { user_id: user, place } = first;
       const rows = await query<UndoRow>('rows of leaving', selectRowsToUndo, user);
-      const events = rows.map((row) => ({ event: toUndoEvent(row), about: { user: row.user_id, time: 0, place: Number(place) } }));
+      const events = rows.map((row) => ({ event: toUndoEvent(row), context: { user: row.user_id, time: 0, place: Number(place) } }));
       await applyRemovals(session, schema, tables, events);
       // Pipeline this statement instead of waiting for its result, to avoid delaying other users' events.
       if (rows.length > 0) await runAll(session, [statement('notifications of leaving', deleteSomeNotifications, user)]);

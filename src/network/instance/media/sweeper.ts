@@ -42,7 +42,7 @@ interface SweeperSettings {
 }
 
 export function startSweeper(ports: SweeperPorts, settings: SweeperSettings): { stop(): Promise<void> } {
-  const routine = { firstMs: firstSweepMs, everyMs: sweepIntervalMs, failure: 'could not delete unused images; retrying every hour' };
+  const routine = { firstMs: firstSweepMs, intervalMs: sweepIntervalMs, failure: 'could not delete unused images; retrying every hour' };
   return { stop: repeat(ports, routine, async (signal) => void (await sweep(ports, settings, signal))) };
 }
 
