@@ -8,6 +8,8 @@ import type { StateTable } from './model/state-table.ts';
 
 // Events do not update state tables, so this job deletes their expired rows and the rows of deleted accounts.
 
+const selectDeletedUserIds = `select user_id from ${live}.absences where state <> 'suspended'`;
+
 type Ports = Pick<GatewayServices, 'database' | 'clock' | 'logger' | 'metrics'>;
 
 /** Returns a function that stops the job. */
@@ -31,7 +33,7 @@ export async function applyRetention(ports: Ports): Promise<void> {
   for (const { name, onAccountDeletion } of stateTables) {
     if (typeof onAccountDeletion === 'string') continue;
     await database.query({
-      text: `delete from ${name} where ${onAccountDeletion.deleteBy} in (select user_id from ${live}.absences where state <> 'suspended')`,
+      text: `delete from ${name} where ${onAccountDeletion.deleteBy} in (${selectDeletedUserIds})`,
     });
   }
 }

@@ -6,8 +6,8 @@ import type { StateTableSql } from '../projections/migrate.ts';
 import type { Queryable } from '../projections/postgres/database.ts';
 import { describeState } from './state-tables.ts';
 
-// A new database beside an old log looks healthy once its read models are rebuilt, although the tables outside the log are empty. One row records
-// whether that has happened.
+// If the database is lost but the log is not, a new database looks healthy once its read models are rebuilt, although its state tables are
+// empty. One row records whether that has happened.
 
 /** After this time, restoring a backup would probably lose more than it brings back. */
 const warningDays = 7;
@@ -70,7 +70,7 @@ async function hasContent(log: EventLog): Promise<boolean> {
     }
     return false;
   } catch (cause) {
-    // The read models report the damage, and the node must be able to start for that.
+    // The node must still start, so that the projections can report the corruption.
     if (cause instanceof LogCorrupt) return true;
     throw cause;
   } finally {

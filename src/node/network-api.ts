@@ -69,7 +69,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
     readModel: createTimelineReads(database, ports.log.id),
-    bytesMax: bytesPerGateway(config.timelineMemoryMb),
+    indexBytesMax: bytesPerGateway(config.timelineMemoryMb),
     postsBytesMax: bytesPerGateway(config.postsMemoryMb),
     mutedWords,
     throughput,

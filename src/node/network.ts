@@ -14,8 +14,8 @@ export const network: Application = {
   stateMigrations,
   async startBackgroundTasks(ports, config, stack) {
     stack.push('retention', startRetention(ports));
-    const sourceOf = createSources(config.sources, ports);
-    const trackers = startTrackerWorker({ ...ports, node: ports.nodeId, sourceOf, keepDays: config.keepDays });
+    const findSource = createSources(config.sources, ports);
+    const trackers = startTrackerWorker({ ...ports, node: ports.nodeId, findSource, retentionDays: config.keepDays });
     stack.push('trackers', () => trackers.stop());
   },
   loadApi: async () => (await import('./network-api.ts')).loadNetworkApiModule(),

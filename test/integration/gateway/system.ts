@@ -91,7 +91,7 @@ export async function startSystem(
   );
   const sessions = createPostgresSessions({ isRevoked, ...ports, database: counted });
   const sources = createSources([], { log, clock: systemClock, caughtUp });
-  const tracking = startTrackerWorker({ ...ports, node: 'test', database, sourceOf: sources, keepDays: 30 });
+  const tracking = startTrackerWorker({ ...ports, node: 'test', database, findSource: sources, retentionDays: 30 });
   const commands = createCommandClient({ decider, ...ports, transport, space: 'test' });
   const logTail = async () => (await log.tail())?.position;
   const cluster = {
@@ -104,7 +104,7 @@ export async function startSystem(
   const { homeTimeline, publicTimeline, userTimelines } = createTimelineReads(counted, log.id);
   const pages = { ...createTimelineReads(database, log.id), homeTimeline, publicTimeline, userTimelines };
   const mutedWords = new MutedWords(database, ports.clock);
-  const timelines = startTimelines({ ...ports, mutedWords, database: counted, readModel: pages, bytesMax: 2 ** 26, log, caughtUp });
+  const timelines = startTimelines({ ...ports, mutedWords, database: counted, readModel: pages, indexBytesMax: 2 ** 26, log, caughtUp });
   const services: NetworkServices = {
     ...ports,
     database: counted,

@@ -107,7 +107,7 @@ export async function startSubscriptionSystem(postgres: TestPostgres) {
     const stopReports = await subscribeMeters({ transport, space: 'test' }, (report) => throughput.countReport(report));
     const feedPorts = { ...ports, metrics, log: watchedLog, readModel: watchedReadModel, caughtUp };
     // Live entries come from the index. Catch-up queries go to PostgreSQL, so that tests can count them.
-    const liveFeed = new LiveFeed(feedPorts, new LogSubscriber({ ...feedPorts, database, throughput, bytesMax: 2 ** 26 }));
+    const liveFeed = new LiveFeed(feedPorts, new LogSubscriber({ ...feedPorts, database, throughput, indexBytesMax: 2 ** 26 }));
     const services = {
       Loaders,
       ...ports,

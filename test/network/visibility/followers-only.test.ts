@@ -124,7 +124,7 @@ test('posts stay followers-only through an import, which makes the account priva
 
 test.each(['unfollow', 'removeFollower', 'block'])('a post queued for a slow client is not sent after %s', async (ending) => {
   const { node } = system;
-  const ports = { ...node, ...node.readSide!, readModel: createQueries(node.readSide!.database, node.log.id), bytesMax: 0 };
+  const ports = { ...node, ...node.readSide!, readModel: createQueries(node.readSide!.database, node.log.id), indexBytesMax: 0 };
   const feed = new LiveFeed(ports, new LogSubscriber(ports));
   onTestFinished(() => feed.close());
   const end = async () => (await node.log.tail())!.position;

@@ -95,9 +95,9 @@ async function observeAfterReplay({ database }: Projected): Promise<void> {
   }
 }
 
-function startGateway({ database, caughtUp }: Projected, bytesMax: number) {
+function startGateway({ database, caughtUp }: Projected, indexBytesMax: number) {
   const readModel = createTimelineReads(database, log.id);
-  const ports = { log, database, readModel, caughtUp, bytesMax, clock, logger: silentLogger, metrics: createMetrics() };
+  const ports = { log, database, readModel, caughtUp, indexBytesMax, clock, logger: silentLogger, metrics: createMetrics() };
   const subscriber = new LogSubscriber(ports);
   const feed = new LiveFeed(ports, subscriber);
   postgres.cleanUp(() => feed.close());

@@ -1,6 +1,6 @@
 import { getRegistrationMode } from '../../../network/identity/registration/service/mode.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { recentCounts } from '../../../network/reporting/statistics/site-counts.ts';
+import { getSiteCounts } from '../../../network/reporting/statistics/site-counts.ts';
 import { readVersion } from '../../../platform/version.ts';
 
 export type SiteInfo = Awaited<ReturnType<typeof readSiteInfo>>;
@@ -12,7 +12,7 @@ export async function readSiteInfo(context: Context) {
   const [about, mode, counts, pushKey] = await Promise.all([
     services.about.read(),
     getRegistrationMode(context),
-    recentCounts(services),
+    getSiteCounts(services),
     services.webPush.publicKey(),
   ]);
   version ??= readVersion().version;

@@ -5,7 +5,7 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { doesFollow, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { hasRequested } from '../../graph/follow-requests/queries.ts';
-import { record } from '../../moderation/record/table.ts';
+import { moderationRecord } from '../../moderation/record/table.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
 import { userColumns, userRow } from '../../model/user-row.ts';
 import type { UserColumns, UserRow } from '../../model/user-row.ts';
@@ -75,7 +75,7 @@ const exclusions = [
   isHidden('$1', 'candidate.id'),
   `candidate.id in (select user_id from ${live}.reports where reporter_id = $1)`,
   isLimited('candidate.id'),
-  `exists (select from ${live}.${record.name} where user_id = candidate.id and at > $2 and measures && '{WARN,DELETE,LIMIT,SUSPEND}')`,
+  `exists (select from ${live}.${moderationRecord.name} where user_id = candidate.id and at > $2 and measures && '{WARN,DELETE,LIMIT,SUSPEND}')`,
   hasChosen('candidate.id', 'notSuggested'),
   isIgnored,
 ].join(' or ');

@@ -12,7 +12,7 @@ import type { IdempotentInput, Result } from '../../model/result.ts';
 import { findAccount } from '../decisions/accounts.ts';
 import type { ModeratedAccount } from '../decisions/accounts.ts';
 import { parseDecisionId } from '../decisions/events.ts';
-import { requireWords } from '../decisions/input.ts';
+import { requireModerationText } from '../decisions/input.ts';
 import { notifyStaff } from '../decisions/notify.ts';
 import type { RecordEntry } from '../record/entry.ts';
 import { readNotices, readUnreadNotices } from '../record/queries.ts';
@@ -74,7 +74,7 @@ export function watchAccountStatus(context: Context): Promise<LiveStream<FeedIte
 
 export async function appealDecision(context: Context, input: AppealInput): Promise<Result> {
   const userId = await authenticate(context, input);
-  const words = requireWords(input.words);
+  const words = requireModerationText(input.words);
   const decisionId = parseDecisionId(input.decisionId);
   if (decisionId === undefined) return fail('cannot-appeal', 'decisionId');
   const reply = await sendCommand(context, { type: 'Appeal', decisionId, words }, input.commandId, userId);

@@ -8,7 +8,7 @@ import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import { live } from '../../model/live-schema.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import type { FeedEvent } from '../../model/live/watchers.ts';
-import { record } from '../record/table.ts';
+import { moderationRecord } from '../record/table.ts';
 import { isShownToUser } from '../record/queries.ts';
 
 /** The `standingChanges` subscriptions of one gateway. */
@@ -32,7 +32,9 @@ export class AccountStatusWatchers {
    * of them.
    */
   async onEvents(events: readonly FeedEvent[]): Promise<void> {
-    const recorded = events.filter(({ event }) => (event.type === 'PostDeleted' ? event.byOperator : event.type in record.addedBy));
+    const recorded = events.filter(({ event }) =>
+      event.type === 'PostDeleted' ? event.byOperator : event.type in moderationRecord.addedBy,
+    );
     if (recorded.length === 0) return;
     const reportIds = recorded.flatMap(({ event }) =>
       event.type === 'ModerationDecided' ? event.reportIds : event.type === 'ReportClosed' ? [event.reportId] : [],

@@ -7,7 +7,7 @@ import type { DecisionResult } from './service/decide.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import { requireReviewer } from './service/access.ts';
 import { addStaffNote, decideAppeal, decideCase } from './service/decide.ts';
-import { countWaiting, listAppeals, listCases, listRecord, listStaff } from './service/overview.ts';
+import { countPendingItems, listAppeals, listCases, listRecord, listStaff } from './service/overview.ts';
 import {
   canChangeSuspension,
   canDecideAppeal,
@@ -48,7 +48,7 @@ export const resolvers = {
   },
 
   Moderation: {
-    waiting: (_, __, context) => countWaiting(context),
+    waiting: (_, __, context) => countPendingItems(context),
     cases: (_, args, context) => listCases(context, args),
     case: (_, args, context) => getCase(context, args),
     appeals: (_, args, context) => listAppeals(context, args),

@@ -12,12 +12,12 @@ import { parseMessageId } from '../../messaging/direct-messages/events.ts';
 import type { PostsState } from '../../content/posts/commands.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { parseReportId } from '../../model/report-id.ts';
-import { areMeasures, byCommandLine, isStrike, parseDecisionId, removesImages } from './events.ts';
-import type { Decided, DecisionId } from './events.ts';
+import { areMeasures, commandLineDecisionId, isStrike, parseDecisionId, removesImages } from './events.ts';
+import type { DecisionFields, DecisionId } from './events.ts';
 
 // These commands go to the actor of the user they concern. The use case has already checked the sender's permission.
 
-interface Moderated {
+interface ModerationStatus {
   readonly isModerator?: boolean;
   readonly lastDecision?: DecisionId;
   /** The latest decision that imposed each action. An earlier decision's expiry therefore does not lift it. */
@@ -29,36 +29,40 @@ interface Moderated {
 
 /** Replace `moderated` instead of mutating it: most users share the initial object. */
 interface ModerationState {
-  moderated: Moderated;
+  moderated: ModerationStatus;
 }
 
 const rejections = ['already-decided', 'cannot-appeal', 'account-deleted', 'post-not-found'] as const;
 type State = ModerationState & AccountState & PostsState & MessagesState;
-type Entry<Type extends string, Fields> = CommandDefinition<{ readonly type: Type } & Readonly<Fields>, State, (typeof rejections)[number]>;
+type ModerationCommand<Type extends string, Fields> = CommandDefinition<
+  { readonly type: Type } & Readonly<Fields>,
+  State,
+  (typeof rejections)[number]
+>;
 
 const common = { format: 6, conflictKey: () => undefined };
 
-export interface Decide extends Decided {
+export interface Decide extends DecisionFields {
   readonly type: 'Decide';
   /** For optimistic concurrency: the last decision about this user that the moderator saw. */
   readonly seen: DecisionId | null;
 }
 
-const decide: Entry<'Decide', Decide> = {
+const decide: ModerationCommand<'Decide', Decide> = {
   ...common,
   type: 'Decide',
   rateLimit: 'unlimited',
   requiredFormat: ({ measures }) => (removesImages(measures) ? 7 : undefined),
-  parse: parserOf('Decide', {
-    decisionId: isDecision,
-    by: isUser,
+  parse: createParser('Decide', {
+    decisionId: isDecisionId,
+    by: isUserId,
     postId: (id) => id === null || parseString(id, parsePostId) !== undefined,
     measures: areMeasures,
     rule: isModerationText,
     words: isModerationText,
     until: (time) => time === null || Number.isSafeInteger(time),
     reportIds: (ids) => Array.isArray(ids) && ids.every((id) => parseString(id, parseReportId)),
-    seen: (id) => id === null || isDecision(id),
+    seen: (id) => id === null || isDecisionId(id),
   }),
   fingerprintFields: ({ by, postId, measures, rule, words, seen }) => [by, postId, measures, rule, words, seen],
   decide({ seen, ...decided }, state) {
@@ -71,14 +75,14 @@ const decide: Entry<'Decide', Decide> = {
   },
 };
 
-function imageRemovals({ measures }: Decided): UserEvent[] {
+function imageRemovals({ measures }: DecisionFields): UserEvent[] {
   const events: UserEvent[] = [];
   if (measures.includes('REMOVE_AVATAR')) events.push({ type: 'ProfileChanged', avatar: null });
   if (measures.includes('REMOVE_HEADER')) events.push({ type: 'ProfileChanged', header: null });
   return events;
 }
 
-function effectsOf({ postId, measures }: Decided, { posts, messages, standing, moderated: { limitedBy } }: State): UserEvent[] {
+function effectsOf({ postId, measures }: DecisionFields, { posts, messages, standing, moderated: { limitedBy } }: State): UserEvent[] {
   const events: UserEvent[] = [];
   if (measures.includes('DELETE') && postId && posts?.has(postId)) events.push({ type: 'PostDeleted', postId, byOperator: true });
   if (measures.includes('DELETE') && postId && messages?.has(postId))
@@ -90,10 +94,10 @@ function effectsOf({ postId, measures }: Decided, { posts, messages, standing, m
   return events;
 }
 
-const endMeasures: Entry<'EndMeasures', { decisionId: DecisionId }> = {
+const endMeasures: ModerationCommand<'EndMeasures', { decisionId: DecisionId }> = {
   ...common,
   type: 'EndMeasures',
-  parse: parserOf('EndMeasures', { decisionId: isDecision }),
+  parse: createParser('EndMeasures', { decisionId: isDecisionId }),
   fingerprintFields: ({ decisionId }) => [decisionId],
   decide({ decisionId }, { moderated }) {
     const lifted = lift(decisionId, moderated);
@@ -101,21 +105,21 @@ const endMeasures: Entry<'EndMeasures', { decisionId: DecisionId }> = {
   },
 };
 
-const appeal: Entry<'Appeal', { decisionId: DecisionId; words: string }> = {
+const appeal: ModerationCommand<'Appeal', { decisionId: DecisionId; words: string }> = {
   ...common,
   type: 'Appeal',
   rateLimit: 'unlimited',
-  parse: parserOf('Appeal', { decisionId: isDecision, words: isModerationText }),
+  parse: createParser('Appeal', { decisionId: isDecisionId, words: isModerationText }),
   fingerprintFields: ({ decisionId, words }) => [decisionId, words],
   decide: (command, { moderated }) =>
     moderated.appealable?.includes(command.decisionId) ? accept({ ...command, type: 'AppealMade' }) : reject('cannot-appeal'),
 };
 
-const resolveAppeal: Entry<'AnswerAppeal', { decisionId: DecisionId; by: UserId; granted: boolean; words: string }> = {
+const resolveAppeal: ModerationCommand<'AnswerAppeal', { decisionId: DecisionId; by: UserId; granted: boolean; words: string }> = {
   ...common,
   type: 'AnswerAppeal',
   rateLimit: 'unlimited',
-  parse: parserOf('AnswerAppeal', { decisionId: isDecision, by: isUser, granted: isBoolean, words: isModerationText }),
+  parse: createParser('AnswerAppeal', { decisionId: isDecisionId, by: isUserId, granted: isBoolean, words: isModerationText }),
   fingerprintFields: ({ decisionId, by, granted, words }) => [decisionId, by, granted, words],
   decide(command, { standing, moderated }) {
     if (standing === 'deleted') return reject('account-deleted');
@@ -125,27 +129,27 @@ const resolveAppeal: Entry<'AnswerAppeal', { decisionId: DecisionId; by: UserId;
 };
 
 /** Lifts the limit or suspension, if this decision is still the one that imposes it. */
-function lift(decisionId: DecisionId, { limitedBy, suspendedBy }: Moderated): UserEvent[] {
+function lift(decisionId: DecisionId, { limitedBy, suspendedBy }: ModerationStatus): UserEvent[] {
   const events: UserEvent[] = [];
   if (limitedBy === decisionId) events.push({ type: 'AccountUnlimited' });
   if (suspendedBy === decisionId) events.push({ type: 'AccountRestored' });
   return events;
 }
 
-const addNote: Entry<'MakeNote', { by: UserId; words: string }> = {
+const addNote: ModerationCommand<'MakeNote', { by: UserId; words: string }> = {
   ...common,
   type: 'MakeNote',
   rateLimit: 'unlimited',
-  parse: parserOf('MakeNote', { by: isUser, words: isModerationText }),
+  parse: createParser('MakeNote', { by: isUserId, words: isModerationText }),
   fingerprintFields: ({ by, words }) => [by, words],
   decide: (command, state) => unlessDeleted(state, { ...command, type: 'NoteMade' }),
 };
 
-const setRole: Entry<'SetRole', { by: UserId; moderator: boolean }> = {
+const setRole: ModerationCommand<'SetRole', { by: UserId; moderator: boolean }> = {
   ...common,
   type: 'SetRole',
   rateLimit: 'unlimited',
-  parse: parserOf('SetRole', { by: isUser, moderator: isBoolean }),
+  parse: createParser('SetRole', { by: isUserId, moderator: isBoolean }),
   fingerprintFields: ({ by, moderator }) => [by, moderator],
   decide: ({ by, moderator }, state) =>
     moderator === (state.moderated.isModerator ?? false)
@@ -153,16 +157,16 @@ const setRole: Entry<'SetRole', { by: UserId; moderator: boolean }> = {
       : unlessDeleted(state, { type: moderator ? 'RoleGiven' : 'RoleTaken', by }),
 };
 
-const recordResetLink: Entry<'RecordResetLink', { by: UserId | null }> = {
+const recordResetLink: ModerationCommand<'RecordResetLink', { by: UserId | null }> = {
   ...common,
   type: 'RecordResetLink',
   rateLimit: 'unlimited',
-  parse: parserOf('RecordResetLink', { by: (id) => id === null || isUser(id) }),
+  parse: createParser('RecordResetLink', { by: (id) => id === null || isUserId(id) }),
   fingerprintFields: ({ by }) => [by],
   decide: ({ by }, state) => unlessDeleted(state, { type: 'ResetLinkGiven', by }),
 };
 
-const deleteSuspendedAccount: Entry<'DeleteSuspendedAccount', object> = {
+const deleteSuspendedAccount: ModerationCommand<'DeleteSuspendedAccount', object> = {
   ...common,
   type: 'DeleteSuspendedAccount',
   rateLimit: 'unlimited',
@@ -177,32 +181,32 @@ function unlessDeleted({ standing }: State, event: UserEvent) {
 
 const handlers: EventHandlers<ModerationState> = {
   ModerationDecided: (state, { decisionId, measures }) =>
-    change(state, ({ appealable = [] }) => ({
+    updateModerated(state, ({ appealable = [] }) => ({
       lastDecision: decisionId,
       ...(measures.includes('LIMIT') && { limitedBy: decisionId }),
       ...(measures.includes('SUSPEND') && { suspendedBy: decisionId }),
       ...(isStrike(measures) && { appealable: [...appealable, decisionId] }),
     })),
   AccountSuspended: (state) =>
-    change(state, ({ suspendedBy, appealable = [] }) =>
-      suspendedBy ? {} : { suspendedBy: byCommandLine, appealable: [...appealable, byCommandLine] },
+    updateModerated(state, ({ suspendedBy, appealable = [] }) =>
+      suspendedBy ? {} : { suspendedBy: commandLineDecisionId, appealable: [...appealable, commandLineDecisionId] },
     ),
   AccountRestored: (state) =>
-    change(state, ({ appealable, appealed }) => ({
+    updateModerated(state, ({ appealable, appealed }) => ({
       suspendedBy: null,
-      appealable: without(byCommandLine, appealable),
-      appealed: without(byCommandLine, appealed),
+      appealable: without(commandLineDecisionId, appealable),
+      appealed: without(commandLineDecisionId, appealed),
     })),
-  AccountUnlimited: (state) => change(state, () => ({ limitedBy: null })),
-  AccountDeleted: (state) => change(state, () => ({ limitedBy: null, suspendedBy: null, appealable: [], isModerator: false })),
+  AccountUnlimited: (state) => updateModerated(state, () => ({ limitedBy: null })),
+  AccountDeleted: (state) => updateModerated(state, () => ({ limitedBy: null, suspendedBy: null, appealable: [], isModerator: false })),
   AppealMade: (state, { decisionId }) =>
-    change(state, ({ appealable, appealed = [] }) => ({
+    updateModerated(state, ({ appealable, appealed = [] }) => ({
       appealable: without(decisionId, appealable),
       appealed: [...appealed, decisionId],
     })),
-  AppealAnswered: (state, { decisionId }) => change(state, ({ appealed }) => ({ appealed: without(decisionId, appealed) })),
-  RoleGiven: (state) => change(state, () => ({ isModerator: true })),
-  RoleTaken: (state) => change(state, () => ({ isModerator: false })),
+  AppealAnswered: (state, { decisionId }) => updateModerated(state, ({ appealed }) => ({ appealed: without(decisionId, appealed) })),
+  RoleGiven: (state) => updateModerated(state, () => ({ isModerator: true })),
+  RoleTaken: (state) => updateModerated(state, () => ({ isModerator: false })),
 };
 
 export const moderationCommands = {
@@ -210,13 +214,13 @@ export const moderationCommands = {
   rejections,
   commands: [decide, endMeasures, appeal, resolveAppeal, addNote, setRole, recordResetLink, deleteSuspendedAccount],
   handlers,
-  // These commands reach suspended and deleted accounts too, and handle them themselves.
+  // These commands are also allowed for suspended and deleted accounts. Each one checks the account status itself.
   guard: (command: { readonly type: string }, state: AccountState) =>
     state.standing === 'active' ? checkAccountStatus(command, state) : undefined,
 } as const;
 
-function change(state: ModerationState, to: (before: Moderated) => Moderated): void {
-  state.moderated = { ...state.moderated, ...to(state.moderated) };
+function updateModerated(state: ModerationState, update: (before: ModerationStatus) => ModerationStatus): void {
+  state.moderated = { ...state.moderated, ...update(state.moderated) };
 }
 
 function without(id: DecisionId, ids: readonly DecisionId[] = []): DecisionId[] {
@@ -224,7 +228,7 @@ function without(id: DecisionId, ids: readonly DecisionId[] = []): DecisionId[] 
 }
 
 /** Builds a command's `parse` function from a validator for each field. */
-function parserOf<Parsed extends { readonly type: string }>(
+function createParser<Parsed extends { readonly type: string }>(
   type: NoInfer<Parsed['type']>,
   checks: NoInfer<Record<Exclude<keyof Parsed, 'type'>, (value: unknown) => boolean>>,
 ): (body: Readonly<Record<string, unknown>>) => Parsed | undefined {
@@ -235,11 +239,11 @@ function parserOf<Parsed extends { readonly type: string }>(
   };
 }
 
-function isDecision(value: unknown): boolean {
+function isDecisionId(value: unknown): boolean {
   return parseString(value, parseDecisionId) !== undefined;
 }
 
-function isUser(value: unknown): boolean {
+function isUserId(value: unknown): boolean {
   return parseString(value, parseUserId) !== undefined;
 }
 

@@ -20,7 +20,7 @@ export const allMeasures = [
 ] as const;
 export type Measure = (typeof allMeasures)[number];
 
-export interface Decided {
+export interface DecisionFields {
   readonly decisionId: DecisionId;
   readonly by: UserId;
   /** Null if the decision is about the whole account. */
@@ -36,7 +36,7 @@ export interface Decided {
   /** The reports that this decision closes. */
   readonly reportIds: readonly ReportId[];
 }
-export type ModerationDecided = { readonly type: 'ModerationDecided' } & Decided;
+export type ModerationDecided = { readonly type: 'ModerationDecided' } & DecisionFields;
 /** A temporary limit or suspension expired. */
 export type MeasuresEnded = { readonly type: 'MeasuresEnded'; readonly decisionId: DecisionId };
 /** The user's posts and notifications now reach only their followers. */
@@ -55,10 +55,10 @@ export type AppealAnswered = {
 /** A password reset link was issued to a staff member. `by` is null for the command line. */
 export type ResetLinkGiven = { readonly type: 'ResetLinkGiven'; readonly by: UserId | null };
 
-type DecidedFields = [DecisionId, UserId, PostId | null, readonly Measure[], string, string, number | null, readonly ReportId[]];
+type StoredDecisionFields = [DecisionId, UserId, PostId | null, readonly Measure[], string, string, number | null, readonly ReportId[]];
 
 export const moderationEvents = {
-  ModerationDecided: defineEvent<ModerationDecided, DecidedFields>({
+  ModerationDecided: defineEvent<ModerationDecided, StoredDecisionFields>({
     version: 2,
     generation: 5,
     oldest: ({ measures }) => (removesImages(measures) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
@@ -138,16 +138,16 @@ export function isStrike(measures: readonly Measure[]): boolean {
 }
 
 /** The only detail of a decision that reporters can see. */
-export function outcomeOf(measures: readonly Measure[]): 'ACTED' | 'DISMISSED' {
+export function reportOutcome(measures: readonly Measure[]): 'ACTED' | 'DISMISSED' {
   return isStrike(measures) || measures.includes('MESSAGE') ? 'ACTED' : 'DISMISSED';
 }
 
-/** UUIDv7, or `byCommandLine`. */
+/** A UUIDv7, or `commandLineDecisionId`. */
 export type DecisionId = Branded<string, 'DecisionId'>;
 
 /** A suspension from the command line has no decision id. Appeals use this one while the suspension lasts. */
-export const byCommandLine = 'command-line' as DecisionId;
+export const commandLineDecisionId = 'command-line' as DecisionId;
 
 export function parseDecisionId(text: string): DecisionId | undefined {
-  return isTimedId(text) || text === byCommandLine ? (text as DecisionId) : undefined;
+  return isTimedId(text) || text === commandLineDecisionId ? (text as DecisionId) : undefined;
 }

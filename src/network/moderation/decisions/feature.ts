@@ -2,14 +2,14 @@ import type { Feature } from '../../model/feature.ts';
 import { moderationCommands } from './commands.ts';
 import { decisionErrors } from './errors.ts';
 import { moderationEvents } from './events.ts';
-import { limitations, openAppeals, terms } from './tables.ts';
+import { limitations, openAppeals, temporaryMeasures } from './tables.ts';
 
 /** The moderation commands and events of an account's actor. `cases`, `account-status` and `administration` send the commands. */
 export const decisionsFeature: Feature<'decisions'> = {
   events: moderationEvents,
   commands: [moderationCommands],
   errors: decisionErrors,
-  tables: [limitations, terms, openAppeals],
+  tables: [limitations, temporaryMeasures, openAppeals],
   export: { noneBecause: "it is the staff's record" },
 };
 

@@ -5,7 +5,7 @@ import type { ServerMessage } from '../../../i18n/server-message.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { allMeasures, isStrike } from './events.ts';
-import type { Decided, Measure } from './events.ts';
+import type { DecisionFields, Measure } from './events.ts';
 
 export interface MeasuresInput {
   readonly postId?: string | null;
@@ -16,10 +16,10 @@ export interface MeasuresInput {
 }
 
 /** @throws BAD_USER_INPUT if the actions conflict, or if a required reason is missing. */
-export function parseMeasures(input: MeasuresInput, now: number): Pick<Decided, 'measures' | 'rule' | 'words' | 'until'> {
+export function parseMeasures(input: MeasuresInput, now: number): Pick<DecisionFields, 'measures' | 'rule' | 'words' | 'until'> {
   const has = (measure: Measure) => input.measures.includes(measure);
   const measures = allMeasures.filter(has);
-  const [rule, words, hours] = [parseWords(input.rule, 'rule'), parseWords(input.words), input.hours ?? null];
+  const [rule, words, hours] = [parseModerationText(input.rule, 'rule'), parseModerationText(input.words), input.hours ?? null];
   const problems: readonly (readonly [boolean, string | ServerMessage])[] = [
     [has('DELETE') && input.postId == null, 'The DELETE action requires "postId".'],
     [(has('LIMIT') && has('UNLIMIT')) || (has('SUSPEND') && has('RESTORE')), 'A decision cannot both apply and lift the same action.'],
@@ -40,7 +40,7 @@ export function parseMeasures(input: MeasuresInput, now: number): Pick<Decided, 
 }
 
 /** Returns an empty string if the text has no visible characters. @throws BAD_USER_INPUT */
-export function parseWords(input: string | null | undefined, field = 'words'): string {
+export function parseModerationText(input: string | null | undefined, field = 'words'): string {
   const { moderationWordsGraphemesMax: graphemesMax, moderationWordsBytesMax: bytesMax } = limits;
   const words = input?.trim() ?? '';
   checkStorable(words, field);
@@ -50,8 +50,8 @@ export function parseWords(input: string | null | undefined, field = 'words'): s
 }
 
 /** @throws BAD_USER_INPUT */
-export function requireWords(input: string): string {
-  const words = parseWords(input);
+export function requireModerationText(input: string): string {
+  const words = parseModerationText(input);
   if (words === '') throw badUserInput(serverMessage('error.textRequired'));
   return words;
 }

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { outcomeOf } from './events.ts';
+import { reportOutcome } from './events.ts';
 import type { Measure } from './events.ts';
 import { findStaff } from '../../identity/roles/roles.ts';
 import { headlineOf, outcomeMessages } from '../../../i18n/moderation.ts';
@@ -29,7 +29,7 @@ export async function notifyUser(
 }
 
 export function notifyReporters(services: NotificationServices, reporters: readonly UserId[], measures: readonly Measure[]): Promise<void> {
-  return notify(services, [...new Set(reporters)], 'standing', (t) => [t(outcomeMessages[outcomeOf(measures)])]);
+  return notify(services, [...new Set(reporters)], 'standing', (t) => [t(outcomeMessages[reportOutcome(measures)])]);
 }
 
 /** Leaves out names and texts, which must not appear on a lock screen. `except` lists the users who are involved. */

@@ -1,8 +1,8 @@
 import { readModelTable } from '../../model/table.ts';
-import { byCommandLine } from './events.ts';
+import { commandLineDecisionId } from './events.ts';
 
 /** Temporary limits and suspensions that have not expired yet. */
-export const terms = readModelTable({
+export const temporaryMeasures = readModelTable({
   name: 'terms',
   columns: {
     user_id: 'uuid not null',
@@ -35,7 +35,7 @@ export const openAppeals = readModelTable({
   addedBy: { AppealMade: ({ decisionId }, { user }) => ({ user_id: user, decision_id: decisionId }) },
   removedBy: {
     AppealAnswered: ({ decisionId }, { user }) => ({ user_id: user, decision_id: decisionId }),
-    AccountRestored: (_, { user }) => ({ user_id: user, decision_id: byCommandLine }),
+    AccountRestored: (_, { user }) => ({ user_id: user, decision_id: commandLineDecisionId }),
   },
   onAccountDeletion: { deleteBy: ['user_id'] },
 });

@@ -22,9 +22,9 @@ export interface EvidenceServices {
 
 /** Log positions from which edits are ignored. Null includes all edits. */
 export interface Cutoff {
-  /** For the version that is shown. */
+  /** The cutoff for the version that is shown. */
   readonly shown: string | null;
-  /** For the list of versions. */
+  /** The cutoff for the list of versions. */
   readonly history: string | null;
   /** For a reported post: the number of the earliest version that a reporter could read. */
   readonly firstVersion?: number;
@@ -33,7 +33,7 @@ export interface Cutoff {
 export const cutoffAt = (place: string | null): Cutoff => ({ shown: place, history: place });
 
 export interface Evidence {
-  /** The log position at which it was created. */
+  /** The log position at which the post was created. */
   readonly place: string;
   /** The log position at which the post was deleted. */
   readonly deletedPlace?: string | null;
@@ -66,7 +66,7 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
     values: [id],
   });
   if (found === undefined) return findReportedMessage(sources, id);
-  const event = await eventAt(sources, found.place);
+  const event = await readEventAt(sources, found.place);
   if (event?.type !== 'PostCreated') return undefined;
   const { details, inReplyTo, time } = event;
   const edits = await readVersions(sources, id, null, cutoff.shown);
@@ -74,7 +74,7 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
   const shown = versions[0]!;
   const text = [shown.text, ...(versions.find(({ poll }) => poll)?.poll?.options ?? [])].join('\n○ ');
   // The images of a deleted post are retained only while a report is open.
-  const pictures = found.deleted && !found.reported ? [] : await imagesOf(sources, id, versions, cutoff);
+  const pictures = found.deleted && !found.reported ? [] : await collectImages(sources, id, versions, cutoff);
   return {
     ...found,
     postId: id,
@@ -90,7 +90,7 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
 }
 
 /** Includes images that edits added between the first and last report. `versions` holds the displayed version and its predecessors. */
-async function imagesOf(
+async function collectImages(
   sources: EvidenceServices,
   id: PostId,
   versions: readonly PostDetails[],
@@ -109,7 +109,7 @@ async function findReportedMessage(sources: EvidenceServices, id: PostId): Promi
       where sent.id = $1 order by waits desc limit 1`,
     values: [id],
   });
-  const event = found && (await eventAt(sources, found.place));
+  const event = found && (await readEventAt(sources, found.place));
   if (found === undefined || event?.type !== 'MessageSent') return undefined;
   const { text, time: createdAt, media = [] } = event;
   const pictures = found.deleted && !found.waits ? [] : media;
@@ -141,7 +141,7 @@ export async function findRelated(sources: EvidenceServices, post: Evidence, id:
 
 export const isPubliclyReadable = ({ deleted, isPrivate }: Evidence): boolean => !deleted && !isPrivate;
 
-export async function eventAt(
+export async function readEventAt(
   { evidenceLog: log }: EvidenceServices,
   place: string,
 ): Promise<(DomainEvent & { readonly time: number }) | undefined> {

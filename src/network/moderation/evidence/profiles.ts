@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Image } from '../../model/image.ts';
-import { eventAt } from './posts.ts';
+import { readEventAt } from './posts.ts';
 import type { EvidenceServices } from './posts.ts';
 
 export interface ReportedProfile {
@@ -26,13 +26,13 @@ export async function readReportedProfiles(
       where reports.user_id = $1 and post_id is null and closed_at is null group by 1 order by min(reports.place) limit $2`,
     values: [user, count],
   });
-  return Promise.all(versions.map(({ places }) => profileFrom(sources, places)));
+  return Promise.all(versions.map(({ places }) => rebuildProfile(sources, places)));
 }
 
 /** `places` holds the log positions of the registration and of each field's last change, in ascending order. */
-async function profileFrom(sources: EvidenceServices, places: readonly string[]): Promise<ReportedProfile> {
+async function rebuildProfile(sources: EvidenceServices, places: readonly string[]): Promise<ReportedProfile> {
   let profile: ReportedProfile = { name: '', bio: '', avatar: null, header: null };
-  for (const event of await Promise.all(places.map((place) => eventAt(sources, place)))) {
+  for (const event of await Promise.all(places.map((place) => readEventAt(sources, place)))) {
     if (event?.type === 'UserRegistered') profile.name = event.name;
     if (event?.type !== 'ProfileChanged') continue;
     const { name = profile.name, bio = profile.bio, avatar = profile.avatar, header = profile.header } = event;

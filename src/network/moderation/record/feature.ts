@@ -1,9 +1,9 @@
 import type { Feature } from '../../model/feature.ts';
-import { record } from './table.ts';
+import { moderationRecord } from './table.ts';
 
 /** The audit trail of all staff actions. */
 export const recordFeature: Feature = {
-  tables: [record],
+  tables: [moderationRecord],
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: "it is the staff's record" },
 };

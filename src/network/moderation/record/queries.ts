@@ -3,7 +3,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { admissionKinds } from '../../identity/registration/events.ts';
 import { live } from '../../model/live-schema.ts';
-import { byCommandLine } from '../decisions/events.ts';
+import { commandLineDecisionId } from '../decisions/events.ts';
 import type { DecisionId } from '../decisions/events.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { RecordEntry } from './entry.ts';
@@ -12,7 +12,7 @@ const later = `from ${live}.mod_record later
   where (later.user_id, later.decision_id) = (entry.user_id, entry.decision_id) and later.place > entry.place`;
 
 /** Command-line suspensions share one id, so an appeal belongs to the latest suspension before it. */
-const appealOfEntry = `select case later.kind when 'APPEAL_GRANTED' then 'GRANTED' when 'APPEAL_DECLINED' then 'DECLINED' else
+const appealStatusSql = `select case later.kind when 'APPEAL_GRANTED' then 'GRANTED' when 'APPEAL_DECLINED' then 'DECLINED' else
     (select 'OPEN' from ${live}.open_appeals where (open_appeals.user_id, open_appeals.place) = (later.user_id, later.place)) end
   ${later} and entry.kind = 'DECISION' and later.kind like 'APPEAL%' and later.place < all (select later.place ${later} and later.kind = 'DECISION')
   order by later.place desc limit 1`;
@@ -22,8 +22,8 @@ function read(db: Queryable, where: string, values: readonly unknown[], count: n
   return db.query({
     text: `select entry.place as id, at::float8, kind, users.id as "userId", users.handle, ${isDeleted('users.id')} as "userDeleted",
         (select handle from ${live}.users where id = by_id) as by, decision_id as "decisionId",
-        coalesce(entry.post_id, reports.post_id) as "postId", measures, rule, words, until::float8, people::float8, (${appealOfEntry}) as appeal,
-        coalesce(decision_id, '') = '${byCommandLine}' and not exists (
+        coalesce(entry.post_id, reports.post_id) as "postId", measures, rule, words, until::float8, people::float8, (${appealStatusSql}) as appeal,
+        coalesce(decision_id, '') = '${commandLineDecisionId}' and not exists (
           select from ${live}.absences where (absences.user_id, absences.place) = (entry.user_id, entry.place)) as "isLifted"
       from ${live}.mod_record entry left join ${live}.reports on reports.id = report_id
         join ${live}.users on users.id = coalesce(reports.user_id, entry.user_id)

@@ -1,10 +1,10 @@
 import { limits } from '../../../config/limits.ts';
 import { readModelTable } from '../../model/table.ts';
 import type { EventContext, Row } from '../../../projections/tables/table.ts';
-import { byCommandLine } from '../decisions/events.ts';
+import { commandLineDecisionId } from '../decisions/events.ts';
 
 /** Every staff action, whether it came from an API or from the command line. */
-export const record = readModelTable({
+export const moderationRecord = readModelTable({
   name: 'mod_record',
   columns: {
     place: 'bigint not null',
@@ -26,37 +26,37 @@ export const record = readModelTable({
   key: ['place'],
   indexes: { mod_record_by_user: '(user_id, place)' },
   addedBy: {
-    ModerationDecided: ({ decisionId, by, postId, measures, rule, words, until }, about) =>
-      entry('DECISION', about, { decision_id: decisionId, by_id: by, post_id: postId, measures: measures.join(' '), rule, words, until }),
-    MeasuresEnded: ({ decisionId }, about) => entry('ENDED', about, { decision_id: decisionId }),
-    NoteMade: ({ by, words }, about) => entry('NOTE', about, { by_id: by, words }),
-    AppealMade: ({ decisionId, words }, about) => entry('APPEAL', about, { decision_id: decisionId, words }),
-    AppealAnswered: ({ decisionId, by, granted, words }, about) =>
-      entry(granted ? 'APPEAL_GRANTED' : 'APPEAL_DECLINED', about, { decision_id: decisionId, by_id: by, words }),
-    RoleGiven: ({ by }, about) => entry('ROLE_GIVEN', about, { by_id: by }),
-    RoleTaken: ({ by }, about) => entry('ROLE_TAKEN', about, { by_id: by }),
-    ResetLinkGiven: ({ by }, about) => entry('RESET_LINK', about, { by_id: by }),
-    AdmissionRecorded: ({ kind, by, count, until }, about) => entry(kind, about, { by_id: by, people: count, until }),
-    AccountSuspended: (_, about) => fromCommandLine('DECISION', about, { measures: 'SUSPEND', decision_id: byCommandLine }),
-    AccountRestored: (_, about) => fromCommandLine('DECISION', about, { measures: 'RESTORE' }),
-    PostDeleted: ({ postId, byOperator }, about) =>
-      byOperator ? fromCommandLine('DECISION', about, { measures: 'DELETE', post_id: postId }) : [],
-    PasswordChanged: ({ byOperator }, about) => (byOperator ? fromCommandLine('PASSWORD_SET', about) : []),
-    AccountDeleted: ({ byOperator }, about) => (byOperator ? fromCommandLine('ACCOUNT_DELETED', about) : []),
+    ModerationDecided: ({ decisionId, by, postId, measures, rule, words, until }, context) =>
+      toRow('DECISION', context, { decision_id: decisionId, by_id: by, post_id: postId, measures: measures.join(' '), rule, words, until }),
+    MeasuresEnded: ({ decisionId }, context) => toRow('ENDED', context, { decision_id: decisionId }),
+    NoteMade: ({ by, words }, context) => toRow('NOTE', context, { by_id: by, words }),
+    AppealMade: ({ decisionId, words }, context) => toRow('APPEAL', context, { decision_id: decisionId, words }),
+    AppealAnswered: ({ decisionId, by, granted, words }, context) =>
+      toRow(granted ? 'APPEAL_GRANTED' : 'APPEAL_DECLINED', context, { decision_id: decisionId, by_id: by, words }),
+    RoleGiven: ({ by }, context) => toRow('ROLE_GIVEN', context, { by_id: by }),
+    RoleTaken: ({ by }, context) => toRow('ROLE_TAKEN', context, { by_id: by }),
+    ResetLinkGiven: ({ by }, context) => toRow('RESET_LINK', context, { by_id: by }),
+    AdmissionRecorded: ({ kind, by, count, until }, context) => toRow(kind, context, { by_id: by, people: count, until }),
+    AccountSuspended: (_, context) => fromCommandLine('DECISION', context, { measures: 'SUSPEND', decision_id: commandLineDecisionId }),
+    AccountRestored: (_, context) => fromCommandLine('DECISION', context, { measures: 'RESTORE' }),
+    PostDeleted: ({ postId, byOperator }, context) =>
+      byOperator ? fromCommandLine('DECISION', context, { measures: 'DELETE', post_id: postId }) : [],
+    PasswordChanged: ({ byOperator }, context) => (byOperator ? fromCommandLine('PASSWORD_SET', context) : []),
+    AccountDeleted: ({ byOperator }, context) => (byOperator ? fromCommandLine('ACCOUNT_DELETED', context) : []),
     // Here, `user_id` is the reporter.
-    ReportClosed: ({ reportId }, about) => fromCommandLine('REPORT_CLOSED', about, { report_id: reportId }),
+    ReportClosed: ({ reportId }, context) => fromCommandLine('REPORT_CLOSED', context, { report_id: reportId }),
   },
   // Staff actions are retained, as reports are, so users cannot erase their record by deleting their account.
   removedBy: { AccountDeleted: (_, { user }) => ['NOTE', 'APPEAL'].map((kind) => ({ user_id: user, kind })) },
   onAccountDeletion: 'by-feature',
 });
 
-function entry(kind: string, { user, time }: EventContext, fields?: Row) {
+function toRow(kind: string, { user, time }: EventContext, fields?: Row) {
   const defaults = { by_id: null, decision_id: null, post_id: null, report_id: null, measures: '', rule: '', words: '', until: null };
   return { at: time, kind, user_id: user, people: null, ...defaults, ...fields };
 }
 
 /** An event from the command line is the first of its commit. A later one is the effect of a decision, which has its own entry. */
-function fromCommandLine(kind: string, about: EventContext, fields?: Row) {
-  return about.place % limits.eventsPerCommitMax === 0 ? entry(kind, about, fields) : [];
+function fromCommandLine(kind: string, context: EventContext, fields?: Row) {
+  return context.place % limits.eventsPerCommitMax === 0 ? toRow(kind, context, fields) : [];
 }

@@ -9,9 +9,9 @@ import type { Viewer } from '../../visibility/accounts-policy.ts';
 import { canViewPost, isInBaseAudience } from '../../visibility/policy.ts';
 import type { PostAccess } from '../../visibility/policy.ts';
 
-// A block, an edit or a deletion must not protect a followers-only post from a report. Nor may a report reveal text that the reporter never had access to.
-// The read model only knows who has access now, and a history of all follows would slow every follow and replay. This question is rare and counts against
-// the rate limit for reports, so it is answered from the event streams of the two users.
+// A followers-only post must stay reportable after a block, an edit or a deletion, but a report must not reveal text that the reporter
+// never had access to. The read model stores only current access, and a history of all follows would slow every follow and replay. This
+// check is rare and counts against the rate limit for reports, so it reads the event streams of the two users instead.
 
 export interface AccessQuery {
   readonly postId: PostId;
@@ -92,10 +92,10 @@ function postAt({ repliedTo, mention }: State, { readerId, authorId }: AccessQue
   };
 }
 
-async function readChanges(log: Pick<EventLog, 'read'>, user: UserId, changeOf: (event: DomainEvent) => Change | undefined) {
+async function readChanges(log: Pick<EventLog, 'read'>, user: UserId, toChange: (event: DomainEvent) => Change | undefined) {
   const changes: { commit: number; change: Change }[] = [];
   for await (const batch of log.read(userStreamOf(user)))
-    for (const { commit, events } of batch) for (const change of events.map(changeOf)) if (change) changes.push({ commit, change });
+    for (const { commit, events } of batch) for (const change of events.map(toChange)) if (change) changes.push({ commit, change });
   return changes;
 }
 

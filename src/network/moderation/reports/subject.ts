@@ -18,7 +18,7 @@ export type ReportTarget =
   | { readonly messageId: string }
   | { readonly postId: string; readonly author: string | null };
 
-/** What a report is recorded against. */
+/** The account, post or message that a report is recorded against. */
 type Subject = Pick<MakeReport, 'userId' | 'postId' | 'versions'>;
 
 /** Fails unless the viewer has, or once had, access to the target. */
@@ -48,7 +48,7 @@ async function findPostSubject(id: string, author: string | null, context: Conte
   return post.isPrivate ? withReadableVersions(subject, context) : subject;
 }
 
-/** For a followers-only post. Undefined if the viewer never had access to it. */
+/** Limits the report of a followers-only post to the versions that the viewer could read. Returns undefined if they never had access. */
 async function withReadableVersions(subject: Required<Omit<Subject, 'versions'>>, context: Context): Promise<Subject | undefined> {
   const { services, loaders } = context;
   const reader = await loaders.users.load(viewerOf(context));

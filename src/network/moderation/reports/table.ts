@@ -1,5 +1,5 @@
 import { readModelTable } from '../../model/table.ts';
-import { outcomeOf } from '../decisions/events.ts';
+import { reportOutcome } from '../decisions/events.ts';
 
 /** Reports are retained when either user deletes their account. */
 export const reports = readModelTable({
@@ -46,7 +46,7 @@ export const reports = readModelTable({
   changedBy: {
     ReportClosed: ({ reportId }, { time, place }) => ({ id: reportId, closed_at: time, closed_place: place, outcome: 'CLOSED' }),
     ModerationDecided: ({ reportIds, measures }, { time, place }) =>
-      reportIds.map((id) => ({ id, closed_at: time, closed_place: place, outcome: outcomeOf(measures) })),
+      reportIds.map((id) => ({ id, closed_at: time, closed_place: place, outcome: reportOutcome(measures) })),
   },
   onAccountDeletion: { keepBecause: 'deleting an account must not remove reports' },
 });

@@ -5,7 +5,7 @@ import type { Activity, ActivityKind, Stage, StageSums } from '../../../meters/a
 /** The sliding window for rates and latencies. */
 const windowMs = 10_000;
 
-/** Hidden because, on a small site, the timing of a message can reveal who sent it. */
+/** These types are hidden because, on a small site, the timing of a message can reveal who sent it. */
 const privateTypes = new Set(['SendMessage', 'DeleteMessage', 'LikeMessage', 'UnlikeMessage', 'messageChanges', 'standingChanges']);
 
 export interface ActivityRate {

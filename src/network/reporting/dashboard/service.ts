@@ -25,7 +25,10 @@ export interface ClusterSummary {
   readonly eventLog: string;
 }
 
-/** It reads only the gateway's memory, because operators need it most while a dependency is down. @throws FORBIDDEN */
+/**
+ * Reads only the gateway's memory, because operators need the dashboard most while a dependency is down.
+ * @throws FORBIDDEN
+ */
 export function getDashboard(context: Context): DashboardView {
   const { dashboard, operators, clock, cluster } = context.services;
   operators.authorize(context.viewerId);

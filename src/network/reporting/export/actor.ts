@@ -6,7 +6,7 @@ import type { ExportSource } from '../../model/export/exporter.ts';
 import { toImageObject } from '../../model/export/images.ts';
 
 /** The profile in ActivityStreams. Users hand it to other networks, so it contains nothing private. */
-export async function actorOf(source: ExportSource): Promise<object> {
+export async function buildActorDocument(source: ExportSource): Promise<object> {
   const { user, publicUrl, database } = source;
   const id = `${publicUrl}/@${user.handle}`;
   return {

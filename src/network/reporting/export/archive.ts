@@ -2,17 +2,17 @@ import type { Readable } from 'node:stream';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import type { ExportedFile, Exporter, ExportSource } from '../../model/export/exporter.ts';
 import { style } from '../../model/export/pages.ts';
-import { actorOf } from './actor.ts';
+import { buildActorDocument } from './actor.ts';
 import { indexPage } from './index-page.ts';
 import { imageFiles } from './images.ts';
-import { zipOf } from './zip.ts';
+import { createZipStream } from './zip.ts';
 
 /** One user's data as a ZIP, laid out like a Mastodon archive. */
-export function archiveOf(source: Omit<ExportSource, 't' | 'images'>, exporters: readonly Exporter[]): Readable {
-  return zipOf(filesOf({ ...source, t: translatorOf(source.language), images: new Map() }, exporters));
+export function createArchive(source: Omit<ExportSource, 't' | 'images'>, exporters: readonly Exporter[]): Readable {
+  return createZipStream(generateFiles({ ...source, t: translatorOf(source.language), images: new Map() }, exporters));
 }
 
-async function* filesOf(source: ExportSource, exporters: readonly Exporter[]): AsyncGenerator<ExportedFile> {
+async function* generateFiles(source: ExportSource, exporters: readonly Exporter[]): AsyncGenerator<ExportedFile> {
   // Images come first, because the other files link only to those that were found.
   yield* imageFiles(source, exporters);
   const titles = new Map<string, string>();
@@ -24,7 +24,7 @@ async function* filesOf(source: ExportSource, exporters: readonly Exporter[]): A
     }
     Object.assign(privateData, await exporter.privateData?.(source));
   }
-  yield jsonFile('actor.json', await actorOf(source));
+  yield jsonFile('actor.json', await buildActorDocument(source));
   yield jsonFile('private.json', privateData);
   yield indexPage(source, titles);
   yield style;

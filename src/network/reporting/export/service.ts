@@ -30,13 +30,13 @@ export async function exportAccount(
 ): Promise<Archive | undefined> {
   const user = await findOwner(ports.database, userId);
   if (user === undefined) return undefined;
-  const [site, { archiveOf }, exporters] = await Promise.all([
+  const [site, { createArchive }, exporters] = await Promise.all([
     about.read(),
     import('./archive.ts'),
     Promise.all(features.flatMap((feature) => (typeof feature.export === 'function' ? [feature.export()] : []))),
   ]);
   const source = { ...ports, user, siteName: site.name, language: language ?? site.language };
-  return { fileName: `${user.handle}.zip`, open: () => archiveOf(source, exporters) };
+  return { fileName: `${user.handle}.zip`, open: () => createArchive(source, exporters) };
 }
 
 interface OwnExportInput {

@@ -4,7 +4,7 @@ import { ZipFile } from 'yazl';
 import type { ExportedFile } from '../../model/export/exporter.ts';
 
 /** Streams a ZIP with backpressure. An error destroys the stream, so that a partial archive cannot be mistaken for a complete one. */
-export function zipOf(files: AsyncIterable<ExportedFile>): Readable {
+export function createZipStream(files: AsyncIterable<ExportedFile>): Readable {
   const zip = new ZipFile();
   const output = zip.outputStream as Readable;
   let current: Readable | undefined;

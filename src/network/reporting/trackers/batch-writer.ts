@@ -1,7 +1,7 @@
 import type { Database, Queryable } from '../../../projections/postgres/database.ts';
 import { isDataError } from '../../../projections/postgres/failures.ts';
 import { Matcher } from './matcher.ts';
-import type { Batch, SourceName } from './message.ts';
+import type { Batch, SourceRef } from './message.ts';
 
 /** A node loses a source if it does not renew its lease within this time. */
 const leaseSeconds = 5;
@@ -12,8 +12,8 @@ export interface SourceState {
 }
 
 /** Acquires or renews the lease on every source that has an active tracker and is not leased by another node. */
-export async function leaseSources(database: Database, node: string): Promise<SourceName[]> {
-  const rows = await database.query<{ type: SourceName['type']; name: string }>({
+export async function leaseSources(database: Database, node: string): Promise<SourceRef[]> {
+  const rows = await database.query<{ type: SourceRef['type']; name: string }>({
     text: `update trackers.sources source set reader = $1, reader_until = now() + interval '${leaseSeconds} s'
       where (reader is null or reader = $1 or reader_until < now())
         and exists (select from trackers.trackers tracker where (tracker.type, tracker.name) = (source.type, source.name) and stopped_at is null)
@@ -30,7 +30,7 @@ export async function releaseSources(database: Database, node: string): Promise<
 
 /** Stores a source's matching messages and its cursor in one transaction, so that no message is lost or duplicated. */
 export class BatchWriter {
-  private readonly source: readonly [type: SourceName['type'], name: string];
+  private readonly source: readonly [type: SourceRef['type'], name: string];
   private readonly database: Database;
   private readonly node: string;
   private version: string | undefined;
@@ -38,7 +38,7 @@ export class BatchWriter {
   /** The cursor from which the next batch continues. */
   cursor: string | null = null;
 
-  constructor(database: Database, { type, name }: SourceName, node: string) {
+  constructor(database: Database, { type, name }: SourceRef, node: string) {
     this.database = database;
     this.source = [type, name ?? ''];
     this.node = node;

@@ -1,6 +1,6 @@
 import type { Feature } from '../../model/feature.ts';
 import { trackerErrors } from './errors.ts';
-import type { Source, SourceName } from './message.ts';
+import type { Source, SourceRef } from './message.ts';
 import type { TrackerStore } from './store.ts';
 import { trackerTables } from './tables.ts';
 
@@ -48,6 +48,6 @@ declare module '../../model/context.ts' {
   interface NetworkServices {
     readonly trackers: TrackerStore;
     /** Undefined for a source that the operator has not allowed. */
-    readonly trackerSources: (name: SourceName) => Source | undefined;
+    readonly trackerSources: (name: SourceRef) => Source | undefined;
   }
 }

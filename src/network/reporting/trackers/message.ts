@@ -5,7 +5,7 @@ export const sourceTypes = ['STARLING', 'BLUESKY_JETSTREAM', 'MASTODON_STREAMING
 export type SourceType = (typeof sourceTypes)[number];
 
 /** Identifies a source. `name` is chosen by the operator, and is null for this site's own posts. */
-export interface SourceName {
+export interface SourceRef {
   readonly type: SourceType;
   readonly name: string | null;
 }

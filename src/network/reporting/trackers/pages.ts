@@ -8,7 +8,7 @@ import { Edge } from '../../../gateway/connections.ts';
 
 // Trackers and their messages have database sequence numbers. Their cursors store that number in place of a commit number.
 
-function positionOfRow(number: string, logId: LogId): Position {
+function rowPosition(number: string, logId: LogId): Position {
   return { logId, commit: Number(number), index: 0 };
 }
 
@@ -22,11 +22,11 @@ export function numberRange({ take, count, after, before }: PageRange, more = 1)
 }
 
 export function rowEdge<Row extends TrackerRow | TrackedMessage>(kind: CursorKind, row: Row, logId: LogId): Edge<Row> {
-  return new Edge(kind, positionOfRow(row.number, logId), idOf(row), row);
+  return new Edge(kind, rowPosition(row.number, logId), idOf(row), row);
 }
 
 /** `rows` contains one extra row if there is another page. */
-export function connectionOfRows<Row extends TrackerRow | TrackedMessage>(
+export function toRowConnection<Row extends TrackerRow | TrackedMessage>(
   rows: readonly Row[],
   range: PageRange,
   kind: CursorKind,

@@ -16,9 +16,9 @@ import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { parseClientCommandId } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { checkStorable } from '../../model/storable.ts';
-import { connectionOfRows, numberRange, rowEdge } from './pages.ts';
+import { toRowConnection, numberRange, rowEdge } from './pages.ts';
 import { readVisible, visibleTo } from './visible.ts';
-import { followTracker } from './stream.ts';
+import { streamTrackedMessages } from './stream.ts';
 import { fail } from '../../model/result.ts';
 import type { IdempotentInput, Result } from '../../model/result.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
@@ -38,13 +38,14 @@ export async function launchTracker(context: Context, input: LaunchInput): Promi
   for (const keyword of input.track) checkStorable(keyword, 'track');
   const track = parseKeywords(input.track);
   if (track === undefined) return fail('track-invalid', 'track');
-  const name = { type: input.source, name: input.endpoint ?? null };
-  const source = services.trackerSources(name);
+  const sourceRef = { type: input.source, name: input.endpoint ?? null };
+  const source = services.trackerSources(sourceRef);
   if (source === undefined) return fail('source-not-allowed', 'endpoint');
   const commandId = readCommandId(input.commandId, context);
-  const tracker = await services.trackers.launch(owner, { commandId, track, source: name, now: () => source.now() });
+  const tracker = await services.trackers.launch(owner, { commandId, track, source: sourceRef, now: () => source.now() });
   if (tracker === null) return fail('too-many-trackers');
-  const differsFromInput = tracker.source !== name.type || tracker.endpoint !== name.name || tracker.track.join('\n') !== track.join('\n');
+  const differsFromInput =
+    tracker.source !== sourceRef.type || tracker.endpoint !== sourceRef.name || tracker.track.join('\n') !== track.join('\n');
   if (differsFromInput) return fail('command-id-reused', 'commandId');
   return { ok: true, tracker, commandId, position: await positionNow(context) };
 }
@@ -62,7 +63,7 @@ export async function listTrackers(context: Context, args: PageArguments & AtLea
   const range = pageRange(args, 'trackers', services.logId);
   await waitForAtLeast(context, ['network'], args.atLeast);
   const rows = await services.trackers.list(viewerOf(context), numberRange(range));
-  return connectionOfRows(rows, range, 'trackers', await positionNow(context));
+  return toRowConnection(rows, range, 'trackers', await positionNow(context));
 }
 
 /** Users can only see their own trackers. */
@@ -82,10 +83,10 @@ export async function findTracked(context: Context, id: string): Promise<Tracker
 }
 
 export async function listTrackedMessages(context: Context, { id }: TrackerRow, args: PageArguments): Promise<Connection<TrackedMessage>> {
-  const kind = kindOf(id);
+  const kind = trackerCursorKind(id);
   const range = pageRange(args, kind, context.services.logId);
   const rows = await readVisible(context, id, numberRange(range));
-  return connectionOfRows(rows, range, kind, await positionNow(context));
+  return toRowConnection(rows, range, kind, await positionNow(context));
 }
 
 export async function watchTracker(
@@ -96,23 +97,23 @@ export async function watchTracker(
   if (typeof args.after === 'string' && args.since) throw badUserInput('Use either "after" (a cursor) or "since" (a position), not both.');
   const tracker = await getTracker(context, args.trackerId);
   if (tracker === null) throw badUserInput('Tracker not found.');
-  const kind = kindOf(tracker.id);
+  const kind = trackerCursorKind(tracker.id);
   const after = typeof args.after === 'string' ? String(parseCursor(kind, args.after, logId).commit) : undefined;
   const newest = await store.messages(tracker.id, { take: 'first', count: 1 });
   // A log position says nothing about messages from other networks, so resuming from one delivers them all.
   const from = after ?? (args.since ? '0' : (newest[0]?.number ?? '0'));
-  return followTracker({
+  return streamTrackedMessages({
     store,
     tracker: tracker.id,
     after: from,
     clock,
     // Loaders cache what they read, so a long subscription needs new ones each time.
     visible: (messages) => visibleTo({ loaders: new Loaders(context.services, context.viewerId) }, messages),
-    edgeOf: (message) => rowEdge(kind, message, logId),
+    toEdge: (message) => rowEdge(kind, message, logId),
   });
 }
 
-const kindOf = (tracker: string): CursorKind => `tracked/${tracker}`;
+const trackerCursorKind = (tracker: string): CursorKind => `tracked/${tracker}`;
 
 function isUuid(text: string): boolean {
   return /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i.test(text);

@@ -2,7 +2,7 @@ import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Database, Queryable } from '../../../projections/postgres/database.ts';
-import type { SourceName, SourceType } from './message.ts';
+import type { SourceRef, SourceType } from './message.ts';
 
 export interface TrackerRow {
   readonly id: string;
@@ -46,7 +46,7 @@ export interface TrackerStore {
    */
   launch(
     owner: UserId,
-    input: { commandId: string; track: readonly string[]; source: SourceName; now: () => Promise<string> },
+    input: { commandId: string; track: readonly string[]; source: SourceRef; now: () => Promise<string> },
   ): Promise<TrackerRow | null>;
   stop(owner: UserId, id: string): Promise<TrackerRow | null>;
   find(owner: UserId, id: string): Promise<TrackerRow | null>;

@@ -34,14 +34,14 @@ export class TrackedMessageItem implements LiveItem {
 }
 
 /** Streams a tracker's new messages. `after` is the number of the last row that the subscriber has received. */
-export function followTracker(options: {
+export function streamTrackedMessages(options: {
   readonly store: TrackerStore;
   readonly tracker: string;
   readonly after: string;
   readonly clock: Clock;
   /** Filters out messages that the viewer cannot see. */
   readonly visible: (messages: readonly TrackedMessage[]) => Promise<readonly TrackedMessage[]>;
-  readonly edgeOf: (message: TrackedMessage) => Edge<TrackedMessage>;
+  readonly toEdge: (message: TrackedMessage) => Edge<TrackedMessage>;
 }): LiveStream<TrackedMessageItem> {
   const { store, tracker, clock } = options;
   const ending = new AbortController();
@@ -58,7 +58,7 @@ export function followTracker(options: {
       const messages = await store.messages(tracker, { take: 'last', count: batchSize, before: last });
       // The store returns the newest first, but events are delivered in chronological order.
       const shown = await options.visible(messages);
-      for (const message of shown.toReversed()) stream.push(new TrackedMessageItem(message, options.edgeOf(message), clock));
+      for (const message of shown.toReversed()) stream.push(new TrackedMessageItem(message, options.toEdge(message), clock));
       last = messages[0]?.number ?? last;
       if (messages.length < batchSize) await clock.sleep(pollMs, ending.signal);
     }

@@ -5,7 +5,7 @@ import { DatabaseUnavailable } from '../../../projections/postgres/database.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 import { deleteOrphanedTrackers } from './deleted-owners.ts';
 import { BatchWriter, releaseSources, leaseSources } from './batch-writer.ts';
-import type { Batch, Source, SourceName } from './message.ts';
+import type { Batch, Source, SourceRef } from './message.ts';
 
 /** How often the worker acquires unleased sources and renews its leases. */
 const pollMs = 1_000;
@@ -25,38 +25,41 @@ export function startTrackerWorker(ports: {
   readonly clock: Clock;
   readonly logger: Logger;
   /** Returns undefined for a source that is not configured on this node. */
-  readonly sourceOf: (name: SourceName) => Source | undefined;
+  readonly findSource: (ref: SourceRef) => Source | undefined;
   /** The retention period for messages from external sources. */
-  readonly keepDays: number;
+  readonly retentionDays: number;
 }): TrackerWorker {
   const { node, database, clock, logger } = ports;
   const limitLog = createLogLimiter(clock);
   const stopping = new AbortController();
   const running = new Map<string, Promise<void>>();
 
-  async function follow(name: SourceName, source: Source): Promise<void> {
-    for (let pause = retryMs; !stopping.signal.aborted; pause = Math.min(2 * pause, retryMsMax)) {
+  async function consumeSource(ref: SourceRef, source: Source): Promise<void> {
+    for (let backoffMs = retryMs; !stopping.signal.aborted; backoffMs = Math.min(2 * backoffMs, retryMsMax)) {
       const reading = new AbortController();
       const signal = AbortSignal.any([stopping.signal, reading.signal]);
       try {
-        const writer = new BatchWriter(database, name, node);
+        const writer = new BatchWriter(database, ref, node);
         await writer.open();
         for await (const batch of source.read(writer.cursor, signal)) {
           if (!(await storeWithRetry(writer, batch))) return;
-          pause = retryMs;
+          backoffMs = retryMs;
         }
       } catch (error) {
         // The source is leased again once the database is available.
         if (stopping.signal.aborted || error instanceof DatabaseUnavailable) return;
-        logger.warn({ source: name.name ?? name.type, error: String(error), pause }, 'tracker source failed; reconnecting');
+        logger.warn({ source: ref.name ?? ref.type, error: String(error), pause: backoffMs }, 'tracker source failed; reconnecting');
       } finally {
         reading.abort();
       }
-      await clock.sleep(pause, stopping.signal);
+      await clock.sleep(backoffMs, stopping.signal);
     }
   }
 
-  /** Holds the batch until the database is available, because some sources cannot resend it. */
+  /**
+   * Holds the batch until the database is available, because some sources cannot resend it. Returns false if this node should stop reading
+   * the source, because it has lost the lease or no active tracker remains.
+   */
   async function storeWithRetry(writer: BatchWriter, batch: Batch): Promise<boolean> {
     for (;;) {
       try {
@@ -70,29 +73,29 @@ export function startTrackerWorker(ports: {
   }
 
   async function startLeasedSources(): Promise<void> {
-    for (const name of await leaseSources(database, node)) {
-      const key = `${name.type} ${name.name}`;
-      const source = ports.sourceOf(name);
+    for (const ref of await leaseSources(database, node)) {
+      const key = `${ref.type} ${ref.name}`;
+      const source = ports.findSource(ref);
       if (running.has(key) || source === undefined) continue;
       running.set(
         key,
-        follow(name, source).finally(() => running.delete(key)),
+        consumeSource(ref, source).finally(() => running.delete(key)),
       );
     }
   }
 
   async function work(): Promise<void> {
     const tasks = [
-      { everyMs: deleteExpiredIntervalMs, at: 0, work: () => deleteExpiredMessages(database, ports.keepDays) },
-      { everyMs: deleteOrphansIntervalMs, at: 0, work: () => deleteOrphanedTrackers(database) },
+      { intervalMs: deleteExpiredIntervalMs, nextRunAt: 0, work: () => deleteExpiredMessages(database, ports.retentionDays) },
+      { intervalMs: deleteOrphansIntervalMs, nextRunAt: 0, work: () => deleteOrphanedTrackers(database) },
     ];
     while (!stopping.signal.aborted) {
       try {
         await startLeasedSources();
         for (const task of tasks) {
-          if (clock.monotonicMs() < task.at) continue;
+          if (clock.monotonicMs() < task.nextRunAt) continue;
           await task.work();
-          task.at = clock.monotonicMs() + task.everyMs;
+          task.nextRunAt = clock.monotonicMs() + task.intervalMs;
         }
       } catch (error) {
         if (error instanceof DatabaseUnavailable) logger.debug({ error: String(error) }, 'tracker worker is waiting for the database');

@@ -1,7 +1,7 @@
 import { isRecord } from '../../../platform/json.ts';
 import { parseQuestion } from '../../../network/content/polls/question.ts';
 import type { PostDetails } from '../../../network/content/posts/details.ts';
-import { textOfHtml } from '../../../network/reporting/trackers/sources/html-text.ts';
+import { htmlToText } from '../../../network/reporting/trackers/sources/html-text.ts';
 import { parseUrl } from '../../../text/parse-url.ts';
 import type { Folder } from '../folders/folder.ts';
 import { readAccount } from '../personal/account-files.ts';
@@ -51,7 +51,7 @@ function parseActivity(activity: JsonRecord, folder: Folder, followersUrl: strin
   const editedAt = timeOf(note['updated']) ?? 0;
   const post: ArchivedPost = {
     ...base,
-    text: textOfHtml(stringOf(note['content'] ?? translations[0]?.[1]) ?? '', { qualifyMentions: true }),
+    text: htmlToText(stringOf(note['content'] ?? translations[0]?.[1]) ?? '', { qualifyMentions: true }),
     details: { ...detailsOf(audience, note['summary'], note['sensitive'], language), ...replyRuleOf(note) },
     ...mediaOf(note, folder.names),
     ...(editedAt > time && { editedAt }),

@@ -1,6 +1,6 @@
 import { isRecord } from '../../../platform/json.ts';
 import type { Poll } from '../../../network/model/poll.ts';
-import { textOfHtml } from '../../../network/reporting/trackers/sources/html-text.ts';
+import { htmlToText } from '../../../network/reporting/trackers/sources/html-text.ts';
 import { parseUrl } from '../../../text/parse-url.ts';
 import type { Folder } from '../folders/folder.ts';
 import { emptyAccount } from '../personal/archived-account.ts';
@@ -57,7 +57,7 @@ function parseStatus(status: JsonRecord): ArchivedPost {
   const post: ArchivedPost = {
     ...base,
     time,
-    text: html === undefined ? (plain ?? '').trim() : textOfHtml(html, { qualifyMentions: true }),
+    text: html === undefined ? (plain ?? '').trim() : htmlToText(html, { qualifyMentions: true }),
     details: detailsOf(audience, status['spoiler_text'], status['sensitive'], status['language']),
     otherMedia: listIn(status, 'media_attachments').length,
     ...(editedAt && { editedAt }),

@@ -2,7 +2,7 @@ import type { Handle } from '../../../platform/handle.ts';
 import { escapeFormulas } from '../../../network/model/export/csv.ts';
 import { parseFilter } from '../../../network/graph/filters/parse-filter.ts';
 import { parseReplyPolicy } from '../../../network/feeds/lists/events.ts';
-import { textOfHtml } from '../../../network/reporting/trackers/sources/html-text.ts';
+import { htmlToText } from '../../../network/reporting/trackers/sources/html-text.ts';
 import { parseHashtag } from '../../../text/entities.ts';
 import { listIn, recordIn, stringOf, timeOf } from '../archive/archived-post.ts';
 import { type Reading, readObject } from '../archive/reading.ts';
@@ -83,7 +83,7 @@ export async function readAccount(
 function profileOf(actor: JsonRecord): Profile {
   return {
     name: stringOf(actor['name']) ?? '',
-    bio: textOfHtml(stringOf(actor['summary']) ?? '', { qualifyMentions: true }),
+    bio: htmlToText(stringOf(actor['summary']) ?? '', { qualifyMentions: true }),
     avatar: stringOf(recordIn(actor, 'icon')['url']),
     header: stringOf(recordIn(actor, 'image')['url']),
   };

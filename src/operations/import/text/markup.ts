@@ -1,4 +1,4 @@
-import { textOfHtml } from '../../../network/reporting/trackers/sources/html-text.ts';
+import { htmlToText } from '../../../network/reporting/trackers/sources/html-text.ts';
 
 // Twitter escapes "&" as "&amp;", and tables derived from its data do too. Mastodon provides posts as HTML paragraphs.
 
@@ -26,5 +26,5 @@ export function unescaped(text: string): string {
 
 /** Converts a post made of HTML paragraphs to plain text. Other posts are returned unchanged. */
 export function withoutParagraphs(text: string): string {
-  return paragraphs.test(text) ? textOfHtml(text, { qualifyMentions: true }) : text;
+  return paragraphs.test(text) ? htmlToText(text, { qualifyMentions: true }) : text;
 }

@@ -35,7 +35,7 @@ function createGate() {
  * User 0 follows user 1, and has received their first post. With `isPatient`, pages wait for the index until the test fires their
  * `timeOuts`.
  */
-async function start({ bytesMax = 2 ** 26, counts = false, isLoading = false, isPatient = false } = {}) {
+async function start({ indexBytesMax = 2 ** 26, counts = false, isLoading = false, isPatient = false } = {}) {
   const writer = createWriter();
   const { database, readModel, caughtUp, reach } = await postgres.project(writer.log);
   for (const user of [0, 1, 2]) await writer.register(user);
@@ -73,7 +73,7 @@ async function start({ bytesMax = 2 ** 26, counts = false, isLoading = false, is
       homeTimeline: (...args) => ((seen.sqlPages += 1), readModel.homeTimeline(...args)),
     },
     caughtUp,
-    bytesMax,
+    indexBytesMax,
     clock: { ...systemClock, after: later, now: () => seen.now },
     logger: silentLogger,
     metrics: createMetrics(),
@@ -90,7 +90,7 @@ async function start({ bytesMax = 2 ** 26, counts = false, isLoading = false, is
       return seen.sqlPages === before ? rows : undefined;
     }, 'a page is served from memory');
   if (isLoading) await eventually(() => gates.load.waiting > 0, 'the tables are read');
-  else if (bytesMax > 0) await pageFromMemory();
+  else if (indexBytesMax > 0) await pageFromMemory();
   const delivered: PostRow[] = [];
   liveFeed
     .homeTimeline(writer.userId(0), since, counts)
@@ -147,7 +147,7 @@ test('a subscriber who selects counts receives the same row that PostgreSQL has'
 });
 
 test('with the index disabled, subscriptions and pages are served from PostgreSQL', async () => {
-  const { writer, settled, delivered, page, seen } = await start({ bytesMax: 0 });
+  const { writer, settled, delivered, page, seen } = await start({ indexBytesMax: 0 });
   await writer.post(1, 2);
   await settled();
   expect([delivered, await page()].map(textsOf)).toEqual([['post 2'], ['post 2', 'post 1']]);

@@ -31,7 +31,7 @@ import type { TimelinePages } from '../../../../src/network/feeds/timelines/page
 const postgres = usePostgres();
 
 /** Starts timeline pages, and counts how often they fall back to SQL. */
-function startPages({ log }: Writer, { database, readModel, caughtUp }: Projected, bytesMax = 2 ** 26, logger = silentLogger) {
+function startPages({ log }: Writer, { database, readModel, caughtUp }: Projected, indexBytesMax = 2 ** 26, logger = silentLogger) {
   let fromSql = 0;
   const counted =
     <Args extends unknown[], Value>(read: (...args: Args) => Value) =>
@@ -49,7 +49,7 @@ function startPages({ log }: Writer, { database, readModel, caughtUp }: Projecte
       homeChangesCatchUp: counted(readModel.homeChangesCatchUp),
     },
     caughtUp,
-    bytesMax,
+    indexBytesMax,
     clock: systemClock,
     logger,
   });

@@ -1,8 +1,8 @@
 import { describe, test } from 'vitest';
 import { parseMessageId } from '../../../../src/network/messaging/direct-messages/events.ts';
 import type { Decide } from '../../../../src/network/moderation/decisions/commands.ts';
-import { byCommandLine, parseDecisionId } from '../../../../src/network/moderation/decisions/events.ts';
-import type { Decided, Measure, ModerationDecided } from '../../../../src/network/moderation/decisions/events.ts';
+import { commandLineDecisionId, parseDecisionId } from '../../../../src/network/moderation/decisions/events.ts';
+import type { DecisionFields, Measure, ModerationDecided } from '../../../../src/network/moderation/decisions/events.ts';
 import { annRegistered, bob, given, post1 } from '../../../support/given.ts';
 
 const decisionId = parseDecisionId('01890000-0000-7000-8000-0000000000d1')!;
@@ -10,7 +10,7 @@ const laterId = parseDecisionId('01890000-0000-7000-8000-0000000000d2')!;
 const decision = { decisionId, by: bob, postId: null, rule: '', words: 'Spam', until: null, reportIds: [] };
 
 const decide = (measures: Measure[], more?: Partial<Decide>): Decide => ({ type: 'Decide', ...decision, measures, seen: null, ...more });
-const decided = (measures: Measure[], more?: Partial<Decided>): ModerationDecided => ({
+const decided = (measures: Measure[], more?: Partial<DecisionFields>): ModerationDecided => ({
   type: 'ModerationDecided',
   ...decision,
   measures,
@@ -138,10 +138,10 @@ describe('Appeal', () => {
   });
 
   test('is possible against a suspension from the command line while it lasts', () => {
-    const command = { ...appeal, decisionId: byCommandLine };
+    const command = { ...appeal, decisionId: commandLineDecisionId };
     given(annRegistered, suspended)
       .when(command)
-      .isAcceptedWith({ ...appealed, decisionId: byCommandLine });
+      .isAcceptedWith({ ...appealed, decisionId: commandLineDecisionId });
     given(annRegistered, suspended, restored).when(command).isRejectedWith('cannot-appeal');
   });
 });

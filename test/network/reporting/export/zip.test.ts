@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
-import { zipOf } from '../../../../src/network/reporting/export/zip.ts';
+import { createZipStream } from '../../../../src/network/reporting/export/zip.ts';
 import { eventually } from '../../../support/wait-for.ts';
 
 async function* oneFile(content: AsyncIterable<string | Buffer>) {
@@ -14,7 +14,7 @@ async function* failing() {
 }
 
 test('a file whose stream fails makes the whole ZIP fail', async () => {
-  await expect(buffer(zipOf(oneFile(failing())))).rejects.toThrow('the store is unavailable');
+  await expect(buffer(createZipStream(oneFile(failing())))).rejects.toThrow('the store is unavailable');
 });
 
 test('a ZIP is generated on demand, and generation stops when the reader closes it', async () => {
@@ -26,7 +26,7 @@ test('a ZIP is generated on demand, and generation stops when the reader closes 
       hasEnded = true;
     }
   }
-  for await (const chunk of zipOf(oneFile(endless()))) if ((read += (chunk as Buffer).length) > 1e6) break;
+  for await (const chunk of createZipStream(oneFile(endless()))) if ((read += (chunk as Buffer).length) > 1e6) break;
   await eventually(() => hasEnded, 'the file’s stream is closed');
   expect(generated).toBeLessThan(5e6);
 });

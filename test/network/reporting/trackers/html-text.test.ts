@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { textOfHtml } from '../../../../src/network/reporting/trackers/sources/html-text.ts';
+import { htmlToText } from '../../../../src/network/reporting/trackers/sources/html-text.ts';
 
 test.each([
   ['<h1>Plan</h1>\n<ol start="3">\n<li>a<ul><li>b</li></ul></li>\n<li><p>c</p></li></ol>', 'Plan\n\n3. a\n  - b\n4. c'],
@@ -9,5 +9,5 @@ test.each([
   ['<a href="https://example.org/tags/tea">#<span>tea</span></a> <a href="javascript:x">y</a>', '#tea y'],
   ['<a href="https://example.org/?a=1&amp;b" title="a>b">plan</a>', 'plan (https://example.org/?a=1&b)'],
 ])('%s becomes plain text', (html, text) => {
-  expect(textOfHtml(html)).toBe(text);
+  expect(htmlToText(html)).toBe(text);
 });

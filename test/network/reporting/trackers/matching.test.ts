@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { openTrackFile } from '../../../../src/cli/output/track-file.ts';
 import { Matcher, parseKeywords } from '../../../../src/network/reporting/trackers/matcher.ts';
-import { textOfHtml } from '../../../../src/network/reporting/trackers/sources/html-text.ts';
+import { htmlToText } from '../../../../src/network/reporting/trackers/sources/html-text.ts';
 import { parseExternalSources } from '../../../../src/config/addresses/sources.ts';
 import { canForwardToken } from '../../../../src/network/reporting/trackers/sources/web-socket.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
@@ -57,7 +57,7 @@ test('parses named sources, and infers each type from its URL or path', () => {
 
 test('converts Mastodon HTML to plain text', () => {
   const html = '<p>One &amp; <a href="https://x.example">two</a><br />three</p><p>&lt;script&gt; &#39;</p>';
-  expect(textOfHtml(html)).toBe("One & two (https://x.example)\nthree\n\n<script> '");
+  expect(htmlToText(html)).toBe("One & two (https://x.example)\nthree\n\n<script> '");
 });
 
 test.each([

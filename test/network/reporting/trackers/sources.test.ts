@@ -6,7 +6,7 @@ import type { UserId } from '../../../../src/events/ids.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import type { Database } from '../../../../src/projections/postgres/database.ts';
 import { StreamRefused } from '../../../../src/network/reporting/trackers/message.ts';
-import type { Source, SourceName } from '../../../../src/network/reporting/trackers/message.ts';
+import type { Source, SourceRef } from '../../../../src/network/reporting/trackers/message.ts';
 import { jetstream } from '../../../../src/network/reporting/trackers/sources/jetstream.ts';
 import { mastodon } from '../../../../src/network/reporting/trackers/sources/mastodon.ts';
 import { ndjsonFile } from '../../../../src/network/reporting/trackers/sources/ndjson-file.ts';
@@ -38,13 +38,13 @@ beforeEach(async () => {
 });
 afterAll(() => postgres?.stop());
 
-const ports = { clock: systemClock, logger: silentLogger, keepDays: 30 };
+const ports = { clock: systemClock, logger: silentLogger, retentionDays: 30 };
 
 function startWorker(source: Source, node = 'one'): TrackerWorker {
-  return startTrackerWorker({ ...ports, node, database, sourceOf: () => source });
+  return startTrackerWorker({ ...ports, node, database, findSource: () => source });
 }
 
-const launch = async (source: Source, name: SourceName, ...track: string[]) =>
+const launch = async (source: Source, name: SourceRef, ...track: string[]) =>
   (await store.launch(owner, { commandId: track.join(), track, source: name, now: () => source.now() }))!;
 
 test('processes every message exactly once across two disconnects', async () => {
@@ -131,7 +131,7 @@ test('loses nothing when PostgreSQL is killed, and applies edits and deletions f
     await launch(sources['social']!, { type: 'MASTODON_STREAMING', name: 'social' }, 'moth', 'bat'),
   ];
   const textsOf = async ({ id }: { id: string }) => (await store.messages(id, { take: 'last', count: 100 })).map(({ text }) => text);
-  const worker = startTrackerWorker({ ...ports, node: 'one', database, sourceOf: ({ name }) => sources[name!] });
+  const worker = startTrackerWorker({ ...ports, node: 'one', database, findSource: ({ name }) => sources[name!] });
   await eventually(() => sky.connections() === 1 && social.listeners() === 1, 'the worker has connected');
   const send = (number: number) => {
     sky.post(`moth ${number}`);

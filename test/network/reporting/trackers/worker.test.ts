@@ -11,7 +11,7 @@ function startFailingWorker(error: Error) {
   const database: Database = { query: fail, transaction: fail, listen: fail, close: fail, isBusy: () => false };
   const clock = createManualClock();
   const logger = { ...silentLogger, debug: vi.fn<() => void>(), warn: vi.fn<() => void>() };
-  const worker = startTrackerWorker({ node: 'one', database, clock, logger, keepDays: 30, sourceOf: () => undefined });
+  const worker = startTrackerWorker({ node: 'one', database, clock, logger, retentionDays: 30, findSource: () => undefined });
   onTestFinished(() => worker.stop());
   return { clock, logger };
 }

@@ -48,7 +48,7 @@ export class IndexUpdater {
 
   /** Returns when the subscriber closes. */
   async keepLoaded(): Promise<void> {
-    while (this.#ports.bytesMax > 0 && !this.#reader.isClosed) {
+    while (this.#ports.indexBytesMax > 0 && !this.#reader.isClosed) {
       if (this.index !== undefined) await new Promise<void>((resolve) => (this.#onDiscarded = resolve));
       else await this.#reader.retry('load the timeline index', () => this.#load().finally(() => (this.#buffered = undefined)));
     }
@@ -114,14 +114,16 @@ export class IndexUpdater {
   }
 
   async #load(): Promise<void> {
-    const { log, database, bytesMax, postsBytesMax } = this.#ports;
+    const { log, database, indexBytesMax, postsBytesMax } = this.#ports;
     const reader = this.#reader;
     const from = this.#logPosition();
     const buffered: EnrichedEvent[] = (this.#buffered = []);
     await reader.waitForReadModel(from);
     if (reader.isClosed) return;
     const snapshot = { isolation: 'repeatable read', readOnly: true, noTimeout: true } as const;
-    const index = await database.transaction(snapshot, (db) => loadTimelineIndex(reader.whileOpen(db), log, bytesMax, { postsBytesMax }));
+    const index = await database.transaction(snapshot, (db) =>
+      loadTimelineIndex(reader.whileOpen(db), log, indexBytesMax, { postsBytesMax }),
+    );
     if (from.commit > 0) checkNotBehind(index.position, [{ position: from }]);
     while (buffered.length > 0 && !reader.isClosed) {
       await nextTurn();
@@ -155,7 +157,7 @@ export class IndexUpdater {
       index.addPublic(entry);
       if (index.relations.stateOf(row.author.id) === 'active') enriched.entry = entry;
     }
-    index.shrinkTo(index.memoryLimit(this.#ports.bytesMax, this.#ports.postsBytesMax));
+    index.shrinkTo(index.memoryLimit(this.#ports.indexBytesMax, this.#ports.postsBytesMax));
     index.position = end;
   }
 
@@ -171,9 +173,9 @@ export class IndexUpdater {
   }
 
   #logLoaded({ relations, entries, bytes: used }: TimelineIndex): void {
-    const { bytesMax, logger } = this.#ports;
-    const [neededMb, usedMb, givenMb] = [relations.bytes, used, bytesMax].map((bytes) => Math.ceil(bytes / 1024 ** 2));
-    if (relations.bytes < bytesMax)
+    const { indexBytesMax, logger } = this.#ports;
+    const [neededMb, usedMb, givenMb] = [relations.bytes, used, indexBytesMax].map((bytes) => Math.ceil(bytes / 1024 ** 2));
+    if (relations.bytes < indexBytesMax)
       logger.info({ ...relations.size, entries: entries.count, usedMb, givenMb }, 'timelines are read from memory');
     else
       logger.warn(

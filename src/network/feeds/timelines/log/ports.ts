@@ -18,7 +18,7 @@ export interface TimelinePorts {
   readonly sessions?: Pick<Sessions, 'revalidate'>;
   readonly mutedWords?: MutedWords;
   /** The memory limit for the index. 0 disables it. */
-  readonly bytesMax: number;
+  readonly indexBytesMax: number;
   /** How much of that limit entries may use. */
   readonly postsBytesMax?: number;
   readonly clock: Clock;

@@ -118,7 +118,7 @@ export class LogSubscriber {
 
     // 1. Wait for the read model, so that a client can query anything it receives from a subscription or a timeline.
     this.indexUpdater.isWaiting = true;
-    const isIndexEnabled = this.#ports.bytesMax > 0;
+    const isIndexEnabled = this.#ports.indexBytesMax > 0;
     if (loggedEvents.length > 0 || isIndexEnabled) await this.reader.waitForReadModel(end);
     this.indexUpdater.isWaiting = false;
     const events = loggedEvents.some(({ event }) => followerChangeEvents.includes(event.type))

@@ -13,7 +13,7 @@ import { findAccountByHandle } from '../../decisions/accounts.ts';
 import type { Decide } from '../../decisions/commands.ts';
 import { parseDecisionId } from '../../decisions/events.ts';
 import type { DecisionId } from '../../decisions/events.ts';
-import { parseMeasures, parseWords, requireWords } from '../../decisions/input.ts';
+import { parseMeasures, parseModerationText, requireModerationText } from '../../decisions/input.ts';
 import type { MeasuresInput } from '../../decisions/input.ts';
 import { notifyReporters, notifyUser } from '../../decisions/notify.ts';
 import { findEvidence } from '../../evidence/posts.ts';
@@ -43,7 +43,7 @@ export interface NoteInput extends IdempotentInput {
   readonly words: string;
 }
 
-/** If it failed with `already-decided`, `earlier` is the decision that came first. */
+/** If the error is `already-decided`, `earlier` is the decision that came first. */
 export type DecisionResult = Result & { readonly earlier?: RecordEntry | null };
 
 /** Closes all open reports about a post or an account, applies the moderation actions, and notifies the user and the reporters. */
@@ -78,7 +78,7 @@ export async function decideCase(context: Context, input: DecideInput): Promise<
     });
     await notifyReporters(services, reporterIds, action.measures);
   }
-  return decisionResultOf(context, reply, () => findLastDecision(services.database, account.id));
+  return toDecisionResult(context, reply, () => findLastDecision(services.database, account.id));
 }
 
 export async function decideAppeal(context: Context, input: DecideAppealInput): Promise<DecisionResult> {
@@ -86,7 +86,7 @@ export async function decideAppeal(context: Context, input: DecideAppealInput): 
   const { granted } = input;
   const by = await requireCurrentModerator(context);
   const decisionId = requireDecisionId(input.decisionId);
-  const words = parseWords(input.words);
+  const words = parseModerationText(input.words);
   const account = await findAccountByHandle(services, input.handle);
   if (account === undefined) return fail('user-not-found', 'handle');
   const failure = await checkRank(context, by, account.id);
@@ -97,13 +97,13 @@ export async function decideAppeal(context: Context, input: DecideAppealInput): 
   const reply = await sendCommand(context, { type: 'AnswerAppeal', decisionId, by, granted, words }, input.commandId, account.id);
   if (reply.accepted && !reply.repeated)
     await notifyUser(services, account.id, { kind: granted ? 'APPEAL_GRANTED' : 'APPEAL_DECLINED', words });
-  return decisionResultOf(context, reply, () => findAppealOutcome(services.database, account.id, decisionId));
+  return toDecisionResult(context, reply, () => findAppealOutcome(services.database, account.id, decisionId));
 }
 
 /** Adds a note that only the staff can read. */
 export async function addStaffNote(context: Context, input: NoteInput): Promise<Result> {
   const by = await requireCurrentModerator(context);
-  const words = requireWords(input.words);
+  const words = requireModerationText(input.words);
   const account = await findAccountByHandle(context.services, input.handle);
   if (account === undefined) return fail('user-not-found', 'handle');
   if (account.id === by) return fail('not-your-own', 'handle');
@@ -127,7 +127,8 @@ async function checkDecision(
   const changesSuspension = measures.includes('SUSPEND') || measures.includes('RESTORE');
   if (changesSuspension && !(await hasSuspensionAuthority(services, by, userId))) return fail('suspended-by-operator', 'measures');
   if (!(await isHiddenFromModerator(context, { userId, postId }))) return undefined;
-  // Closing the reports ends the access. A retry or a second moderator must still reach the actor, which records nothing for an outdated `seen`.
+  // Closing the reports ends the moderators' access to the post. A retry or a second moderator must still reach the actor, which records
+  // nothing for an outdated `seen`.
   const last = (await findLastDecision(services.database, userId))?.decisionId ?? null;
   return seen === last ? fail('post-not-found', 'postId') : undefined;
 }
@@ -143,7 +144,7 @@ async function unlessLastOperator<Reply>({ services }: Context, userId: UserId, 
   });
 }
 
-async function decisionResultOf(
+async function toDecisionResult(
   { services }: Context,
   reply: CommandResult,
   findEarlier: () => Promise<RecordEntry | undefined>,

@@ -22,7 +22,7 @@ export interface RecordInput extends ListInput {
 }
 
 /** Counts what the viewer can act on: cases, appeals and requests to join. */
-export async function countWaiting(context: Context): Promise<number> {
+export async function countPendingItems(context: Context): Promise<number> {
   const { services } = context;
   const viewerId = await requireReviewer(context);
   const cases = await countCases(services.database, viewerId);
@@ -32,19 +32,19 @@ export async function countWaiting(context: Context): Promise<number> {
 
 export async function listCases(context: Context, input: ListInput): Promise<Case[]> {
   const viewerId = await requireReviewer(context);
-  return readQueue(context.services.database, viewerId, pageSizeOf(context, input));
+  return readQueue(context.services.database, viewerId, parsePageSize(context, input));
 }
 
 export async function listAppeals(context: Context, input: ListInput): Promise<RecordEntry[]> {
   const viewerId = await requireReviewer(context);
-  return readOpenAppeals(context.services.database, viewerId, pageSizeOf(context, input));
+  return readOpenAppeals(context.services.database, viewerId, parsePageSize(context, input));
 }
 
 export async function listRecord(context: Context, input: RecordInput): Promise<RecordEntry[]> {
   const viewerId = await requireReviewer(context);
   const { after = null } = input;
   if (after !== null && !/^\d{1,18}$/.test(after)) throw apiError('CURSOR_INVALID');
-  return readRecord(context.services.database, viewerId, after, pageSizeOf(context, input));
+  return readRecord(context.services.database, viewerId, after, parsePageSize(context, input));
 }
 
 export async function listStaff(context: Context): Promise<ModeratedAccount[]> {
@@ -54,6 +54,6 @@ export async function listStaff(context: Context): Promise<ModeratedAccount[]> {
   return accounts.filter((account) => account !== undefined);
 }
 
-function pageSizeOf({ services }: Context, { first }: ListInput): number {
+function parsePageSize({ services }: Context, { first }: ListInput): number {
   return pageRange({ first }, 'moderation', services.logId).count;
 }

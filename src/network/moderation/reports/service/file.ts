@@ -41,7 +41,7 @@ export interface ReportItemsInput {
 export async function fileReport(context: Context, input: ReportInput): Promise<Result> {
   viewerOf(context);
   const reason = parseReason(input.reason);
-  return file(context, targetOf(input), reason, input.commandId);
+  return submitReport(context, parseTarget(input), reason, input.commandId);
 }
 
 /**
@@ -58,16 +58,16 @@ export async function reportItems(
   let first: Result | undefined;
   for (const item of items) {
     const target = await findTarget(context, item, handle);
-    const result = target && (await file(context, target, reason));
+    const result = target && (await submitReport(context, target, reason));
     if (!result?.ok) continue;
     first ??= result;
     reported.push(item);
   }
-  first ??= await file(context, { handle }, reason);
+  first ??= await submitReport(context, { handle }, reason);
   return first.ok ? { ...first, reported } : first;
 }
 
-async function file(context: Context, target: ReportTarget, reason: string, commandId?: string | null): Promise<Result> {
+async function submitReport(context: Context, target: ReportTarget, reason: string, commandId?: string | null): Promise<Result> {
   const viewerId = viewerOf(context);
   const { services } = context;
   // Failed attempts count too, because checking past access reads from the event log.
@@ -82,7 +82,10 @@ async function file(context: Context, target: ReportTarget, reason: string, comm
   return toResult(reply, 'commandId');
 }
 
-/** Validates what the reporter typed. A `category` is prepended and does not count as characters. @throws BAD_USER_INPUT */
+/**
+ * Validates the reporter's comment. `category` is prepended, and counts toward the byte limit but not the character limit.
+ * @throws BAD_USER_INPUT
+ */
 function parseReason(text: string, category = ''): string {
   const { reportReasonGraphemesMax: graphemesMax, reportReasonBytesMax: bytesMax } = limits;
   const comment = text.trim();
@@ -93,7 +96,7 @@ function parseReason(text: string, category = ''): string {
 }
 
 /** @throws BAD_USER_INPUT unless the input names exactly one target. */
-function targetOf({ postId, messageId, author = null, handle }: ReportInput): ReportTarget {
+function parseTarget({ postId, messageId, author = null, handle }: ReportInput): ReportTarget {
   if (messageId != null) {
     if ((postId ?? handle) != null)
       throw badUserInput('To report a direct message, specify only "messageId", without "postId" or "handle".');

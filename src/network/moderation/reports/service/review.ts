@@ -3,7 +3,7 @@ import { parseReportId } from '../../../model/report-id.ts';
 import type { ReportId } from '../../../model/report-id.ts';
 import { toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
-import { eventAt } from '../../evidence/posts.ts';
+import { readEventAt } from '../../evidence/posts.ts';
 import type { EvidenceServices } from '../../evidence/posts.ts';
 import { findReport, readReports } from '../queries.ts';
 import type { ReportRow } from '../queries.ts';
@@ -58,7 +58,7 @@ export async function closeReport(
 
 /** Null if the text was erased when the log was copied. */
 async function textAt(services: EvidenceServices, place: string): Promise<string | null> {
-  const event = await eventAt(services, place);
+  const event = await readEventAt(services, place);
   const hasText = event?.type === 'PostCreated' || event?.type === 'PostEdited' || event?.type === 'MessageSent';
   return hasText && event.text !== '' ? event.text : null;
 }

@@ -11,7 +11,7 @@ const indentMax = 4;
  * Converts the HTML of a post to plain text. Blocks are separated by line breaks, lists and quotations are marked, and named links keep their URL.
  * With `qualifyMentions`, a mention that Mastodon shows as `@ada` becomes `@ada@example.org`.
  */
-export function textOfHtml(html: string, { qualifyMentions = false } = {}): string {
+export function htmlToText(html: string, { qualifyMentions = false } = {}): string {
   const parts: string[] = [];
   /** The next number of each open list, or undefined for bullets. */
   const lists: { next: number | undefined }[] = [];
@@ -55,7 +55,7 @@ export function textOfHtml(html: string, { qualifyMentions = false } = {}): stri
       else if (hiddenTags.test(tag)) hiddenDepth--;
       else if (tag === 'ul' || tag === 'ol') lists.pop();
       else if (tag === 'a' && link) {
-        parts.push(textOfLink(parts.splice(link.from).join(''), link.attributes, qualifyMentions));
+        parts.push(linkToText(parts.splice(link.from).join(''), link.attributes, qualifyMentions));
         link = undefined;
       }
       separate(tag);
@@ -64,7 +64,7 @@ export function textOfHtml(html: string, { qualifyMentions = false } = {}): stri
   return parts.join('').trim();
 }
 
-function textOfLink(label: string, { href = '', class: classes = '' }: Record<string, string>, qualifyMentions: boolean): string {
+function linkToText(label: string, { href = '', class: classes = '' }: Record<string, string>, qualifyMentions: boolean): string {
   const url = /^https?:/i.test(href) ? parseUrl(href) : undefined;
   if (!url) return label;
   if (qualifyMentions && /\bmention\b/.test(classes) && /^@[^\s@]+$/.test(label)) return `${label}@${url.host}`;

@@ -9,7 +9,7 @@ import { readFrames } from './web-socket.ts';
 
 const collection = 'app.bsky.feed.post';
 /** The stream is always busy, so a longer silence means that the server is unhealthy. */
-const silentMs = 30_000;
+const idleTimeoutMs = 30_000;
 /** Resume slightly early, because servers can drop or reorder events when switching from replay to live. Duplicates are skipped. */
 const rewindUs = 5_000_000;
 /** Rewind further when switching servers, because their clocks differ. */
@@ -43,7 +43,7 @@ export function jetstream(urls: readonly string[], clock: Clock): Source {
       let latest = latestBefore;
       let isFirst = true;
       try {
-        for await (const frames of readFrames(url.href, { clock, signal, silentMs })) {
+        for await (const frames of readFrames(url.href, { clock, signal, idleTimeoutMs })) {
           const batch = new BatchBuilder();
           for (const event of frames.map(parseRecord)) {
             if (!hasValidTime(event, clock.now())) {
@@ -51,7 +51,7 @@ export function jetstream(urls: readonly string[], clock: Clock): Source {
               continue;
             }
             // Such a gap means that the server no longer had the events in between. Their number is unknown, so count one.
-            if (isFirst && event.time_us - latestBefore > silentMs * 1_000) batch.dropped += 1;
+            if (isFirst && event.time_us - latestBefore > idleTimeoutMs * 1_000) batch.dropped += 1;
             isFirst = false;
             latest = Math.max(latest, event.time_us);
             applyEvent(event, revisions, batch);

@@ -4,10 +4,10 @@ import { BatchBuilder, StreamRefused } from '../message.ts';
 import type { Message, Source } from '../message.ts';
 import { storableTime } from '../storable.ts';
 import { isPermanentFailure, readFrames } from './web-socket.ts';
-import { textOfHtml } from './html-text.ts';
+import { htmlToText } from './html-text.ts';
 
 /** Servers ping every 30 seconds. */
-const silentMs = 90_000;
+const idleTimeoutMs = 90_000;
 /** If the first connection takes longer than this after the tracker starts, messages are assumed to be lost. */
 const connectedWithinMs = 10_000;
 
@@ -29,7 +29,7 @@ export function mastodon(address: string, clock: Clock): Source {
       let latest = cursor ?? '';
       // The number of lost messages is unknown, so a gap counts as one.
       let dropped = isResumed(latest) ? 1 : 0;
-      for await (const frames of readFrames(url, { clock, signal, silentMs, headers })) {
+      for await (const frames of readFrames(url, { clock, signal, idleTimeoutMs, headers })) {
         const batch = new BatchBuilder();
         batch.dropped = dropped;
         for (const frame of frames.map(parseRecord)) latest = applyFrame(frame, batch, { host, now: clock.now() }) ?? latest;
@@ -48,7 +48,7 @@ function applyFrame(frame: Frame | undefined, batch: BatchBuilder, { host, now }
   if (typeof error === 'string') throw new (isPermanentFailure(status) ? StreamRefused : Error)(`${host}: ${error}`);
   if (event === 'delete') batch.delete(`${host}/${String(payload)}`);
   if (frame !== undefined && event !== 'update' && event !== 'status.update') return undefined;
-  const message = typeof payload === 'string' ? messageOf(parseRecord(payload), host, now) : undefined;
+  const message = typeof payload === 'string' ? parseStatus(parseRecord(payload), host, now) : undefined;
   if (message === undefined) {
     batch.dropped += 1;
     return undefined;
@@ -59,18 +59,18 @@ function applyFrame(frame: Frame | undefined, batch: BatchBuilder, { host, now }
   return message.id;
 }
 
-function messageOf(status: Frame | undefined, host: string, now: number): Message | undefined {
+function parseStatus(status: Frame | undefined, host: string, now: number): Message | undefined {
   const account = status?.['account'];
   if (!status || typeof status['id'] !== 'string' || typeof status['content'] !== 'string' || !isRecord(account)) return undefined;
   return {
     id: `${host}/${status['id']}`,
-    authorId: textOf(account['url']) || textOf(account['id']),
-    authorName: textOf(account['acct']),
-    text: textOfHtml(status['content']),
+    authorId: stringOrEmpty(account['url']) || stringOrEmpty(account['id']),
+    authorName: stringOrEmpty(account['acct']),
+    text: htmlToText(status['content']),
     createdAt: storableTime(status['created_at'], now),
   };
 }
 
-function textOf(value: unknown): string {
+function stringOrEmpty(value: unknown): string {
   return typeof value === 'string' ? value : '';
 }

@@ -27,7 +27,7 @@ export function ndjsonFile(path: string, clock: Clock): Source {
           await clock.sleep(pollMs, signal);
           continue;
         }
-        const batch = batchOf(lines.text, offset, lines.end, clock.now());
+        const batch = parseBatch(lines.text, offset, lines.end, clock.now());
         yield { ...batch, dropped: batch.dropped + missed };
         missed = 0;
         offset = lines.end;
@@ -50,7 +50,7 @@ async function readLines(path: string, offset: number): Promise<{ text: string; 
   }
 }
 
-function batchOf(text: string, from: number, end: number, now: number): Batch {
+function parseBatch(text: string, from: number, end: number, now: number): Batch {
   const batch = new BatchBuilder();
   for (const [index, line] of text.split(/\r?\n/).entries()) {
     if (line.trim() === '') continue;

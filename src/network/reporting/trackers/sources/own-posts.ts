@@ -18,7 +18,7 @@ export function ownPosts(log: EventLog, untilReadable: (position: Position, sign
       for await (const commits of log.subscribe(after ?? 'start', signal)) {
         const last = lastPositionOf(log.id, commits.at(-1)!);
         await untilReadable(last, signal);
-        yield batchOf(commits, packPosition(last).toString());
+        yield toBatch(commits, packPosition(last).toString());
       }
     },
     now: async () => {
@@ -28,7 +28,7 @@ export function ownPosts(log: EventLog, untilReadable: (position: Position, sign
   };
 }
 
-function batchOf(commits: readonly RecordedCommit[], cursor: string): Batch {
+function toBatch(commits: readonly RecordedCommit[], cursor: string): Batch {
   const batch = new BatchBuilder();
   for (const { stream, time, events } of commits) {
     const author = streamOwner(stream);

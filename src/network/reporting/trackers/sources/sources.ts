@@ -1,7 +1,7 @@
 import type { Clock } from '../../../../platform/clock.ts';
 import type { EventLog } from '../../../../events/event-log.ts';
 import type { CaughtUp } from '../../../../projections/runner/caught-up.ts';
-import type { Source, SourceName } from '../message.ts';
+import type { Source, SourceRef } from '../message.ts';
 import { jetstream } from './jetstream.ts';
 import { mastodon } from './mastodon.ts';
 import { ndjsonFile } from './ndjson-file.ts';
@@ -15,7 +15,7 @@ const waitMs = 5_000;
 export function createSources(
   external: readonly ExternalSource[],
   { log, clock, caughtUp }: { log: EventLog; clock: Clock; caughtUp: CaughtUp },
-): (name: SourceName) => Source | undefined {
+): (name: SourceRef) => Source | undefined {
   const own = ownPosts(log, async (position, signal) => {
     while (!signal.aborted && !(await caughtUp.waitFor(['network'], position, waitMs, true)));
   });

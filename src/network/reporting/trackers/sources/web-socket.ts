@@ -13,7 +13,7 @@ const redirectsMax = 5;
 
 /**
  * Yields a WebSocket's text frames in batches until the signal aborts. Follows redirects.
- * @throws if the connection fails or is idle for `silentMs`.
+ * @throws if the connection fails or is idle for `idleTimeoutMs`.
  * @throws {StreamRefused} with the server's error message.
  */
 export async function* readFrames(
@@ -21,9 +21,9 @@ export async function* readFrames(
   {
     clock,
     signal,
-    silentMs,
+    idleTimeoutMs,
     headers = {},
-  }: { clock: Clock; signal: AbortSignal; silentMs: number; headers?: Readonly<Record<string, string>> },
+  }: { clock: Clock; signal: AbortSignal; idleTimeoutMs: number; headers?: Readonly<Record<string, string>> },
 ): AsyncGenerator<readonly string[]> {
   const socket = new WebSocket(url, {
     headers,
@@ -65,8 +65,9 @@ export async function* readFrames(
   socket.once('close', (code) => fail(new Error(`${hostOf(url)} closed the connection (${code})`)));
   const watchSilence = async () => {
     while (!closed.signal.aborted) {
-      await clock.sleep(silentMs / 3, closed.signal);
-      if (clock.monotonicMs() - lastActivityAt > silentMs) fail(new Error(`${hostOf(url)} sent no data for ${silentMs / 1_000} s`));
+      await clock.sleep(idleTimeoutMs / 3, closed.signal);
+      if (clock.monotonicMs() - lastActivityAt > idleTimeoutMs)
+        fail(new Error(`${hostOf(url)} sent no data for ${idleTimeoutMs / 1_000} s`));
     }
   };
   void watchSilence();

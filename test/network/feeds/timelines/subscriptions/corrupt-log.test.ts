@@ -38,7 +38,7 @@ function createFeed() {
   const common = { clock: systemClock, logger: silentLogger, metrics: createMetrics() };
   const throughput = new Throughput(common);
   const { liveFeed: feed } = startTimelines({
-    bytesMax: 0,
+    indexBytesMax: 0,
     database: undefined as never,
     log: corruptLog,
     readModel,

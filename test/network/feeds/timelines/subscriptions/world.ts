@@ -269,7 +269,7 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
   const metrics = createMetrics();
   const throughput = new Throughput({ clock: systemClock, metrics });
   const { liveFeed: feed } = startTimelines({
-    bytesMax: 0,
+    indexBytesMax: 0,
     database: undefined as never,
     log: watchedLog,
     readModel,
