@@ -21,9 +21,9 @@ export interface FeatureParts {
   readonly afterBatch?: readonly AfterBatchHook[];
   /** Tables outside the log, for secrets and for state that is not worth an event. List a table after the tables that it references. */
   readonly state?: { readonly migrations: readonly StateTableSql[]; readonly tables: readonly StateTable[] };
-  /** For the feature's `schema.graphql`. Only gateways load them. */
+  /** The resolvers for the feature's `schema.graphql`. Only gateways load them. */
   readonly resolvers?: () => Promise<{ readonly resolvers: Resolvers | readonly Resolvers[] } & Pick<Api, 'typeResolvers'>>;
-  /** What a user's archive gets from this feature. */
+  /** The data that this feature adds to a user's archive. */
   readonly export: (() => Promise<Exporter>) | { readonly noneBecause: string };
 }
 
