@@ -10,4 +10,10 @@ const client = createClient({
   connectionParams: TOKEN ? { authorization: `Bearer ${TOKEN}` } : {},
 });
 
-for await (const result of client.iterate({ query: process.argv[2] })) console.log(JSON.stringify(result));
+try {
+  for await (const result of client.iterate({ query: process.argv[2] })) console.log(JSON.stringify(result));
+} catch (error) {
+  // The client throws a list of GraphQL errors, or an event of the WebSocket.
+  console.error(Array.isArray(error) ? error[0].message : error.reason || `No connection to ${STARLING_URL}. Is Starling running?`);
+  process.exitCode = 1;
+}

@@ -17,7 +17,7 @@ function main(): void {
   const found = findNatsServer(process.env, isChosen ? versionMin : versionMinReplicated);
   if ('path' in found) return;
   if (isChosen) return fail(found.problem);
-  console.log(`nats-server: ${found.problem}; fetching Debian's newest package for the tests ...`);
+  console.log(`nats-server: ${found.problem}; fetching Debian's newest package ...`);
   try {
     fetchPackage(mirror());
   } catch (cause) {

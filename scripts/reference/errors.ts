@@ -1,6 +1,8 @@
 import { limits } from '../../src/config/limits.ts';
 import { statusOf } from '../../src/gateway/errors.ts';
 import type { ErrorCode } from '../../src/gateway/errors.ts';
+import { serverTexts, toServerMessage } from '../../src/i18n/server-message.ts';
+import { mediaErrors } from '../../src/media/image.ts';
 import { userErrorMessages } from '../../src/network/errors.ts';
 import { code, codeBlock, page, table } from './markdown.ts';
 import { commonErrorCodes, errorCodesIn, linkTo, operations } from './schema.ts';
@@ -58,7 +60,7 @@ export function errorsPage(): string {
   const example = { code: 'handle-taken', message: userErrorMessages['handle-taken'], field: ['input', 'handle'] };
   return page(
     'Error codes',
-    'This page lists every error code of the GraphQL API. Codes are stable, but messages can change, so match on the code. Errors that are meant for users also have a `messageId` and `messageParameters`, which you can use to translate them.',
+    'This page lists every error code of the GraphQL API and of uploads. Codes are stable, but messages can change, so match on the code. Errors that are meant for users also have a `messageId` and `messageParameters`, which you can use to [translate them](#message-ids).',
     '## Request errors',
     "Request errors have uppercase codes, and appear in the response's `errors[].extensions.code`. The HTTP status in the table applies if the request is rejected before execution. An operation that was executed returns status 200, even if it has errors.",
     table(
@@ -71,6 +73,20 @@ export function errorsPage(): string {
     table(
       ['Code', 'Default message', 'Returned by'],
       userErrors.map(([name, message]) => [code(name), message, returnedBy(name)]),
+    ),
+    '## Upload errors',
+    '[`POST /media`](../building/media.md) returns one of these codes, or a request error, in `error.code`.',
+    table(
+      ['Code', 'HTTP status', 'Example message'],
+      Object.entries(mediaErrors).map(([name, [status, reason]]) => [code(name), String(status), toServerMessage(reason).message]),
+    ),
+    '## Message ids',
+    'One code can have several messages, so translate by `messageId`. Each name in braces is an entry of `messageParameters`. Ids and parameter names are stable. The `nodeEvent` ids belong to the operations dashboard.',
+    table(
+      ['Id', 'English message'],
+      Object.entries(serverTexts)
+        .toSorted(([a], [b]) => a.localeCompare(b, 'en'))
+        .map(([id, { en }]) => [code(id), en]),
     ),
   );
 }

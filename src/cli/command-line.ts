@@ -134,11 +134,14 @@ function overview(): string {
 
 function groupText({ name, summary, actions }: CommandGroup): string {
   const specs = Object.values(actions).map(({ spec }) => spec);
-  const rows = specs.map((spec) => [[spec.name, ...(spec.positionals ?? []).map((each) => each.name)].join(' '), spec.summary] as const);
+  const rows = specs.map((spec) => {
+    const positionals = (spec.positionals ?? []).map((each) => (each.optional ? `[${each.name}]` : each.name));
+    return [[spec.name, ...positionals].join(' '), spec.summary] as const;
+  });
   return [
     summary,
     '',
-    `Usage: starling ${name} ${Object.keys(actions).join('|')} [OPTIONS]`,
+    `Usage: starling ${name} ${Object.keys(actions).join('|')} [ARGUMENTS] [OPTIONS]`,
     ...section('Commands', rows),
     '',
     'Add --help to a command to see its options.',

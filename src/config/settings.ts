@@ -49,13 +49,13 @@ export const settings = {
     flag: 'operators',
     placeholder: 'LIST',
     description:
-      'comma-separated handles of the operators, who can moderate, appoint moderators, change site settings and view the operations dashboard. Create these accounts with "starling user create". The value * appoints nobody and makes the dashboard public (default: none; --demo always uses *)',
+      'comma-separated handles of the operators, who can moderate, appoint moderators, change site settings and view the operations dashboard. Create these accounts with "starling user create". Use * for a public dashboard and no operators (default: none; --demo always uses *)',
   },
   label: {
     environment: 'STARLING_LABEL',
     flag: 'label',
     placeholder: 'TEXT',
-    description: 'name of this run in the statistics (default "run")',
+    description: 'name under which the dashboard and the statistics list this run, which lasts from startup to shutdown (default "run")',
   },
   space: {
     environment: 'STARLING_SPACE',
@@ -163,7 +163,7 @@ export const settings = {
     environment: 'STARLING_RATES',
     flag: 'rates',
     placeholder: 'LIST',
-    description: `hourly rate limits per account: on, off, or comma-separated NAME=LIMIT/NEW_ACCOUNT_LIMIT entries. If neither this nor --public-url is set, clients on this machine are exempt (default ${defaultRatesText})`,
+    description: `hourly rate limits per account: on, off, or comma-separated NAME=LIMIT/NEW_ACCOUNT_LIMIT entries (see docs/building/rate-limits.md). If neither this nor --public-url is set, clients on this machine are exempt (default ${defaultRatesText})`,
   },
   suggest: {
     environment: 'STARLING_SUGGEST',
@@ -176,7 +176,7 @@ export const settings = {
     flag: 'timeline-memory',
     placeholder: 'MB',
     description:
-      "memory for this node's in-memory timelines. Older entries are read from PostgreSQL; with 0, all entries are. A million users with 50 follows each need 300 MB plus their posts (default: an eighth of the available memory, of which posts use up to 128 MB per core)",
+      "memory for this node's in-memory timelines. Older entries are read from PostgreSQL, and 0 disables this cache. A million users with 50 follows each need 300 MB plus their posts (default: an eighth of the available memory, of which posts use up to 128 MB per core)",
   },
   media: {
     environment: 'STARLING_MEDIA',
@@ -194,7 +194,7 @@ export const settings = {
     environment: 'STARLING_SWEEP_MAX',
     flag: 'sweep-max',
     placeholder: 'NUMBER',
-    description: 'safety limit of the media cleanup: how many images that belong to unknown posts one run may delete (default 100)',
+    description: 'maximum number of orphaned images (whose posts are missing from the database) that one cleanup deletes (default 100)',
   },
   metricsPort: {
     environment: 'STARLING_METRICS_PORT',

@@ -16,7 +16,7 @@ const errors = {
   FORBIDDEN: { status: 403, message: serverMessage('error.forbidden') },
   BAD_USER_INPUT: { status: 400, message: 'The request is malformed.' },
   NOT_CAUGHT_UP: { status: 400, message: serverMessage('error.notCaughtUp') },
-  CURSOR_INVALID: { status: 400, message: 'This cursor does not belong to this connection.' },
+  CURSOR_INVALID: { status: 400, message: 'This cursor is invalid or belongs to another list.' },
   CURSOR_TOO_OLD: {
     status: 400,
     message: `This cursor is more than ${limits.resumeEntriesMax} entries behind. Query the list again and resume from its newest cursor.`,

@@ -19,7 +19,7 @@ export const variants = ['original', 'small'] as const;
 export type Variant = (typeof variants)[number];
 
 /** The HTTP status and message for each upload or download error. */
-const mediaErrors = {
+export const mediaErrors = {
   'media-form-invalid': [400, 'Send a complete multipart/form-data body, with the image in the "file" field.'],
   'media-not-found': [404, serverMessage('error.imageNotFound')],
   'media-file-too-large': [413, serverMessage('error.imageFileTooLarge', { max: limits.mediaBytesMax / 2 ** 20 })],

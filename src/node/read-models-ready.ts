@@ -35,7 +35,7 @@ export class ReadModelsReady {
     // This is the empty status that is returned when the database has just become unavailable.
     if (position === null && lagEvents === 0 && end > 0) return undefined;
     const { completeAt, progressedAt } = this.#update(status, end);
-    if (stoppedBy !== null) return `the read model "${name}" has stopped: run "starling status" to see which event caused it`;
+    if (stoppedBy !== null) return `the read model "${name}" has stopped: its line in "starling status" shows the cause`;
     const behind = `the read model "${name}" is behind by ${lagEvents.toLocaleString('en-US')} ${lagEvents === 1 ? 'event' : 'events'}`;
     if (completeAt !== null || lagEvents > limits.readyLagCommitsMax) return `${behind}${explainLag(status)}`;
     if (this.#clock.monotonicMs() - progressedAt > limits.readyStillMs) return `${behind} and has stalled${explainLag(status)}`;

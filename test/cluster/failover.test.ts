@@ -311,7 +311,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     const { waitedMs } = await survivePartition(name, ['start', '--roles', 'projections'], 'both', async (node) => {
       const others = ['projections-1', 'projections-2'].map((other) => ({ other, before: cluster.pidOf(other) }));
       for (const { other } of others) await cluster.kill(other);
-      await eventually(() => node.output().split('took the projection over').length > 2, 'it has taken both projections', 30_000);
+      await eventually(() => node.output().split('took over the projection').length > 2, 'it has taken both projections', 30_000);
       for (const { other, before } of others) await cluster.restarted(other, before);
     });
     expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);

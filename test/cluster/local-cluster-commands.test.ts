@@ -24,6 +24,10 @@ test.each(['gateway-1', '.'])('verify finds the servers from the directory %s', 
   expect(await run('verify --media', node)).toMatchObject({ exitCode: 0, output: expect.stringContaining('read models (') });
 });
 
+test("status shows the whole cluster from the cluster's directory", async () => {
+  expect(await run('status', '.')).toMatchObject({ exitCode: 0, output: expect.stringContaining('256 of 256') });
+});
+
 test('a new cluster reports no lost tables', async () => {
   expect((await run('status')).output).toContain('all is well');
 });

@@ -106,7 +106,7 @@ test('reports missing commits and invalid arguments', async () => {
     [['copy', from, from], 'FROM and TO are the same log'],
     [['move', from, to], 'unknown command "log move"'],
     [['copy', `kafka:${from}`, to], '"kafka:" is not a supported event log'],
-    [['copy', from], 'TO is missing'],
+    [['copy', from], 'missing argument TO'],
   ] as const)
     expect(await runStarling(['log', ...args])).toMatchObject({ exitCode: 2, output: expect.stringContaining(message) });
   expect(await runStarling(['log', 'copy', join(folder, 'dota'), to])).toMatchObject({

@@ -422,7 +422,8 @@ describe('posting', () => {
     expect((await create({ text: 'twice', commandId: 'post-1' })).userErrors).toEqual([
       {
         code: 'command-id-reused',
-        message: 'This commandId was already used for a different request. Use a new one.',
+        message:
+          'This commandId was already used with different input. A retry must repeat the input exactly, and a new request needs a new id.',
         field: ['input', 'commandId'],
       },
     ]);

@@ -40,7 +40,7 @@ describe('the command line', () => {
     [['import'], 2, /nothing to import: pass --follows FILE/],
     [['import', '--follows', 'x', '--password', 'short'], 2, /--password: expected 8 to 256 characters/],
     [['import', '--follows', 'x', '--in-flight', '0'], 2, /--in-flight: "0" is not a whole number from 1 to 1024/],
-    [['backup'], 2, /FILE is missing/],
+    [['backup'], 2, /missing argument FILE/],
     [['status', '--data', '/nowhere/at/all'], 1, /Starling is not running on \/nowhere\/at\/all/],
     [['start', '--data', '/dev/null/x'], 1, /cannot be used: it is not a directory/],
     [['start', '--data', '/proc/x'], 1, /cannot be used: it cannot be created at that path/],

@@ -93,5 +93,5 @@ test('a node is not ready if a lagging read model has stalled', async () => {
 
 test('a node is not ready if a projection has stopped', async () => {
   const node = startNode({ end: 7, at: 6, stoppedBy: 'commit 7 cannot be read' });
-  expect(await node.check()).toBe('the read model "network" has stopped: run "starling status" to see which event caused it');
+  expect(await node.check()).toBe('the read model "network" has stopped: its line in "starling status" shows the cause');
 });

@@ -165,7 +165,7 @@ class Cluster {
     }
     const change = this.table.receive(heartbeat, this.#clockOffsetOf(heartbeat.clocks), clock.monotonicMs());
     if (change === 'nothing') return;
-    const fields = { node: heartbeat.id, roles: heartbeat.roles };
+    const fields = { node: heartbeat.id, nodeName: heartbeat.name, roles: heartbeat.roles };
     if (change === 'full') {
       return this.#limitLog((skipped) =>
         logger.error({ ...fields, skipped }, `ignored a node: the cluster has ${limits.membersMax} nodes already`),

@@ -19,7 +19,7 @@ export const spec: CommandSpec = {
   notes: [
     'Read models are not included, because the first start after a restore rebuilds them from the event log. docs/reference/data.md lists everything that a backup includes.',
     'The command fails before writing anything if the backup would not fit, or would nearly fill the disk that holds the data directory.',
-    "To back up a JetStream or EventStoreDB event log, use that server's own tools. See docs/running/backups.md.",
+    'To back up a JetStream or EventStoreDB event log, see docs/running/backups.md.',
   ],
 };
 

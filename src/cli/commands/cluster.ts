@@ -36,8 +36,7 @@ export const spec: CommandSpec = {
     },
     'nats-servers': {
       placeholder: 'NUMBER',
-      description:
-        'number of NATS servers, each with a replica of the event log: 1 or 3; a single server can be an older NATS version (default 3)',
+      description: 'number of NATS servers, each with a replica of the event log: 1 (needs NATS 2.10) or 3 (needs NATS 2.11) (default 3)',
     },
     'nats-port': {
       placeholder: 'PORT',
@@ -51,7 +50,7 @@ export const spec: CommandSpec = {
     siteKey: 'key that encrypts stored secrets: 64 hexadecimal digits (default: site.key in the data directory)',
   },
   notes: [
-    'The command starts its own NATS and PostgreSQL servers, and ignores settings that are not listed here. It needs nats-server on PATH, or its path in STARLING_NATS_SERVER.',
+    'The command starts its own NATS and PostgreSQL servers, and ignores settings that are not listed here. It needs nats-server on PATH, or its path in STARLING_NATS_SERVER. On Debian, "npm run cluster" downloads it for you.',
     'The output shows the pid of each process. To see a failover, kill one of them: the others take over, and it is restarted a few seconds later.',
     'You cannot change the number of NATS servers for an existing data directory. Ctrl-C shuts the whole cluster down gracefully.',
   ],

@@ -34,7 +34,7 @@ export const spec: CommandSpec = {
     report: { placeholder: 'FILE', description: 'write a list of everything that was skipped to this new CSV file' },
     'posts-format': {
       placeholder: 'FORMAT',
-      description: 'lines or table; needed only if the import reports that the format of the posts file is ambiguous',
+      description: '"lines" or "table"; needed only if the import reports that the format of the posts file is ambiguous',
     },
     reactions: {
       placeholder: 'FILE',
@@ -52,7 +52,7 @@ export const spec: CommandSpec = {
     seed: { placeholder: 'NUMBER', description: 'random seed for assigning authors to posts that have none (default 1)' },
     'in-flight': {
       placeholder: 'NUMBER',
-      description: `number of concurrent commands, from 1 to ${limits.importInFlightMax} (default ${limits.importInFlightDefault})`,
+      description: `number of concurrent writes, from 1 to ${limits.importInFlightMax} (default ${limits.importInFlightDefault})`,
     },
   },
   settings: ['data', 'log', 'space', 'logLevel', 'label'],

@@ -3,7 +3,6 @@ import type { EventLog } from '../../events/event-log.ts';
 import type { LogId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import { createLogger } from '../../platform/logger.ts';
-import { describeState } from '../../network/state-tables.ts';
 import { systemRandom } from '../../platform/random.ts';
 import { serverSettings } from '../../config/settings.ts';
 import { UsageError } from '../../config/usage-error.ts';
@@ -41,7 +40,7 @@ export const spec: CommandSpec = {
   environment: [...serverSettings, 'media', 'siteKey'],
   settingDescriptions: {
     database:
-      "FROM's external database. If FROM uses the embedded PostgreSQL and TO is on JetStream or EventStoreDB, this is instead the empty database that receives the state tables",
+      "the source's database, if it is external. When you move from the embedded PostgreSQL to a JetStream or EventStoreDB log, set it to the target's empty database instead",
     media:
       "FROM's media store. If FROM has its images in its data directory and TO is on JetStream or EventStoreDB, this is instead the store that receives the images",
     siteKey: "FROM's site key, if it is not in the data directory",
@@ -50,7 +49,7 @@ export const spec: CommandSpec = {
   },
   notes: [
     'The event log is append-only, so deleted content remains in it and in backups. To erase that content, stop Starling, run "starling log copy OLD NEW --forget" with an empty directory NEW, and start Starling on NEW. If you use DATABASE_URL, give the copy a new, empty database. Check the copy with "starling verify --media", then remove the old directory, database and backups. Positions, ids, handles and timestamps are not erased. Neither is content under an open report, so close those reports first.',
-    `The state tables contain: ${describeState()}. Each run replaces the tables that the previous run copied. The command never changes a database that a node has used.`,
+    'The state tables contain data such as sessions and email addresses (see docs/reference/data.md). Each run replaces the tables that the previous run copied. The command never changes a database that a node has used.',
     'Anything that could not be copied is listed after "NOT COPIED", with instructions. Keep FROM until you have dealt with these lines.',
     'Run the command again to resume an interrupted copy, or to add the commits that FROM has received since. Starling does not start on an incomplete copy.',
     'After the final copy, write to only one of the two logs. Otherwise the same position could refer to two different events.',

@@ -1,4 +1,3 @@
-import { describeState } from '../../network/state-tables.ts';
 import { projectionNames } from '../../network/tables.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { UsageError } from '../../config/usage-error.ts';
@@ -24,7 +23,7 @@ export const spec: CommandSpec = {
   notes: [
     'The live read models keep serving requests during the replay. If any rows differ, the command lists the affected tables, swaps nothing and exits with code 1.',
     'Without --force, the replay waits until the rows of deleted accounts have been removed.',
-    `You do not need a replay after losing the database, because the next start rebuilds the read models. A replay never changes the state tables, and only a backup can restore them. They contain: ${describeState()}.`,
+    'You do not need a replay after losing the database, because the next start rebuilds the read models. A replay never changes the state tables, and only a backup can restore them. They contain data such as sessions and email addresses (see docs/reference/data.md).',
   ],
 };
 

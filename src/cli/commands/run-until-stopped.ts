@@ -80,7 +80,7 @@ function printBanner(terminal: Terminal, { id, roles, url }: Node, config: Confi
     `  GraphQL    ${url}/graphql  (HTTP and WebSocket)`,
     `  Health     ${url}/healthz  and ${url}/readyz`,
     `  Metrics    ${url}/metrics`,
-    `  Memory     up to ${config.timelineMemoryMb} MB for timelines, ${Math.min(config.postsMemoryMb, config.timelineMemoryMb)} of them for posts  (--timeline-memory)`,
+    `  Memory     up to ${config.timelineMemoryMb} MB for timelines, including ${Math.min(config.postsMemoryMb, config.timelineMemoryMb)} MB for posts  (--timeline-memory)`,
     '',
     'A first query to try:',
     `  curl -s ${url}/graphql -H 'content-type: application/json' -d '{"query":"{ publicTimeline(first: 5) { edges { node { author { handle } text createdAt } } } }"}'`,

@@ -14,6 +14,7 @@ import { NotRunning, requestJob } from '../../operations/control/client.ts';
 import { duration } from '../terminal/progress.ts';
 import type { LogStatus, NodeStatus, StatusReport } from '../../operations/status/node-status.ts';
 import type { MediaStatus } from '../../network/reporting/dashboard/media-status.ts';
+import { findLocalCluster, localClusterSettings } from '../../operations/cluster/local-cluster.ts';
 
 /** This is longer than a node needs to detect that its log or database is unavailable. */
 const statusTimeoutMs = 30_000;
@@ -28,7 +29,7 @@ export const spec: CommandSpec = {
   settings: ['data', 'log', 'space'],
   environment: [...serverSettings, 'media'],
   notes: [
-    'By default, the command queries the server that is running on ./data. If there is none, it inspects the cluster at NATS_URL and the read models at DATABASE_URL, and --log defaults to jetstream. If you set --data or STARLING_DATA, it queries only the server on that directory.',
+    'By default, the command queries the server that is running on ./data. If there is none, it inspects the cluster at NATS_URL and the read models at DATABASE_URL, and --log defaults to jetstream. If you set --data or STARLING_DATA, it queries only the server or "starling cluster" on that directory.',
     'The exit code is 0 if the system is healthy, and 1 if it is not running or has a problem. An unreachable replica of the event log is only a warning.',
     'Failures of email, Web Push, image uploads and the identity provider are listed with their cause, under DEGRADED if they are ongoing. They do not change the exit code.',
   ],
@@ -58,6 +59,9 @@ async function show(args: Arguments, context: CommandContext, onNodes: (nodes: r
     if (!(error instanceof NotRunning)) throw error;
     const pid = await findLockHolder(config.dataDirectory).catch(() => undefined);
     if (pid === undefined && config.natsUrl !== undefined && !config.dataDirectoryGiven) return showCluster(args, context, onNodes);
+    // The directory of "starling cluster" is locked by its supervisor, which is not a node.
+    if (pid !== undefined && (await findLocalCluster(config.dataDirectory))?.directory === config.dataDirectory)
+      return showCluster({ ...args, flags: { ...(await localClusterSettings(config.dataDirectory)), ...args.flags } }, context, onNodes);
     if (json) terminal.print(JSON.stringify({ running: false, starting: pid !== undefined, healthy: false }));
     else
       terminal.print(
@@ -119,7 +123,7 @@ function clusterTable(report: ClusterReport): string[] {
 
 function describeLog({ commits, position, copies }: LogStatus): string {
   const replicas = copies === null ? '' : `, ${copies.all - copies.silent.length} of ${copies.all} replicas reachable`;
-  return `${counted(commits, 'commit')}${position ? `, at ${position}` : ''}${replicas}`;
+  return `${counted(commits, 'commit')}${position ? `, latest position ${position}` : ''}${replicas}`;
 }
 
 function describeImages({ stored, store, away }: MediaStatus): string {

@@ -70,7 +70,7 @@ export function parseArguments(spec: CommandSpec, argv: readonly string[]): Argu
   if (!help && positionals.length > expected.length)
     throw new UsageError(`unexpected argument "${positionals[expected.length]}"${fileOptionsHint(spec)}`);
   const missing = expected.find((positional, index) => !positional.optional && positionals[index] === undefined);
-  if (!help && missing) throw new UsageError(`${missing.name} is missing: ${missing.description}`);
+  if (!help && missing) throw new UsageError(`missing argument ${missing.name} (${missing.description})`);
   return { help, positionals, text, switches, flags };
 }
 

@@ -7,7 +7,8 @@ export const commonErrors = {
   'account-suspended': serverMessage('error.accountSuspended'),
   'user-not-found': serverMessage('error.userNotFound'),
   'post-not-found': serverMessage('error.postNotFound'),
-  'command-id-reused': 'This commandId was already used for a different request. Use a new one.',
+  'command-id-reused':
+    'This commandId was already used with different input. A retry must repeat the input exactly, and a new request needs a new id.',
 };
 
 type CodesOf<Messages> = Messages extends unknown ? keyof Messages : never;

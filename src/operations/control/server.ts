@@ -5,6 +5,7 @@ import type { Logger } from '../../platform/logger.ts';
 import { type ControlReply, type ControlRequest, parseRequest } from './protocol.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import type { JobContext } from '../jobs/context.ts';
+import { ImportFileError } from '../import/text/import-file-error.ts';
 
 export const controlRequestBytesMax = 64 * 1024;
 const controlRequestTimeoutMs = 10_000;
@@ -78,7 +79,8 @@ async function handleConnection(socket: Socket, runJob: RunJob, stopping: AbortS
     logger.info({ job: request.job }, 'job finished');
   } catch (error) {
     if (signal.aborted && !stopping.aborted) logger.info({}, 'job cancelled');
-    else if (!(error instanceof JobFailed)) logger.error({ error: (error as Error).stack }, 'job failed');
+    else if (error instanceof JobFailed || error instanceof ImportFileError) logger.info({ code: error.code }, 'job rejected');
+    else logger.error({ error: (error as Error).stack }, 'job failed');
     send({ error: describeFailure(error, stopping) });
   } finally {
     socket.end();

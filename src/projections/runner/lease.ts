@@ -65,7 +65,7 @@ export async function acquireLease(options: LeaseOptions): Promise<Lease | undef
   const before = await takeOver(options);
   if (before === 'held') return undefined;
   if (before !== undefined && before !== nodeId) {
-    logger.info({ before }, 'took the projection over');
+    logger.info({ before }, 'took over the projection');
     await terminateSessions(database, before);
   }
   const lost = new AbortController();

@@ -38,7 +38,7 @@ describe('parseArguments', () => {
     [['south', '--fast=yes'], '--fast takes no value'],
     [['south', '--height'], '--height needs a value: --height METRES'],
     [['south', '--height', '--fast'], '--height needs a value: --height METRES'],
-    [[], 'WHERE is missing: the place'],
+    [[], 'missing argument WHERE (the place)'],
     [['a', 'b', 'c'], 'unexpected argument "c"'],
   ])('rejects %j', (argv, message) => {
     const parse = () => parseArguments(spec, argv);

@@ -41,7 +41,7 @@ describe('pagination arguments', () => {
     const before = { logId, commit: 3, index: 1 };
     const args = { first: 5, after: formatCursor('home', after, id), before: formatCursor('home', before, id) };
     expect(range(args)).toEqual({ take: 'first', count: 5, after, before });
-    expect(failure({ after: '' })).toBe('CURSOR_INVALID: This cursor does not belong to this connection.');
+    expect(failure({ after: '' })).toBe('CURSOR_INVALID: This cursor is invalid or belongs to another list.');
   });
 });
 
