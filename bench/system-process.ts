@@ -1,4 +1,4 @@
-import type { OwnNode } from '../src/operations/run-node.ts';
+import type { LocalNode } from '../src/operations/run-node.ts';
 import type { Page } from '../src/projections/pages.ts';
 import type { PostRow } from '../src/network/model/post-row.ts';
 import type { UserId } from '../src/events/ids.ts';
@@ -18,7 +18,7 @@ import { isRevoked } from '../src/network/identity/accounts/ended-sessions.ts';
 
 // The system under test: the equivalent of `starling start`, plus the baseline gateway.
 
-let own: OwnNode | undefined;
+let own: LocalNode | undefined;
 let constant: ConstantGateway | undefined;
 
 const running = () => {

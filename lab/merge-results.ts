@@ -1,4 +1,4 @@
-import { Distribution, valueOf } from '../src/operations/load/distribution.ts';
+import { Distribution, bucketCenterMs } from '../src/operations/load/distribution.ts';
 import type { Latency } from '../src/operations/load/distribution.ts';
 import type { Figures } from '../src/operations/load/measurements.ts';
 import type { LoadResult } from '../src/operations/load/run-load.ts';
@@ -41,7 +41,7 @@ export function mergeLatencies(all: readonly Latency[]): Latency {
 
 /** In milliseconds. */
 export function meanOf({ count, buckets }: Latency): number {
-  return buckets.reduce((sum, [bucket, values]) => sum + valueOf(bucket) * values, 0) / Math.max(1, count);
+  return buckets.reduce((sum, [bucket, values]) => sum + bucketCenterMs(bucket) * values, 0) / Math.max(1, count);
 }
 
 function addUp(all: readonly Readonly<Record<string, number>>[]): Record<string, number> {

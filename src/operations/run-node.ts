@@ -14,7 +14,7 @@ import { exists } from '../platform/disk/exists.ts';
 import { eventTypes } from '../network/events.ts';
 
 /** A node in this process, with its data directory and control socket. */
-export interface OwnNode {
+export interface LocalNode {
   readonly node: Node;
   readonly runJob: ReturnType<typeof createJobs>;
   /** Stops the parts in reverse order, and releases the data directory last. */
@@ -26,7 +26,7 @@ const loadNetwork = async () => (await import('../node/network.ts')).network;
 /** The bundled `worker.ts`. */
 const workerProgram = new URL('../../dist/bundle/worker.js', import.meta.url);
 
-export async function runNode(config: Config, roles: readonly Role[], logger: Logger): Promise<OwnNode> {
+export async function runNode(config: Config, roles: readonly Role[], logger: Logger): Promise<LocalNode> {
   // Otherwise a client could control the host of links in emails through a request header.
   if (roles.includes('gateway') && config.mail && config.publicUrl === undefined)
     throw new ConfigError('STARLING_MAIL: needs --public-url, the base URL for links in emails');

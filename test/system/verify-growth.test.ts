@@ -53,7 +53,7 @@ async function heapBytesOf(users: number): Promise<number> {
     { log, database: undefined },
     {
       sample,
-      answers: responses(),
+      responses: responses(),
       subscribers,
       media: { folder },
       sort: { folders: [folder], sizes: { recordsPerRun: 1_024, runsPerMerge: 8 } },

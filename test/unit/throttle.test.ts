@@ -140,14 +140,14 @@ it("reduces an import's batch size once users are being served", async () => {
     yield Array<CommandRequest>(73).fill({} as CommandRequest);
   }
   await runPhase(
-    { name: 'posts', total: 73, items: items(), userOf: () => 1, commandOf: (request) => request },
+    { name: 'posts', total: 73, items: items(), userOf: () => 1, toCommand: (request) => request },
     {
       commands: { sendAll } as CommandClient,
       clock,
       throttle,
       signal: new AbortController().signal,
       idOf: () => 'user' as UserId,
-      absent: createInactiveUsers(),
+      inactiveUsers: createInactiveUsers(),
       inFlightMax: 100,
       report: () => undefined,
     },

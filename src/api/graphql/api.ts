@@ -1,7 +1,7 @@
 import type { Api } from '../../gateway/graphql/schema.ts';
 import { describeUserError, messageOf } from '../../network/errors.ts';
 import { features } from '../../network/registry.ts';
-import { node, typeOfNode } from './node.ts';
+import { node, resolveNodeType } from './node.ts';
 import { readExecutableSchemaText } from './schema-text.ts';
 import type { Resolvers } from '../../network/model/graphql/resolvers.ts';
 
@@ -19,6 +19,6 @@ export async function loadNetworkApi(): Promise<Api> {
   return {
     typeDefs: readExecutableSchemaText(),
     resolvers: [node, userError, ...modules.flatMap(({ resolvers }) => resolvers)],
-    typeResolvers: Object.assign({ Node: typeOfNode }, ...modules.map(({ typeResolvers }) => typeResolvers)),
+    typeResolvers: Object.assign({ Node: resolveNodeType }, ...modules.map(({ typeResolvers }) => typeResolvers)),
   };
 }

@@ -30,10 +30,10 @@ export const node = {
         if (userId === undefined) return (await getNotification(context, id)) ?? findTracked(context, id);
         return (await context.loaders.users.load(userId)) ?? findTracked(context, id);
       }
-      const read = projectionsRead(info);
-      await waitForAtLeast(context, read, atLeast);
-      const post = read.includes('network') ? await context.loaders.posts.load(postId) : null;
-      if (post !== null || !read.includes('statistics')) return post;
+      const required = requiredProjections(info);
+      await waitForAtLeast(context, required, atLeast);
+      const post = required.includes('network') ? await context.loaders.posts.load(postId) : null;
+      if (post !== null || !required.includes('statistics')) return post;
       const runId = parseRunId(id);
       return runId === undefined ? null : getRun(context, runId);
     },
@@ -41,7 +41,7 @@ export const node = {
 } satisfies Resolvers;
 
 /** Nodes are rows of the read model. Each kind has a property that no other has. */
-export function typeOfNode(row: Node): string {
+export function resolveNodeType(row: Node): string {
   if ('handle' in row) return 'User';
   if ('recipient' in row) return 'Notification';
   if ('track' in row) return 'Tracker';
@@ -50,7 +50,7 @@ export function typeOfNode(row: Node): string {
 }
 
 /** Returns the projections that the selection needs. A selection of only `id` could match a post or a run, so it needs both. */
-function projectionsRead(info: GraphQLResolveInfo): readonly ProjectionName[] {
+function requiredProjections(info: GraphQLResolveInfo): readonly ProjectionName[] {
   const selections = info.fieldNodes.flatMap((field) => field.selectionSet?.selections ?? []);
   const types = new Set(selections.flatMap((selection) => typesOf(selection, info.fragments)));
   if (types.has('Node')) return ['network', 'statistics'];

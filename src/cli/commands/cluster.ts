@@ -10,7 +10,7 @@ import { assertFree, freePorts } from '../../operations/cluster/free-ports.ts';
 import { writeLocalCluster } from '../../operations/cluster/local-cluster.ts';
 import { findNatsServer } from '../../operations/cluster/nats-server-binary.ts';
 import { countNatsServers } from '../../operations/cluster/nats-servers.ts';
-import { openStartedProcesses } from '../../operations/cluster/orphans.ts';
+import { openPidFiles } from '../../operations/cluster/orphans.ts';
 import { waitUntilReady } from '../../operations/cluster/readiness.ts';
 import { startNodes } from '../../operations/cluster/start-nodes.ts';
 import { startSharedServers } from '../../operations/cluster/start-servers.ts';
@@ -71,7 +71,7 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
   try {
     const directory = await openDataDirectory(config.dataDirectory);
     stack.push('data directory', () => directory.release());
-    const started = await openStartedProcesses(directory.inside('processes'), clock);
+    const started = await openPidFiles(directory.inside('processes'), clock);
     for (const name of await started.killOrphans()) terminal.print(`stopped${name}, which was left over from an earlier run`);
     const natsPorts = natsPort === 0 ? await freePorts(nats.count) : Array.from({ length: nats.count }, (_, index) => natsPort + index);
     await assertFree(natsPorts, 'choose other ports with --nats-port');

@@ -4,7 +4,7 @@ import type { CommandGroup, CommandModule } from '../command.ts';
 import { minuteOf } from '../../text/minute.ts';
 import { sanitizeLine } from '../../text/control-characters.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
-import { createInvitationJob, listInvitationsJob, endInvitationJob } from '../../operations/admin/registration.ts';
+import { createInvitationJob, listInvitationsJob, revokeInvitationJob } from '../../operations/admin/registration.ts';
 
 const create: CommandModule = {
   spec: {
@@ -58,7 +58,7 @@ const end: CommandModule = {
     printResult(
       args,
       context,
-      await context.doJob(endInvitationJob, { code: args.positionals[0] }, await adminJobTarget(args)),
+      await context.doJob(revokeInvitationJob, { code: args.positionals[0] }, await adminJobTarget(args)),
       'Revoked the invitation.',
     ),
 };

@@ -12,7 +12,7 @@ import { compareLogs } from '../../operations/log-copy/compare-logs.ts';
 import type { LogComparison } from '../../operations/log-copy/compare-logs.ts';
 import { copySystem } from '../../operations/log-copy/copy-system.ts';
 import type { CopiedSystem } from '../../operations/log-copy/copy-system.ts';
-import { forgetDeleted } from '../../operations/log-copy/forget.ts';
+import { redactDeleted } from '../../operations/log-copy/forget.ts';
 import { addressForms, isSameLog, openLogToRead, parseLogAddress } from '../../operations/log-copy/log-address.ts';
 import type { LogAddress, LogPorts } from '../../operations/log-copy/log-address.ts';
 import type { JobContext } from '../../operations/jobs/context.ts';
@@ -70,7 +70,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
   const job: JobContext = { signal: interrupts.signal, report: display.show };
   const { log: original, dense } = await openLogToRead(source, ports);
   try {
-    const redacted = args.switches.has('forget') ? await forgetDeleted(original, job) : undefined;
+    const redacted = args.switches.has('forget') ? await redactDeleted(original, job) : undefined;
     const log = redacted ?? original;
     let upTo = (await log.tail())?.position;
     if (!args.switches.has('verify-only')) {
@@ -78,7 +78,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
         from: source,
         to: target,
         sourceLogId: log.id,
-        forgotten: redacted?.forgotten,
+        redactions: redacted?.redactions,
         databaseUrl: config.databaseUrl,
         // The defaults of these two refer to ./data, which may be neither FROM nor TO.
         media: isSettingGiven('media') ? config.media : undefined,
@@ -141,11 +141,11 @@ function describeCopy({ copied, commits, id }: CopiedSystem, sourceId: LogId, fo
   ];
 }
 
-function describeComparison({ commits, events, different, missing, added, first }: LogComparison): string[] {
+function describeComparison({ commits, events, different, missing, added, firstDifference }: LogComparison): string[] {
   const compared = `Compared ${counted(commits, 'commit')} with ${counted(events, 'event')}`;
   const more = added === 0 ? [] : [`TO has ${count(added)} more commits, which were written after the copy.`];
   if (different + missing === 0) return [`${compared}: all are equal.`, ...more];
-  return [`${compared}: ${count(different)} DIFFER, ${count(missing)} are missing in TO. First mismatch: ${first}.`, ...more];
+  return [`${compared}: ${count(different)} DIFFER, ${count(missing)} are missing in TO. First mismatch: ${firstDifference}.`, ...more];
 }
 
 function count(value: number): string {

@@ -5,7 +5,7 @@ import { counted } from '../../text/counted.ts';
 import { jsonDocument, sanitizeLine } from '../../text/control-characters.ts';
 import { minuteOf } from '../../text/minute.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
-import { countDefault, countMax, listReportsJob, closeReportJob } from '../../operations/admin/moderation.ts';
+import { defaultPageSize, pageSizeMax, listReportsJob, closeReportJob } from '../../operations/admin/moderation.ts';
 
 const list: CommandModule = {
   spec: {
@@ -14,13 +14,13 @@ const list: CommandModule = {
     summary: 'List reports, newest first. Open reports come before closed ones.',
     options: {
       open: { description: 'list only open reports' },
-      count: { placeholder: 'NUMBER', description: `number of reports to list, up to ${countMax} (default ${countDefault})` },
+      count: { placeholder: 'NUMBER', description: `number of reports to list, up to ${pageSizeMax} (default ${defaultPageSize})` },
       after: { placeholder: 'ID', description: 'start after this report, to get the next page' },
       ...jsonOption,
     },
   },
   async run(args, context) {
-    const count = wholeNumber(args, 'count', countDefault, 1, countMax);
+    const count = wholeNumber(args, 'count', defaultPageSize, 1, pageSizeMax);
     const request = { count, onlyOpen: args.switches.has('open'), after: args.text['after'] };
     const page = await context.doJob(listReportsJob, request, await adminJobTarget(args));
     const { terminal } = context;

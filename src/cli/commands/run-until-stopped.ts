@@ -7,7 +7,7 @@ import { describePlan } from '../../node/cores/plan.ts';
 import type { Node } from '../../node/node.ts';
 import { roles as allRoles } from '../../config/settings.ts';
 import type { CommandContext } from '../command.ts';
-import type { OwnNode } from '../../operations/run-node.ts';
+import type { LocalNode } from '../../operations/run-node.ts';
 import { aborted } from '../terminal/interrupts.ts';
 import { duration } from '../terminal/progress.ts';
 import type { Terminal } from '../terminal/terminal.ts';
@@ -132,7 +132,7 @@ function watchCrashes(terminal: Terminal): CrashWatch {
   };
 }
 
-async function stopWithTimeout(running: OwnNode, timeout: Promise<void>): Promise<void> {
+async function stopWithTimeout(running: LocalNode, timeout: Promise<void>): Promise<void> {
   const hasStopped = await Promise.race([running.stop().then(() => true), timeout.then(() => false)]);
   if (!hasStopped) throw new Error(`shutdown timed out after ${limits.stopTimeoutMs / 1000} s. All acknowledged writes are on disk.`);
 }

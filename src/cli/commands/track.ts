@@ -12,7 +12,7 @@ import { sanitizeLine } from '../../text/control-characters.ts';
 import { openTrackFile } from '../output/track-file.ts';
 import { publicPosts } from '../../operations/track/public-posts.ts';
 import { RateLine } from '../output/rate-line.ts';
-import { followSource } from '../../operations/track/follow.ts';
+import { consumeSource } from '../../operations/track/consume-source.ts';
 
 export const spec: CommandSpec = {
   name: 'track',
@@ -45,7 +45,7 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
   const onFailure = (message: string) =>
     terminal.notice(`${clearLine(terminal)}The stream was interrupted, reconnecting: ${sanitizeLine(message)}`);
   try {
-    for await (const batch of followSource(source, onFailure, { clock, signal })) {
+    for await (const batch of consumeSource(source, onFailure, { clock, signal })) {
       const matches = batch.messages.filter((message) => matcher.match(message).size > 0);
       rate.count(batch, matches.length);
       await file?.write(matches);

@@ -1,6 +1,6 @@
 import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
 import type { CommandModule } from '../command.ts';
-import { linkJob } from '../../operations/admin/login.ts';
+import { resetLinkJob } from '../../operations/admin/login.ts';
 
 export const link: CommandModule = {
   spec: {
@@ -13,7 +13,7 @@ export const link: CommandModule = {
   },
   async run(args, context) {
     const target = await adminJobTarget(args);
-    const reset = await context.doJob(linkJob, { handle: args.positionals[0], publicUrl: target.config.publicUrl }, target);
+    const reset = await context.doJob(resetLinkJob, { handle: args.positionals[0], publicUrl: target.config.publicUrl }, target);
     context.terminal.notice(
       `Send this link only to ${reset.handle}: it gives access to the account. It works once and expires in 24 hours.`,
     );

@@ -9,8 +9,8 @@ import { wholeNumber } from '../terminal/whole-number.ts';
 import { exportUser } from './user-export.ts';
 import { link } from './user-link.ts';
 import {
-  countDefault,
-  countMax,
+  defaultPageSize,
+  pageSizeMax,
   listUsersJob,
   createUserJob,
   passwordJob,
@@ -29,14 +29,14 @@ const list: CommandModule = {
       prefix: { placeholder: 'TEXT', description: 'list only handles that start with this text' },
       suspended: { description: 'list only suspended users' },
       newest: { description: 'sort by sign-up time, newest first' },
-      count: { placeholder: 'NUMBER', description: `number of users to list, up to ${countMax} (default ${countDefault})` },
+      count: { placeholder: 'NUMBER', description: `number of users to list, up to ${pageSizeMax} (default ${defaultPageSize})` },
       after: { placeholder: 'HANDLE', description: 'start after this user, to get the next page' },
       ...jsonOption,
     },
   },
   async run(args, context) {
     const { prefix, after } = args.text;
-    const count = wholeNumber(args, 'count', countDefault, 1, countMax);
+    const count = wholeNumber(args, 'count', defaultPageSize, 1, pageSizeMax);
     const request = { prefix, after, count, newest: args.switches.has('newest'), suspended: args.switches.has('suspended') };
     const page = await context.doJob(listUsersJob, request, await adminJobTarget(args));
     const { terminal } = context;

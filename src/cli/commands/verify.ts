@@ -119,10 +119,10 @@ async function readSystemConfig({ flags }: Arguments): Promise<Config> {
   );
 }
 
-async function readRecords({ text }: Arguments, log: EventLog): Promise<Pick<VerifyOptions, 'answers' | 'subscribers'>> {
+async function readRecords({ text }: Arguments, log: EventLog): Promise<Pick<VerifyOptions, 'responses' | 'subscribers'>> {
   const { acknowledged, pushes } = text;
   return {
-    ...(acknowledged !== undefined && { answers: readCommandRecords(resolve(acknowledged), log) }),
+    ...(acknowledged !== undefined && { responses: readCommandRecords(resolve(acknowledged), log) }),
     ...(pushes !== undefined && { subscribers: await readPushRecords(resolve(pushes), log) }),
   };
 }

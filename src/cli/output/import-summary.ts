@@ -1,7 +1,7 @@
 import { counted } from '../../text/counted.ts';
 import { duration } from '../terminal/progress.ts';
 import type { ImportSummary } from '../../operations/import/import-network.ts';
-import type { LeftOut } from '../../operations/import/left-out.ts';
+import type { Skipped } from '../../operations/import/skipped.ts';
 
 type ImportFlags = Readonly<Partial<Record<'reactions' | 'messages' | 'password' | 'report', string>>>;
 
@@ -19,7 +19,7 @@ export function* summaryLines(summary: ImportSummary, args: ImportFlags): Genera
   if (added.length > 0) yield `Added ${added.join(', ')}.`;
   if (args.messages !== undefined && !summary.added?.message) yield 'No direct messages were added.';
 
-  function* itemized(label: string, entries: readonly LeftOut[]): Generator<string> {
+  function* itemized(label: string, entries: readonly Skipped[]): Generator<string> {
     for (const { what, count } of entries) {
       yield `${label}: ${what} (${count.toLocaleString('en-US')}).`;
       for (const item of examples[what] ?? []) yield `  ${item}`;

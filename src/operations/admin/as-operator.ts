@@ -9,15 +9,17 @@ import type { Failure } from '../../network/model/result.ts';
 import type { UserErrorCode } from '../../network/model/user-errors.ts';
 import { projections } from '../../network/tables.ts';
 import type { Node } from '../../node/node.ts';
-import { readSideOf } from '../jobs/job.ts';
+import { requireReadSide } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { waitUntilReadable } from '../jobs/wait.ts';
 
-/** The caller with which a job runs use cases. @throws {JobFailed} on a node without read models. */
+/**
+ * Creates the caller that a job passes to use cases. It has an operator's permissions. @throws {JobFailed} on a node without read models.
+ */
 export function asOperator(node: Node, context: JobContext): CommandLine {
   const { log, clock, random, logger } = node;
-  const { database } = readSideOf(node);
+  const { database } = requireReadSide(node);
   const cluster = { understands: (generation: number) => generation <= node.membership.supportedVersions().events };
   const registrationMode = createRegistrationModeStore({ log, database, clock, cluster, projections });
   return {
@@ -28,8 +30,8 @@ export function asOperator(node: Node, context: JobContext): CommandLine {
   };
 }
 
-/** Converts the failure of a use case. `messages` replaces the usual message of some codes. */
-export function jobFailureOf({ error }: Failure, messages: Partial<Record<UserErrorCode, string>> = {}): JobFailed {
+/** Converts the failure of a use case to a job error. `messages` overrides the default message per error code. */
+export function toJobError({ error }: Failure, messages: Partial<Record<UserErrorCode, string>> = {}): JobFailed {
   return new JobFailed(error.code.toUpperCase().replaceAll('-', '_'), messages[error.code] ?? messageOf(error));
 }
 

@@ -6,15 +6,15 @@ import { createAbout } from '../../network/instance/about/about.ts';
 import { features } from '../../network/registry.ts';
 import { exportAccount } from '../../network/reporting/export/service.ts';
 import { waitUntilReadable } from '../jobs/wait.ts';
-import { handleArg, pathArg, textArg, job, optional, readSideOf } from '../jobs/job.ts';
+import { handleArg, pathArg, textArg, defineJob, optional, requireReadSide } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 
-export const exportJob = job(
+export const exportJob = defineJob(
   'export-user',
   { handle: handleArg, file: pathArg, publicUrl: optional(textArg) },
   async (node, { handle, file, publicUrl = node.publicUrl ?? node.url ?? 'http://localhost:8080' }, context) => {
     await waitUntilReadable(node, context);
-    const { database } = readSideOf(node);
+    const { database } = requireReadSide(node);
     const store = node.media && storeAt(node.media, node.clock, context);
     const ports = { database, logId: node.log.id, about: createAbout(node), features, store, publicUrl };
     const archive = await exportAccount(ports, userIdOf(handle, node.log.namespace));

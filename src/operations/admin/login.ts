@@ -1,10 +1,10 @@
 import { unlockLogins } from '../../network/moderation/administration/service/accounts.ts';
 import { giveResetLink } from '../../network/moderation/administration/service/reset-links.ts';
-import { asOperator, jobFailureOf } from './as-operator.ts';
-import { handleArg, textArg, job, optional } from '../jobs/job.ts';
+import { asOperator, toJobError } from './as-operator.ts';
+import { handleArg, textArg, defineJob, optional } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 
-export const linkJob = job(
+export const resetLinkJob = defineJob(
   'reset-link',
   { handle: handleArg, publicUrl: optional(textArg) },
   async (node, { handle, publicUrl = node.publicUrl ?? node.url }, context) => {
@@ -14,9 +14,9 @@ export const linkJob = job(
     if (result.ok) return { handle, id: result.userId, url: result.url, expiresAt: new Date(result.expiresAt).toISOString() };
     if (result.error.code === 'user-not-found' || result.error.code === 'account-deleted')
       throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": run "starling user list" to see all users`);
-    throw jobFailureOf(result, { 'account-suspended': `${handle} is suspended: run "starling user restore ${handle}" first` });
+    throw toJobError(result, { 'account-suspended': `${handle} is suspended: run "starling user restore ${handle}" first` });
   },
 );
 
 /** In the result, `anybody` is false only if it is certain that no user was locked out. */
-export const unlockJob = job('unlock', {}, async (node, _, context) => ({ anybody: await unlockLogins(asOperator(node, context)) }));
+export const unlockJob = defineJob('unlock', {}, async (node, _, context) => ({ anybody: await unlockLogins(asOperator(node, context)) }));

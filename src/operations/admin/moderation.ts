@@ -2,26 +2,25 @@ import { deleteAnyPost } from '../../network/moderation/administration/service/p
 import type { CommandLine } from '../../network/identity/roles/caller.ts';
 import type { ReportRow } from '../../network/moderation/reports/queries.ts';
 import { closeReport, getReport, listReports } from '../../network/moderation/reports/service/review.ts';
-import { asOperator, jobFailureOf } from './as-operator.ts';
-import { integerArg, booleanArg, textArg, job, optional } from '../jobs/job.ts';
+import { asOperator, toJobError } from './as-operator.ts';
+import { integerArg, booleanArg, textArg, defineJob, optional } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 
-/** Default page size. */
-export const countDefault = 20;
-export const countMax = 10_000;
+export const defaultPageSize = 20;
+export const pageSizeMax = 10_000;
 
-const filter = { onlyOpen: booleanArg, after: optional(textArg), count: integerArg(countDefault, 1, countMax) };
-export const listReportsJob = job('list-reports', filter, async (node, { onlyOpen, after: rawId, count }, context) => {
+const filter = { onlyOpen: booleanArg, after: optional(textArg), count: integerArg(defaultPageSize, 1, pageSizeMax) };
+export const listReportsJob = defineJob('list-reports', filter, async (node, { onlyOpen, after: rawId, count }, context) => {
   const caller = asOperator(node, context);
   const after = rawId === undefined ? null : (await requireReport(caller, rawId)).id;
   return listReports(caller, { onlyOpen, after, count });
 });
 
-export const closeReportJob = job('close-report', { id: textArg }, async (node, { id: rawId }, context) => {
+export const closeReportJob = defineJob('close-report', { id: textArg }, async (node, { id: rawId }, context) => {
   const caller = asOperator(node, context);
   const report = await requireReport(caller, rawId);
   const result = await closeReport(caller, report);
-  if (!result.ok) throw jobFailureOf(result);
+  if (!result.ok) throw toJobError(result);
   return { id: report.id, changed: result.changed };
 });
 
@@ -31,8 +30,8 @@ async function requireReport(caller: CommandLine, rawId: string): Promise<Report
   throw new JobFailed('REPORT_NOT_FOUND', `there is no report ${JSON.stringify(rawId)}: "starling report list" shows their ids`);
 }
 
-export const deletePostJob = job('delete-post', { id: textArg }, async (node, { id }, context) => {
+export const deletePostJob = defineJob('delete-post', { id: textArg }, async (node, { id }, context) => {
   const result = await deleteAnyPost(asOperator(node, context), id.trim().toLowerCase());
   if (result.ok) return { id: result.postId, author: result.author };
-  throw jobFailureOf(result, { 'post-not-found': `there is no post ${JSON.stringify(id)}: it may already have been deleted` });
+  throw toJobError(result, { 'post-not-found': `there is no post ${JSON.stringify(id)}: it may already have been deleted` });
 });

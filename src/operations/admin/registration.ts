@@ -1,6 +1,6 @@
 import { setRegistrationMode, getRegistrationMode } from '../../network/identity/registration/service/mode.ts';
 import { registrationModes } from '../../network/identity/registration/mode-cache.ts';
-import { booleanArg, oneOf, integerArg, textArg, job, optional } from '../jobs/job.ts';
+import { booleanArg, oneOf, integerArg, textArg, defineJob, optional } from '../jobs/job.ts';
 import { limits } from '../../config/limits.ts';
 import { invitationUrl } from '../../network/identity/registration/invitations.ts';
 import {
@@ -13,7 +13,7 @@ import { asOperator } from './as-operator.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { sanitizeLine } from '../../text/control-characters.ts';
 
-export const createInvitationJob = job(
+export const createInvitationJob = defineJob(
   'create-invitation',
   {
     uses: integerArg(1, 1, limits.invitationUsesMax),
@@ -30,19 +30,19 @@ export const createInvitationJob = job(
   },
 );
 
-export const listInvitationsJob = job('list-invitations', {}, async (node, _, context) => {
+export const listInvitationsJob = defineJob('list-invitations', {}, async (node, _, context) => {
   const caller = asOperator(node, context);
   const found = await listOpenInvitations(caller);
   const handles = await listIssuerHandles(caller, found);
-  return { invitations: found.map(({ issuerId: _id, ...invitation }, at) => ({ ...invitation, createdBy: handles[at] ?? null })) };
+  return { invitations: found.map(({ issuerId: _id, ...invitation }, index) => ({ ...invitation, createdBy: handles[index] ?? null })) };
 });
 
-export const endInvitationJob = job('end-invitation', { code: textArg }, async (node, { code }, context) => {
+export const revokeInvitationJob = defineJob('end-invitation', { code: textArg }, async (node, { code }, context) => {
   if (await revokeInvitation(asOperator(node, context), code)) return {};
   throw new JobFailed('INVITATION_NOT_FOUND', 'there is no such invitation: run "starling invitation list" to see the open invitations');
 });
 
-export const registrationJob = job(
+export const registrationJob = defineJob(
   'registration',
   { open: booleanArg, way: optional(oneOf(registrationModes)) },
   async (node, { open, way }, context) => {

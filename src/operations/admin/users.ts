@@ -12,75 +12,77 @@ import {
   suspendAccount,
 } from '../../network/moderation/administration/service/accounts.ts';
 import type { AccountResult } from '../../network/moderation/administration/service/accounts.ts';
-import { asOperator, jobFailureOf } from './as-operator.ts';
-import { handleArg, integerArg, booleanArg, textArg, job, optional } from '../jobs/job.ts';
+import { asOperator, toJobError } from './as-operator.ts';
+import { handleArg, integerArg, booleanArg, textArg, defineJob, optional } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import type { JobName } from '../control/protocol.ts';
 import { hint } from '../../text/spelling-hint.ts';
 
-/** Default page size. */
-export const countDefault = 100;
-export const countMax = 10_000;
+export const defaultPageSize = 100;
+export const pageSizeMax = 10_000;
 
-export const listUsersJob = job(
+export const listUsersJob = defineJob(
   'list-users',
   {
     prefix: optional(textArg),
     suspended: booleanArg,
     newest: booleanArg,
     after: optional(handleArg),
-    count: integerArg(countDefault, 1, countMax),
+    count: integerArg(defaultPageSize, 1, pageSizeMax),
   },
   (node, { prefix = '', suspended, newest, after = null, count }, context) =>
     listAccounts(asOperator(node, context), { prefix, onlySuspended: suspended, newest, after, count }),
 );
 
-export const createUserJob = job('create-user', { handle: handleArg, name: optional(textArg), password: textArg }, (node, input, context) =>
-  changeAccount(asOperator(node, context), input.handle, (caller) => createAccount(caller, input).catch(asInvalidName)),
+export const createUserJob = defineJob(
+  'create-user',
+  { handle: handleArg, name: optional(textArg), password: textArg },
+  (node, input, context) =>
+    changeAccount(asOperator(node, context), input.handle, (caller) => createAccount(caller, input).catch(rethrowAsInvalidName)),
 );
 
-export const passwordJob = job(
+export const passwordJob = defineJob(
   'password',
   { handle: handleArg, password: textArg, endOtherWays: optional(booleanArg) },
   (node, { handle, password, endOtherWays: revokeOtherMethods = false }, context) =>
     changeAccount(asOperator(node, context), handle, (caller) => setAccountPassword(caller, { handle, password, revokeOtherMethods })),
 );
 
-export const exemptJob = job('exempt-user', { handle: handleArg, remove: booleanArg }, async (node, input, context) => {
+export const exemptJob = defineJob('exempt-user', { handle: handleArg, remove: booleanArg }, async (node, input, context) => {
   const user = await changeAccount(asOperator(node, context), input.handle, (caller, handle) =>
     setRateLimitExemption(caller, handle, !input.remove),
   );
   return { ...user, exempt: !input.remove };
 });
 
-export const suspendJob = changeJob('suspend-user', suspendAccount, 'is already suspended');
+export const suspendJob = defineAccountJob('suspend-user', suspendAccount, 'is already suspended');
 
-export const restoreJob = changeJob('restore-user', restoreAccount, 'is not suspended');
+export const restoreJob = defineAccountJob('restore-user', restoreAccount, 'is not suspended');
 
-export const deleteUserJob = changeJob('delete-user', deleteAnyAccount, 'is already deleted');
+export const deleteUserJob = defineAccountJob('delete-user', deleteAnyAccount, 'is already deleted');
 
 type AccountUseCase = (caller: CommandLine, handle: Handle) => Promise<AccountResult>;
 
-function changeJob(name: JobName, useCase: AccountUseCase, unchanged: string) {
-  return job(name, { handle: handleArg }, (node, { handle }, context) =>
-    changeAccount(asOperator(node, context), handle, useCase, unchanged),
+function defineAccountJob(name: JobName, useCase: AccountUseCase, unchangedMessage: string) {
+  return defineJob(name, { handle: handleArg }, (node, { handle }, context) =>
+    changeAccount(asOperator(node, context), handle, useCase, unchangedMessage),
   );
 }
 
-/** With `unchanged`, the job fails with that message if there was nothing to do. */
-async function changeAccount(caller: CommandLine, handle: Handle, useCase: AccountUseCase, unchanged?: string) {
+/** If `unchangedMessage` is set, the job fails with it when there was nothing to change. */
+async function changeAccount(caller: CommandLine, handle: Handle, useCase: AccountUseCase, unchangedMessage?: string) {
   const result = await useCase(caller, handle);
-  if (!result.ok) throw result.error.code === 'user-not-found' ? await missingAccount(caller, handle) : jobFailureOf(result);
-  if (!result.changed && unchanged !== undefined) throw new JobFailed('UNCHANGED', `${handle} ${unchanged}`);
+  if (!result.ok) throw result.error.code === 'user-not-found' ? await missingAccountError(caller, handle) : toJobError(result);
+  if (!result.changed && unchangedMessage !== undefined) throw new JobFailed('UNCHANGED', `${handle} ${unchangedMessage}`);
   return { handle, id: result.userId };
 }
 
-async function missingAccount(caller: CommandLine, handle: Handle): Promise<JobFailed> {
+async function missingAccountError(caller: CommandLine, handle: Handle): Promise<JobFailed> {
   const explanation = await explainMissingAccount(caller, handle);
   if (explanation === 'deleted') return new JobFailed('USER_DELETED', `the account ${handle} has been permanently deleted`);
   return new JobFailed('USER_NOT_FOUND', `there is no user "${handle}"${hint(handle, explanation)}`);
 }
 
-function asInvalidName(error: Error): never {
+function rethrowAsInvalidName(error: Error): never {
   throw hasCode(error, 'BAD_USER_INPUT') ? new JobFailed('NAME_INVALID', error.message) : error;
 }

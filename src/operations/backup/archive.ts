@@ -6,7 +6,7 @@ import { constants, createGzip, gunzipSync } from 'node:zlib';
 import { extract, Header } from 'tar';
 import type { PauseIfDue } from '../../platform/throttle.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
-import { damaged, manifestName } from './manifest.ts';
+import { damagedBackupError, manifestName } from './manifest.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 
 const maxReadSize = 1024 * 1024;
@@ -46,26 +46,32 @@ export async function pack(
   },
 ): Promise<void> {
   const { more, packInBackground = (files) => packFiles(files, options) } = options;
-  const draft = draftOf(folder);
+  const tempPath = tempArchivePath(folder);
   try {
     await packInBackground({ folder, names, isAll: more === undefined });
     // Images are already compressed, so they go into a second, uncompressed gzip member (RFC 1952, section 2.2).
-    if (more) await writeMember(tarOf(folder, more, true), draft, { flags: 'a', level: constants.Z_NO_COMPRESSION }, options);
-    await syncPath(draft);
-    if (options.replace) await rename(draft, target);
-    else await link(draft, target).catch(refuseToReplace(target));
+    if (more)
+      await writeGzipMember(generateTarBlocks(folder, more, true), tempPath, { flags: 'a', level: constants.Z_NO_COMPRESSION }, options);
+    await syncPath(tempPath);
+    if (options.replace) await rename(tempPath, target);
+    else await link(tempPath, target).catch(refuseToReplace(target));
     await syncPath(dirname(target));
   } finally {
-    await rm(draft, { force: true });
+    await rm(tempPath, { force: true });
   }
 }
 
 export async function packFiles({ folder, names, isAll }: Files, options: PackOptions): Promise<void> {
-  const entries = await Promise.all(names.map((name) => entryOf(folder, name)));
-  await writeMember(tarOf(folder, entries, isAll), draftOf(folder), { flags: 'wx', level: constants.Z_DEFAULT_COMPRESSION }, options);
+  const entries = await Promise.all(names.map((name) => createFileEntry(folder, name)));
+  await writeGzipMember(
+    generateTarBlocks(folder, entries, isAll),
+    tempArchivePath(folder),
+    { flags: 'wx', level: constants.Z_DEFAULT_COMPRESSION },
+    options,
+  );
 }
 
-function writeMember(
+function writeGzipMember(
   blocks: AsyncIterable<Buffer>,
   file: string,
   { flags, level }: { readonly flags: string; readonly level: number },
@@ -83,16 +89,16 @@ function writeMember(
 }
 
 /** The temporary path of the archive while it is being written. */
-export const draftOf = (folder: string) => `${folder}.tar.gz`;
+export const tempArchivePath = (folder: string) => `${folder}.tar.gz`;
 
-export async function entryOf(folder: string, name: string): Promise<Entry> {
+export async function createFileEntry(folder: string, name: string): Promise<Entry> {
   const path = join(folder, name);
   const read = () => createReadStream(path, { highWaterMark: maxReadSize })[Symbol.asyncIterator]();
   return { name, bytes: (await stat(path)).size, content: { [Symbol.asyncIterator]: read } };
 }
 
 /** Writes tar blocks directly, because the `tar` package only packs files on disk, and images may be in S3. */
-async function* tarOf(folder: string, entries: Iterable<Entry> | AsyncIterable<Entry>, isEnd: boolean): AsyncIterable<Buffer> {
+async function* generateTarBlocks(folder: string, entries: Iterable<Entry> | AsyncIterable<Entry>, isEnd: boolean): AsyncIterable<Buffer> {
   const { mtime } = await stat(folder);
   for await (const { name, bytes, content } of entries) {
     const header = Buffer.alloc(blockBytes);
@@ -125,9 +131,9 @@ export async function unpack(file: string, folder: string, isKnown: (name: strin
     if (code === 'ENOENT') throw new JobFailed('NO_SUCH_FILE', `${file}: no such file`, { cause });
     if (code === 'EACCES') throw new JobFailed('NO_PERMISSION', `${file}: permission denied`, { cause });
     if (code === 'ENOSPC') throw new JobFailed('DISK_FULL', `the disk is full at ${folder}: free some space and restore again`, { cause });
-    throw damaged(`it cannot be unpacked (${message})`, cause);
+    throw damagedBackupError(`it cannot be unpacked (${message})`, cause);
   }
-  if (unknown !== undefined) throw damaged(`it contains an unexpected entry, ${JSON.stringify(unknown)}`);
+  if (unknown !== undefined) throw damagedBackupError(`it contains an unexpected entry, ${JSON.stringify(unknown)}`);
 }
 
 export function refuseToReplace(target: string): (cause: unknown) => never {

@@ -13,7 +13,7 @@ import { applyRetention } from '../../network/retention.ts';
 import { deleteOrphanedTrackers } from '../../network/reporting/trackers/deleted-owners.ts';
 import { createPauser } from '../../platform/throttle.ts';
 import { truncateGradually, syncWhileWriting } from './share-disk.ts';
-import { assertReplaceable, draftOf, pack, refuseToReplace } from './archive.ts';
+import { assertReplaceable, tempArchivePath, pack, refuseToReplace } from './archive.ts';
 import { describeCopy } from './describe-copy.ts';
 import { createManifest, formatFor, manifestName } from './manifest.ts';
 import { withStagingFolder } from './partial.ts';
@@ -22,7 +22,7 @@ import { copiedTablesName } from '../log-copy/copied-tables.ts';
 import { readMediaStatus } from '../../network/reporting/dashboard/media-status.ts';
 import { saveSessions, savedSessionsName } from './saved-sessions.ts';
 import { backUpInBackground } from '../jobs/background.ts';
-import { pathArg, booleanArg, job, readSideOf } from '../jobs/job.ts';
+import { pathArg, booleanArg, defineJob, requireReadSide } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { listImageIds, storeAt } from '../../media/storage.ts';
 import { nameOfStore } from '../../config/addresses/media-store.ts';
@@ -35,8 +35,8 @@ const parameters = { file: pathArg, force: booleanArg, withoutMedia: booleanArg 
 /**
  * Backs up the sessions, the log and the images of a running node. Sessions are saved first, so that the log contains the user of each one.
  */
-export const backupJob = job('backup', parameters, async (node, { file, force: replace, withoutMedia }, context) => {
-  const log = embeddedLogOf(node);
+export const backupJob = defineJob('backup', parameters, async (node, { file, force: replace, withoutMedia }, context) => {
+  const log = requireEmbeddedLog(node);
   if (replace) await assertReplaceable(file);
   else if (await exists(file)) refuseToReplace(file)({ code: 'EEXIST' });
 
@@ -49,7 +49,7 @@ export const backupJob = job('backup', parameters, async (node, { file, force: r
     node.throttle.isThrottling() ? syncWhileWriting(writing, () => syncPath(path), node.clock) : writing;
   return withStagingFolder(file, async (folder) => {
     step('saving sessions');
-    const { database } = readSideOf(node);
+    const { database } = requireReadSide(node);
     await requireSpace(file, node.directory.path, {
       logBytes: (await stat(join(node.directory.inside(logFolder), logFileName))).size,
       imageBytes: withoutMedia ? 0 : ((await readMediaStatus(database, undefined, node.clock)).stored?.bytes ?? 0),
@@ -83,7 +83,7 @@ export const backupJob = job('backup', parameters, async (node, { file, force: r
     step('packing');
     const names = [manifestName, ...saved];
     await write(
-      draftOf(folder),
+      tempArchivePath(folder),
       pack(folder, names, file, { replace, signal: context.signal, more, pauseIfDue, packInBackground: background?.packFiles }),
     );
     // The backup is already complete, so errors are ignored: the copy is then removed with its folder.
@@ -99,7 +99,7 @@ export const backupJob = job('backup', parameters, async (node, { file, force: r
 /** Saves the rows of uploads. The files are read later, while they are packed. @throws {MediaStoreUnavailable} */
 async function collectImages(node: Node, media: Node['media'], folder: string, context: JobContext) {
   const listed = media && (await listImageIds(media, node.clock, context.signal));
-  const { rows, unlisted } = await saveUploads(readSideOf(node).database, join(folder, savedSessionsName), listed);
+  const { rows, unlisted } = await saveUploads(requireReadSide(node).database, join(folder, savedSessionsName), listed);
   if (!media || !listed) return { rows, pictures: 0, lacking: 0, more: undefined };
   const store = storeAt(media, node.clock, context);
   let lacking = 0;
@@ -113,7 +113,7 @@ async function collectImages(node: Node, media: Node['media'], folder: string, c
   return { rows, pictures: listed.size, lacking, more: listed.size > 0 ? imageEntries(store, listed, folder, context) : undefined };
 }
 
-function embeddedLogOf(node: Node): LmdbEventLog {
+function requireEmbeddedLog(node: Node): LmdbEventLog {
   if (node.embeddedLog) return node.embeddedLog;
   throw new JobFailed(
     'NO_EMBEDDED_LOG',
@@ -125,8 +125,8 @@ function embeddedLogOf(node: Node): LmdbEventLog {
 export async function requireSessions({ databaseUrl, logEngine, dataDirectory }: Config): Promise<void> {
   if (databaseUrl !== undefined || logEngine !== 'lmdb') return;
   // After a restore or a copy the sessions are in a file, until the first start.
-  const places = [postgresFolder, savedSessionsName, copiedTablesName].map((name) => access(join(dataDirectory, name)));
-  await Promise.any(places).catch((cause: unknown) => {
+  const checks = [postgresFolder, savedSessionsName, copiedTablesName].map((name) => access(join(dataDirectory, name)));
+  await Promise.any(checks).catch((cause: unknown) => {
     throw new DataDirectoryError(
       `there is no PostgreSQL database in ${dataDirectory}, so the sessions cannot be backed up: set DATABASE_URL or, if the database was lost, start Starling once`,
       { cause },

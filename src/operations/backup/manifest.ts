@@ -12,10 +12,10 @@ export const manifestName = 'manifest.json';
 const backupFormat = 4;
 
 /** Returns the oldest format that can hold the contents, so that older versions can restore the backup if possible. */
-export function formatFor(rowsOfOtherTables: number, images: number, hasSiteKey: boolean): number {
+export function formatFor(stateTableRows: number, images: number, hasSiteKey: boolean): number {
   if (hasSiteKey) return 4;
   if (images > 0) return 3;
-  return rowsOfOtherTables > 0 ? 2 : 1;
+  return stateTableRows > 0 ? 2 : 1;
 }
 
 /** The contents of a backup, with checksums to detect corruption. */
@@ -47,14 +47,14 @@ export async function createManifest(
 /** Reads the manifest of an unpacked backup and checks every file against it. @throws {JobFailed} */
 export async function verifyManifest(folder: string, expected: readonly string[]): Promise<Manifest> {
   const text = await readFile(join(folder, manifestName), 'utf8').catch(() => undefined);
-  if (text === undefined) throw damaged('it has no manifest');
+  if (text === undefined) throw damagedBackupError('it has no manifest');
   let manifest: Manifest;
   try {
     manifest = JSON.parse(text) as Manifest;
   } catch {
-    throw damaged('its manifest cannot be read');
+    throw damagedBackupError('its manifest cannot be read');
   }
-  if (typeof manifest?.format !== 'number') throw damaged('its manifest cannot be read');
+  if (typeof manifest?.format !== 'number') throw damagedBackupError('its manifest cannot be read');
   if (manifest.format > backupFormat)
     throw new JobFailed(
       'BACKUP_NEWER',
@@ -62,17 +62,17 @@ export async function verifyManifest(folder: string, expected: readonly string[]
     );
   const { createdAt, logId, commits, sessions, files } = manifest;
   const isComplete = [createdAt, logId].every((value) => typeof value === 'string') && [commits, sessions].every(Number.isSafeInteger);
-  if (!isComplete || !Array.isArray(files)) throw damaged('its manifest cannot be read');
+  if (!isComplete || !Array.isArray(files)) throw damagedBackupError('its manifest cannot be read');
   for (const name of manifest.format >= 4 ? [...expected, siteKeyFile] : expected) {
     const listed = files.find((file) => file?.name === name);
-    if (listed === undefined) throw damaged(`${name} is missing`);
+    if (listed === undefined) throw damagedBackupError(`${name} is missing`);
     const found = await digest(join(folder, name)).catch(() => undefined);
-    if (found?.sha256 !== listed.sha256) throw damaged(`${name} does not match its checksum`);
+    if (found?.sha256 !== listed.sha256) throw damagedBackupError(`${name} does not match its checksum`);
   }
   return manifest;
 }
 
-export function damaged(reason: string, cause?: unknown): JobFailed {
+export function damagedBackupError(reason: string, cause?: unknown): JobFailed {
   return new JobFailed('BACKUP_DAMAGED', `the file is damaged or is not a Starling backup: ${reason}`, { cause });
 }
 

@@ -8,7 +8,7 @@ import { systemRandom } from '../../platform/random.ts';
 import { readSiteKey, siteKeyFile, writeSiteKey } from '../../platform/disk/site-key-file.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 import { unpack } from './archive.ts';
-import { type Manifest, damaged, manifestName, verifyManifest } from './manifest.ts';
+import { type Manifest, damagedBackupError, manifestName, verifyManifest } from './manifest.ts';
 import { savedSessionsName } from './saved-sessions.ts';
 import { eventTypes } from '../../network/events.ts';
 import { openStorage } from '../../media/storage.ts';
@@ -86,7 +86,7 @@ export async function restoreBackup(file: string, config: Config, clock: Clock):
 async function verifyLog(folder: string, manifest: Manifest, logger: Logger): Promise<void> {
   const log = await openLmdbLog({ eventTypes, directory: folder, readOnly: true, random: systemRandom, logger });
   try {
-    if (log.id !== manifest.logId || log.commitCount !== manifest.commits) throw damaged('the log does not match the manifest');
+    if (log.id !== manifest.logId || log.commitCount !== manifest.commits) throw damagedBackupError('the log does not match the manifest');
   } finally {
     await log.close();
   }

@@ -10,10 +10,10 @@ import { readUploads } from '../../network/instance/media/uploads.ts';
 import { uploadsState } from '../../network/instance/media/feature.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { JobContext } from '../jobs/context.ts';
-import { entryOf } from './archive.ts';
+import { createFileEntry } from './archive.ts';
 import type { Entry } from './archive.ts';
-import { damaged, digest } from './manifest.ts';
-import { lineOf } from './saved-tables.ts';
+import { damagedBackupError, digest } from './manifest.ts';
+import { formatRow } from './saved-tables.ts';
 
 // An upload writes its row, then its files, then an event. A backup works in reverse: it copies the log, lists the files, and saves the
 // rows. It therefore contains the files of every post and the row of every file, without locking. If a post is deleted during the backup,
@@ -21,18 +21,18 @@ import { lineOf } from './saved-tables.ts';
 
 /** The last file in the archive, in `sha256sum` format. */
 const digestsName = 'media.sha256';
-const nameOf = (key: MediaKey) => `media/${key.slice(0, 2)}/${key}`;
+const toEntryName = (key: MediaKey) => `media/${key.slice(0, 2)}/${key}`;
 
 /** Files are restored concurrently, because each write waits for the disk. */
 const concurrency = 8;
 
 export function isImageEntry(name: string): boolean {
-  return name === digestsName || keyOf(name) !== undefined;
+  return name === digestsName || parseEntryName(name) !== undefined;
 }
 
-function keyOf(name: string): MediaKey | undefined {
+function parseEntryName(name: string): MediaKey | undefined {
   const key = basename(name);
-  return isMediaKey(key) && name === nameOf(key) ? key : undefined;
+  return isMediaKey(key) && name === toEntryName(key) ? key : undefined;
 }
 
 /**
@@ -45,7 +45,7 @@ export async function saveUploads(database: Database, file: string, listed: Read
   for await (const page of readUploads(database)) {
     // Skip uploads that arrived after the listing. Their files are not saved, so they must not be usable after a restore.
     const saved = page.filter(({ id }) => listed?.has(id) ?? true);
-    await appendFile(file, saved.map(({ json }) => lineOf(uploadsState.name, json)).join(''));
+    await appendFile(file, saved.map(({ json }) => formatRow(uploadsState.name, json)).join(''));
     rows += saved.length;
     for (const { id, state } of page) if (state === 'claimed' && listed?.has(id) === false) unlisted.push(id);
   }
@@ -65,17 +65,18 @@ export async function* imageEntries(
   for await (const { key, found } of readFiles(store, ids, signal)) {
     report({ phase: 'packing images', done: ++done, total: 2 * ids.size, unit: 'files' });
     if (found === undefined) continue;
-    await appendFile(digests, `${found.sha256}  ${nameOf(key)}\n`);
-    yield { name: nameOf(key), ...found };
+    await appendFile(digests, `${found.sha256}  ${toEntryName(key)}\n`);
+    yield { name: toEntryName(key), ...found };
   }
-  yield await entryOf(folder, digestsName);
+  yield await createFileEntry(folder, digestsName);
 }
 
 /** Checks the images of an unpacked backup against their checksums. @throws {JobFailed} */
 export async function verifyImages(folder: string): Promise<void> {
-  if (!(await exists(join(folder, digestsName)))) throw damaged(`${digestsName} is missing`);
+  if (!(await exists(join(folder, digestsName)))) throw damagedBackupError(`${digestsName} is missing`);
   for await (const { key, path, sha256 } of savedFiles(folder))
-    if ((await digest(path).catch(() => undefined))?.sha256 !== sha256) throw damaged(`${nameOf(key)} does not match its checksum`);
+    if ((await digest(path).catch(() => undefined))?.sha256 !== sha256)
+      throw damagedBackupError(`${toEntryName(key)} does not match its checksum`);
 }
 
 /** Moves the images of an unpacked backup into the store, skipping any that already exist. @throws {MediaStoreUnavailable} */
@@ -103,8 +104,8 @@ async function* savedFiles(folder: string): AsyncIterable<SavedFile> {
   try {
     for await (const line of digests.readLines()) {
       const [sha256 = '', name = ''] = line.split('  ');
-      const key = keyOf(name);
-      if (key === undefined) throw damaged(`${digestsName} cannot be read`);
+      const key = parseEntryName(name);
+      if (key === undefined) throw damagedBackupError(`${digestsName} cannot be read`);
       yield { key, path: join(folder, name), sha256 };
     }
   } finally {

@@ -11,7 +11,7 @@ import type { Queryable } from '../../projections/postgres/database.ts';
 
 export interface SavedRow {
   readonly table: string;
-  /** Not parsed, because JavaScript would round large integers. */
+  /** The row stays JSON text, because parsing it would round large integers. */
   readonly json: string;
 }
 
@@ -35,7 +35,7 @@ export async function saveTable(db: Queryable, file: FileHandle, name: string, w
   for (;;) {
     const rows = await db.query<{ row: string }>({ text: `fetch ${rowsPerStatement} from saved` });
     if (rows.length === 0) break;
-    await file.appendFile(rows.map(({ row }) => lineOf(name, row)).join(''));
+    await file.appendFile(rows.map(({ row }) => formatRow(name, row)).join(''));
     count += rows.length;
   }
   await db.query({ text: 'close saved' });
@@ -43,7 +43,7 @@ export async function saveTable(db: Queryable, file: FileHandle, name: string, w
 }
 
 /** `row` is JSON text. */
-export function lineOf(table: string, row: string): string {
+export function formatRow(table: string, row: string): string {
   return `{"table": "${table}", "row": ${row}}\n`;
 }
 
@@ -53,12 +53,12 @@ export async function* readRows(path: string): AsyncIterable<SavedRow> {
   for await (const chunk of createReadStream(path, 'utf8')) {
     const lines = (rest + (chunk as string)).split('\n');
     rest = lines.pop()!;
-    yield* lines.map(rowOf);
+    yield* lines.map(parseRow);
   }
-  if (rest !== '') yield rowOf(rest);
+  if (rest !== '') yield parseRow(rest);
 }
 
-function rowOf(line: string): SavedRow {
+function parseRow(line: string): SavedRow {
   const [, table = sessionsState.name, json = line] = /^\{"table": "([\w.]+)", "row": (.*)\}$/s.exec(line) ?? [];
   return { table, json };
 }
@@ -87,7 +87,7 @@ async function insertRows(db: Queryable, table: string, rows: readonly string[])
       from pg_attribute where attrelid = $1::regclass and attnum > 0 and attgenerated = '' and $2::jsonb ? attname`,
     values: [table, rows[0]],
   });
-  // PostgreSQL reads a saved JSON null as SQL's null, which such a column would refuse.
+  // PostgreSQL reads a saved JSON null as SQL NULL, which a NOT NULL column would reject.
   const values = columns.map(({ name, isRequiredJson }) => (isRequiredJson ? `coalesce(${name}, 'null')` : name));
   await db.query({
     text: `insert into ${table} (${columns.map(({ name }) => name).join(', ')}) overriding system value

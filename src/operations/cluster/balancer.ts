@@ -16,7 +16,7 @@ export interface Balancer {
  * Starts a round-robin TCP load balancer that skips unreachable targets. It is meant for a cluster on one machine: use a real load balancer
  * for several machines. Port 0 selects a free port. @throws if the port is in use.
  */
-export async function startBalancer(at: { host: string; port: number }, targets: readonly number[]): Promise<Balancer> {
+export async function startBalancer(address: { host: string; port: number }, targets: readonly number[]): Promise<Balancer> {
   const open = new Set<Socket>();
   let turn = 0;
 
@@ -36,7 +36,7 @@ export async function startBalancer(at: { host: string; port: number }, targets:
   const server = createServer(serve);
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject);
-    server.listen(at.port, at.host, () => resolve());
+    server.listen(address.port, address.host, () => resolve());
   });
   return {
     port: (server.address() as { port: number }).port,

@@ -1,5 +1,5 @@
 import type { Clock } from '../../platform/clock.ts';
-import type { Processes } from './processes.ts';
+import type { Supervisor } from './processes.ts';
 
 // NATS servers have failure modes that only a restart fixes:
 // - A full disk disables JetStream (2.10) or stops a stream from accepting messages (2.15), even after space is freed.
@@ -43,7 +43,7 @@ export interface NatsHealth {
   readonly stuck: readonly string[];
 }
 
-export function natsHealthOf(servers: readonly NatsServerState[]): NatsHealth {
+export function assessNatsHealth(servers: readonly NatsServerState[]): NatsHealth {
   const leader = servers.find(({ name, meta }) => meta?.leader === name);
   const isInContact = (name: string): boolean => {
     const active = leader?.meta?.replicas?.find((replica) => replica.name === name)?.active ?? 0;
@@ -65,7 +65,7 @@ export interface SupervisedServers {
 /** Restarts servers that cannot recover on their own, until the signal aborts. */
 export async function superviseNatsHealth(
   servers: SupervisedServers,
-  processes: Pick<Processes, 'restart'>,
+  processes: Pick<Supervisor, 'restart'>,
   clock: Clock,
   signal: AbortSignal,
 ): Promise<void> {

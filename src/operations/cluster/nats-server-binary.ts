@@ -8,24 +8,24 @@ const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..', '..');
 export const natsServerCache = join(root, 'node_modules', '.cache', 'starling', 'nats-server');
 
 /** Finds a recent enough nats-server. Tries STARLING_NATS_SERVER, then PATH, then the copy that the tests downloaded. */
-export function findNatsServer(environment: NodeJS.ProcessEnv, needed = versionMinReplicated): { path: string } | { problem: string } {
+export function findNatsServer(environment: NodeJS.ProcessEnv, versionMin = versionMinReplicated): { path: string } | { problem: string } {
   const chosen = environment['STARLING_NATS_SERVER'];
-  if (chosen) return check(chosen, `STARLING_NATS_SERVER=${chosen}`, needed);
+  if (chosen) return check(chosen, `STARLING_NATS_SERVER=${chosen}`, versionMin);
   const folders = [...(environment['PATH'] ?? '').split(delimiter).filter(Boolean), natsServerCache];
   const problems: string[] = [];
   for (const path of folders.map((folder) => join(folder, 'nats-server'))) {
     if (!isExecutable(path)) continue;
-    const found = check(path, path, needed);
+    const found = check(path, path, versionMin);
     if ('path' in found) return found;
     problems.push(found.problem);
   }
   return { problem: problems.join('; ') || 'there is no nats-server on PATH' };
 }
 
-function check(path: string, name: string, needed: string): { path: string } | { problem: string } {
-  const version = versionOf(path);
+function check(path: string, name: string, versionMin: string): { path: string } | { problem: string } {
+  const version = readVersion(path);
   if (version === undefined) return { problem: `${name} is not a working nats-server` };
-  if (isOlder(version, needed)) return { problem: `${name} is version ${version}, but ${needed} or later is needed` };
+  if (isOlder(version, versionMin)) return { problem: `${name} is version ${version}, but ${versionMin} or later is needed` };
   return { path };
 }
 
@@ -38,7 +38,7 @@ function isExecutable(path: string): boolean {
   }
 }
 
-function versionOf(path: string): string | undefined {
+function readVersion(path: string): string | undefined {
   try {
     return /v?(\d+\.\d+\.\d+)/.exec(
       execFileSync(path, ['--version'], { encoding: 'utf8', timeout: 10_000, stdio: ['ignore', 'pipe', 'ignore'] }),

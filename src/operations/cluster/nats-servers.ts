@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { folderBytes, freeBytes } from '../../platform/disk/disk-space.ts';
 import { parseRecord } from '../../platform/json.ts';
 import { freePorts } from './free-ports.ts';
-import { natsHealthOf } from './nats-health.ts';
+import { assessNatsHealth } from './nats-health.ts';
 import type { MetaCluster, NatsServerState, SupervisedServers } from './nats-health.ts';
 import type { Program } from './processes.ts';
 
@@ -54,7 +54,7 @@ export async function configureNatsServers(
       // limit is three quarters of the space that is free at startup, and the existing log counts against it, so a large log could not grow
       // after a restart.
       const storeBytesMax = (await folderBytes(folder)) + Math.floor((await freeBytes(folder)) / 4);
-      await writeFile(file, configurationOf(server, folder, storeBytesMax, routes), { mode: 0o600 });
+      await writeFile(file, renderConfig(server, folder, storeBytesMax, routes), { mode: 0o600 });
       return { name: server.name, command: binary, args: ['-c', file], env, shows: isWorthShowing };
     }),
   );
@@ -62,12 +62,12 @@ export async function configureNatsServers(
     urls: ports.map((port) => `nats://127.0.0.1:${port}`),
     names: servers.map(({ name }) => name),
     programs,
-    health: async () => natsHealthOf(await Promise.all(servers.map(readState))),
+    health: async () => assessNatsHealth(await Promise.all(servers.map(readState))),
     hasFreeSpace: async () => (await freeBytes(directory)) >= freeBytesMin,
   };
 }
 
-function configurationOf(
+function renderConfig(
   server: { readonly name: string; readonly port: number; readonly monitor: number; readonly route: number },
   folder: string,
   storeBytesMax: number,

@@ -6,13 +6,13 @@ import { readProcessIdentity, parseIdentity, isStillRunning } from '../../platfo
 const orphanPollMs = 20;
 
 /** Records child processes in pid files, so that the next start can kill the orphans of a killed cluster. */
-export interface StartedProcesses {
+export interface PidFiles {
   record(name: string, pid: number): Promise<void>;
   /** Kills recorded processes that are still running, and returns their names. The caller must hold the directory lock. */
   killOrphans(): Promise<string[]>;
 }
 
-export async function openStartedProcesses(directory: string, clock: Clock): Promise<StartedProcesses> {
+export async function openPidFiles(directory: string, clock: Clock): Promise<PidFiles> {
   await mkdir(directory, { recursive: true, mode: 0o700 });
   return {
     async record(name, pid) {

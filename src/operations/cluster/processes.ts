@@ -2,12 +2,12 @@ import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import type { Clock } from '../../platform/clock.ts';
-import type { StartedProcesses } from './orphans.ts';
+import type { PidFiles } from './orphans.ts';
 import { showLines } from './readable-log.ts';
 import type { ClusterOutput } from './output.ts';
 
 /** Delay before an exited process is restarted. It is long enough to watch the failover of its shards, which takes under 3 s. */
-const restartPauseMs = 6_000;
+const restartDelayMs = 6_000;
 
 /** How long a process may take to stop before it is killed. */
 const stopTimeoutMs = 25_000;
@@ -22,7 +22,7 @@ export interface Program {
 }
 
 /** Supervises programs, and restarts any that exit. */
-export interface Processes {
+export interface Supervisor {
   start(program: Program): void;
   restart(name: string): void;
   /** Stops the programs in reverse start order, killing any that exceed the timeout. */
@@ -35,12 +35,7 @@ interface Slot {
   ended: Promise<void>;
 }
 
-export function superviseProcesses(ports: {
-  output: ClusterOutput;
-  clock: Clock;
-  started: StartedProcesses;
-  spawn?: typeof spawn;
-}): Processes {
+export function superviseProcesses(ports: { output: ClusterOutput; clock: Clock; started: PidFiles; spawn?: typeof spawn }): Supervisor {
   const { output, clock, started } = ports;
   const spawnProcess = ports.spawn ?? spawn;
   const stopping = new AbortController();
@@ -74,8 +69,8 @@ export function superviseProcesses(ports: {
       const exitReason = await ended;
       slot.child = undefined;
       if (stopping.signal.aborted) return;
-      output.print(`${output.bold(name)} ${exitReason}; restarting in ${restartPauseMs / 1000} s`);
-      await clock.sleep(restartPauseMs, stopping.signal);
+      output.print(`${output.bold(name)} ${exitReason}; restarting in ${restartDelayMs / 1000} s`);
+      await clock.sleep(restartDelayMs, stopping.signal);
     }
   }
 

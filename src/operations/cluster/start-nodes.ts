@@ -4,13 +4,13 @@ import type { DataDirectory } from '../../platform/disk/data-directory.ts';
 import type { Role } from '../../config/settings.ts';
 import { freePorts } from './free-ports.ts';
 import { nodeOptions } from './node-options.ts';
-import type { Processes } from './processes.ts';
+import type { Supervisor } from './processes.ts';
 
 const program = fileURLToPath(new URL('../../../bin/starling.js', import.meta.url));
 
 interface NodesOptions {
   readonly directory: DataDirectory;
-  readonly processes: Processes;
+  readonly processes: Supervisor;
   readonly env: NodeJS.ProcessEnv;
   readonly operators: Config['operators'];
   /** Runs the demo's simulated users on the first gateway. */

@@ -11,13 +11,13 @@ import { systemRandom } from '../../platform/random.ts';
 import { superviseNatsHealth } from './nats-health.ts';
 import { configureNatsServers } from './nats-servers.ts';
 import { superviseProcesses } from './processes.ts';
-import type { Processes } from './processes.ts';
-import type { StartedProcesses } from './orphans.ts';
+import type { Supervisor } from './processes.ts';
+import type { PidFiles } from './orphans.ts';
 import type { ClusterOutput } from './output.ts';
 
 export interface SharedServers {
   /** Runs the NATS servers, and can run more programs. */
-  readonly processes: Processes;
+  readonly processes: Supervisor;
   readonly natsUrl: string;
   readonly databaseUrl: string;
   /** Environment variables that connect a node to these servers. */
@@ -28,7 +28,7 @@ export interface SharedServers {
 export async function startSharedServers(
   config: Config,
   natsServer: { readonly path: string; readonly ports: readonly number[] },
-  ports: { directory: DataDirectory; started: StartedProcesses; output: ClusterOutput; clock: Clock; logger: Logger; signal: AbortSignal },
+  ports: { directory: DataDirectory; started: PidFiles; output: ClusterOutput; clock: Clock; logger: Logger; signal: AbortSignal },
   stack: ShutdownStack,
 ): Promise<SharedServers> {
   const { directory, output, clock } = ports;

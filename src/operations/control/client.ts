@@ -33,7 +33,7 @@ export async function requestJob(path: string, request: ControlRequest, options:
   if (options.signal.aborted) cancel();
   else socket.write(`${JSON.stringify(request)}\n`);
   try {
-    for await (const line of linesOf(socket)) {
+    for await (const line of readLines(socket)) {
       const reply = parseReply(line);
       if (reply === undefined)
         throw new JobFailed('BAD_REPLY', 'the running node sent an unrecognized reply: check that it has the same version as this command');
@@ -69,7 +69,7 @@ async function connect(path: string): Promise<Socket> {
   return socket;
 }
 
-async function* linesOf(socket: Socket): AsyncGenerator<string> {
+async function* readLines(socket: Socket): AsyncGenerator<string> {
   let rest = '';
   try {
     for await (const chunk of socket.setEncoding('utf8')) {

@@ -51,9 +51,9 @@ export function parseRequest(line: string): ControlRequest {
       'UNKNOWN_JOB',
       `there is no job ${JSON.stringify(value['job'] ?? null)}: the available jobs are ${jobNames.join(', ')}`,
     );
-  const given = value['arguments'] ?? {};
-  if (!isRecord(given)) throw new JobFailed('BAD_REQUEST', '"arguments" must be a JSON object');
-  return { job, arguments: given };
+  const args = value['arguments'] ?? {};
+  if (!isRecord(args)) throw new JobFailed('BAD_REQUEST', '"arguments" must be a JSON object');
+  return { job, arguments: args };
 }
 
 export function parseReply(line: string): ControlReply | undefined {

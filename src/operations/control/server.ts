@@ -71,7 +71,7 @@ async function handleConnection(socket: Socket, runJob: RunJob, stopping: AbortS
     if (!socket.destroyed) needsDrain = !socket.write(`${JSON.stringify(reply)}\n`);
   };
   try {
-    const request = parseRequest(await firstLine(socket, signal));
+    const request = parseRequest(await readFirstLine(socket, signal));
     logger.info({ job: request.job }, 'job started');
     // Progress updates are dropped under backpressure, because the next one supersedes them.
     const result = await runJob(request, { signal, report: (progress) => void (needsDrain || send({ progress })) });
@@ -88,7 +88,7 @@ async function handleConnection(socket: Socket, runJob: RunJob, stopping: AbortS
 }
 
 /** @throws {JobFailed} if the line is too long or does not arrive in time. */
-function firstLine(socket: Socket, signal: AbortSignal): Promise<string> {
+function readFirstLine(socket: Socket, signal: AbortSignal): Promise<string> {
   return new Promise((resolve, reject) => {
     const parts: Buffer[] = [];
     let bytes = 0;

@@ -5,7 +5,7 @@ import { createPasswords, hashPassword } from '../../gateway/sessions/passwords.
 import type { Logger } from '../../platform/logger.ts';
 import { seededRandom } from '../../platform/random.ts';
 import { readExamples } from './examples.ts';
-import { forEach, simulateActivity, seedTown } from './simulation.ts';
+import { forEachConcurrently, simulateActivity, seedTown } from './simulation.ts';
 import { formerHandles, handles, people } from './people.ts';
 import { createTown } from './town.ts';
 import type { DemoNode } from './town.ts';
@@ -32,19 +32,22 @@ export async function startDemo(node: DemoNode, options: { signal: AbortSignal; 
   const firstUserIsOneOf = (candidates: readonly string[]) =>
     candidates.some((handle) => first?.stream === userStreamOf(town.idOf(handle)));
   const registrations = histories.flatMap(([commit]) => commit ?? []);
-  if (first !== undefined && !(firstUserIsOneOf([...handles, ...formerHandles]) && (await useDemoPassword([first, ...registrations])))) {
+  if (
+    first !== undefined &&
+    !(firstUserIsOneOf([...handles, ...formerHandles]) && (await allHaveDemoPassword([first, ...registrations])))
+  ) {
     return { welcome: ['This system already has real users, so --demo has no effect.'], stop: async () => undefined };
   }
   const isNew = histories.every((commits) => commits.length <= 1);
   const [examples, passwordHash] = await Promise.all([readExamples(), hashPassword(password)]);
   try {
     // This also runs on later starts, because an earlier one may have stopped before all users were registered.
-    await forEach(handles, (handle) =>
+    await forEachConcurrently(handles, (handle) =>
       town.send(handle, { type: 'RegisterUser', handle: parseHandle(handle)!, name: people[handle][0], passwordHash }),
     );
     if (isNew && firstUserIsOneOf(formerHandles))
       for (const followee of ['june_moves', 'ferryline', 'mabel_1948', 'yuki_noodles'] as const)
-        await forEach(formerHandles, (handle) => town.follow(handle, followee));
+        await forEachConcurrently(formerHandles, (handle) => town.follow(handle, followee));
     if (isNew) await seedTown(town, examples);
   } catch (error) {
     if (signal.aborted) throw error;
@@ -83,7 +86,7 @@ async function readFirstCommits(log: EventLog, user: UserId): Promise<RecordedCo
 }
 
 /** Matching handles do not prove that this is a demo, because real users may have the same ones. */
-async function useDemoPassword(registrations: readonly RecordedCommit[]): Promise<boolean> {
+async function allHaveDemoPassword(registrations: readonly RecordedCommit[]): Promise<boolean> {
   const passwords = createPasswords();
   const hashes = new Set(registrations.map(({ events: [event] }) => (event.type === 'UserRegistered' ? event.passwordHash : undefined)));
   for (const hash of hashes) if (!hash || !(await passwords.verify(password, hash))) return false;

@@ -12,14 +12,17 @@ export interface Examples {
 /** Reads the demo's seed data. In `posts.csv`, each reply directly follows its parent. */
 export async function readExamples(): Promise<Examples> {
   const threads: [Person, string][][] = [];
-  for (const [, inReplyTo, author, text] of await rowsOf('posts.csv')) {
+  for (const [, inReplyTo, author, text] of await readExampleRows('posts.csv')) {
     if (inReplyTo === '') threads.push([]);
     threads.at(-1)!.push([author as Person, text!]);
   }
-  return { follows: (await rowsOf('follows.csv')) as [Person, Person][], threads: threads.map((lines) => ({ language: 'en', lines })) };
+  return {
+    follows: (await readExampleRows('follows.csv')) as [Person, Person][],
+    threads: threads.map((lines) => ({ language: 'en', lines })),
+  };
 }
 
-async function rowsOf(name: string): Promise<Row[]> {
+async function readExampleRows(name: string): Promise<Row[]> {
   const all: Row[] = [];
   for await (const { rows } of readCells(fileURLToPath(new URL(`../../../examples/${name}`, import.meta.url)), ',')) all.push(...rows);
   return all.slice(1).filter((row) => !isBlank(row));

@@ -6,8 +6,8 @@ import { scenes } from './scenes.ts';
 import { seedThreads, liveThreads } from './threads.ts';
 import type { Town } from './town.ts';
 
-const firstLikes = 200;
-const firstReposts = 20;
+const initialLikes = 200;
+const initialReposts = 20;
 
 const commandsInFlight = 40;
 
@@ -19,7 +19,7 @@ const threadsMax = 3_500;
 
 /** Creates the profiles, follows and posts at the first start. */
 export async function seedTown(town: Town, { follows, threads }: Examples): Promise<void> {
-  await forEach(handles, (handle) => town.send(handle, { type: 'UpdateProfile', bio: people[handle][1] }));
+  await forEachConcurrently(handles, (handle) => town.send(handle, { type: 'UpdateProfile', bio: people[handle][1] }));
   // The author of a thread and the users who reply to it follow each other.
   const friends = [...seedThreads, ...liveThreads].flatMap(({ lines: [first, ...replies] }) =>
     replies.flatMap(([other]) =>
@@ -31,16 +31,16 @@ export async function seedTown(town: Town, { follows, threads }: Examples): Prom
           ] as const),
     ),
   );
-  await forEach([...follows, ...friends], ([follower, followee]) => town.follow(follower, followee));
-  await forEach(threads, (thread) => town.postThread(thread));
-  await forEach(Array.from({ length: firstReposts }), () => town.react('Repost'));
+  await forEachConcurrently([...follows, ...friends], ([follower, followee]) => town.follow(follower, followee));
+  await forEachConcurrently(threads, (thread) => town.postThread(thread));
+  await forEachConcurrently(Array.from({ length: initialReposts }), () => town.react('Repost'));
   // Alternate threads and scenes, so that the first page shows both.
-  for (const [at, scene] of scenes.entries()) {
-    const thread = seedThreads.at(at - scenes.length);
+  for (const [index, scene] of scenes.entries()) {
+    const thread = seedThreads.at(index - scenes.length);
     if (thread) await town.postThread(thread);
     await scene(town);
   }
-  await forEach(Array.from({ length: firstLikes }), () => town.react('LikePost'));
+  await forEachConcurrently(Array.from({ length: initialLikes }), () => town.react('LikePost'));
 }
 
 /** Simulates ongoing activity. No thread is repeated until all have been posted. */
@@ -68,8 +68,8 @@ export async function simulateActivity(
 }
 
 /** Runs `work` in concurrent batches, in order. After a failure, it waits for the current batch to settle and then throws. */
-export async function forEach<Item>(items: readonly Item[], work: (item: Item) => Promise<unknown>): Promise<void> {
-  for (let at = 0; at < items.length; at += commandsInFlight)
-    for (const result of await Promise.allSettled(items.slice(at, at + commandsInFlight).map(work)))
+export async function forEachConcurrently<Item>(items: readonly Item[], work: (item: Item) => Promise<unknown>): Promise<void> {
+  for (let index = 0; index < items.length; index += commandsInFlight)
+    for (const result of await Promise.allSettled(items.slice(index, index + commandsInFlight).map(work)))
       if (result.status === 'rejected') throw result.reason;
 }

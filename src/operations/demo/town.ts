@@ -41,18 +41,18 @@ export function createTown(node: DemoNode, random: Random, signal: AbortSignal) 
   }
 
   async function say(
-    by: Person,
+    actor: Person,
     text: string,
-    { parent, ...given }: PostDetails & { readonly parent?: PublishedPost | undefined } = {},
+    { parent, ...overrides }: PostDetails & { readonly parent?: PublishedPost | undefined } = {},
   ): Promise<PublishedPost> {
-    const post = { postId: newId() as PostId, authorId: idOf(by) };
-    const named = [post.authorId, ...(parent ? [parent.post.authorId] : []), ...entitiesOf(text).handles.map(idOf)];
-    const to = parent?.participants.filter((id) => !named.includes(id)) ?? [];
-    const details = { language: 'en', ...given, ...(to.length > 0 && { to }) };
+    const post = { postId: newId() as PostId, authorId: idOf(actor) };
+    const alreadyNotified = [post.authorId, ...(parent ? [parent.post.authorId] : []), ...entitiesOf(text).handles.map(idOf)];
+    const to = parent?.participants.filter((id) => !alreadyNotified.includes(id)) ?? [];
+    const details = { language: 'en', ...overrides, ...(to.length > 0 && { to }) };
     const content = { text, details, closed: !isPublicOrUnlisted(details), ...(parent && { inReplyTo: parent.post }) };
-    if (!(await send(by, { type: 'CreatePost', postId: post.postId, ...content }))) throw new Error(`${by} could not post`);
+    if (!(await send(actor, { type: 'CreatePost', postId: post.postId, ...content }))) throw new Error(`${actor} could not post`);
     if (isPublicOrUnlisted(details) && recent.unshift(post) > recentPostsMax) recent.pop();
-    return { post, participants: [...new Set([...named, ...to])] };
+    return { post, participants: [...new Set([...alreadyNotified, ...to])] };
   }
 
   return {
@@ -66,16 +66,16 @@ export function createTown(node: DemoNode, random: Random, signal: AbortSignal) 
 
     async postThread({ language, lines }: Thread, beforeLine?: () => Promise<void>): Promise<void> {
       let parent: PublishedPost | undefined;
-      for (const [by, text] of lines) {
+      for (const [actor, text] of lines) {
         await beforeLine?.();
-        parent = await say(by, text, { language, parent });
+        parent = await say(actor, text, { language, parent });
       }
     },
 
     /** Makes a random user like or repost a post, favoring newer posts. */
     async react(type: 'LikePost' | 'Repost'): Promise<void> {
-      const [by, post] = [anybody(), recent[Math.floor(random.float() ** 2 * recent.length)]];
-      if (post !== undefined && post.authorId !== idOf(by)) await send(by, { type, ...post });
+      const [actor, post] = [anybody(), recent[Math.floor(random.float() ** 2 * recent.length)]];
+      if (post !== undefined && post.authorId !== idOf(actor)) await send(actor, { type, ...post });
     },
   };
 }

@@ -3,7 +3,7 @@ import type { CommandId } from '../../events/ids.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import { parsePostId, undatedPostTime } from '../../network/model/post-id.ts';
 import { seededRandom } from '../../platform/random.ts';
-import type { Population } from './population.ts';
+import type { UserIndex } from './user-index.ts';
 import type { Post } from './posts-file.ts';
 import { type FileUser, handleOf } from './users.ts';
 
@@ -18,11 +18,11 @@ export interface AuthoredPost extends Omit<Post, 'key'> {
 /** Assigns authors and fingerprints. The batches must be in file order, because a fingerprint counts earlier occurrences of its text. */
 export async function* withAuthors(
   batches: AsyncIterable<readonly Post[]>,
-  { users, followers }: Population,
+  { users, followers }: UserIndex,
   seed: number,
 ): AsyncGenerator<readonly AuthoredPost[]> {
-  const fingerprintOf = createFingerprints();
-  const pickAuthor = createAuthors(followers, seed);
+  const fingerprintOf = createFingerprinter();
+  const pickAuthor = createAuthorPicker(followers, seed);
   for await (const posts of batches) {
     yield posts.map(({ author, key, ...post }) => {
       const content = key ?? post.text;
@@ -35,7 +35,7 @@ export async function* withAuthors(
 }
 
 /** Picks a random author for a text, weighted by follower count. If no user has followers, the choice is uniform. */
-export function createAuthors(followers: Uint32Array, seed: number): (fingerprint: Buffer) => number {
+export function createAuthorPicker(followers: Uint32Array, seed: number): (fingerprint: Buffer) => number {
   const cumulative = new Float64Array(followers.length);
   let sum = 0;
   for (const [index, count] of followers.entries()) cumulative[index] = sum += count;
@@ -46,7 +46,7 @@ export function createAuthors(followers: Uint32Array, seed: number): (fingerprin
 }
 
 /** Distinguishes identical texts by their occurrence number. */
-export function createFingerprints(): (text: string) => Buffer {
+export function createFingerprinter(): (text: string) => Buffer {
   const seen = new Map<string, number>();
   return (text) => {
     const first = hash('post', '0', text);

@@ -1,14 +1,14 @@
 import { limits } from '../../config/limits.ts';
 import { isPublicOrUnlisted } from '../../network/content/posts/details.ts';
-import { startReading } from './archive/reading.ts';
+import { createReadContext } from './archive/reading.ts';
 import type { FollowsFile } from './follows-file.ts';
 import { openFollows } from './follows-format.ts';
-import type { LeftOut } from './left-out.ts';
+import type { Skipped } from './skipped.ts';
 import { createOrderCheck } from './links.ts';
 import { findFollowingFile, type Following, readFollowing } from './personal/following-file.ts';
 import { type ArchivedMessage, readMessages } from './personal/messages-file.ts';
 import { countUnimported } from './personal/unimported.ts';
-import { type CheckContext, emptyPopulation, type Population, readPopulation } from './population.ts';
+import { type CheckContext, emptyUserIndex, type UserIndex, buildUserIndex } from './user-index.ts';
 import { hasAuthors, hasIds, type PostsFile, readPosts } from './posts-file.ts';
 import { openPosts, type PostsFormat } from './posts-format.ts';
 import { openReactions, type ReactionsFile, readReactions } from './reactions-file.ts';
@@ -35,9 +35,9 @@ export interface ImportFiles {
 /** The input files, after each has been read completely and validated. */
 export interface CheckedFiles {
   readonly follows: FollowsFile | undefined;
-  /** Instead of `follows`, if that file lists the accounts that one person follows. */
+  /** Set instead of `follows` if that file lists the accounts that a single user follows. */
   readonly following: Following | undefined;
-  readonly population: Population;
+  readonly userIndex: UserIndex;
   readonly posts: PostsFile | undefined;
   readonly postCount: number;
   readonly hasImages: boolean;
@@ -49,16 +49,16 @@ export interface CheckedFiles {
   readonly messages: readonly ArchivedMessage[];
   /** Authors of followers-only posts, and owners of private accounts. */
   readonly privateAuthors: ReadonlySet<FileUser>;
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly Skipped[];
 }
 
 /** @throws {ImportFileError} */
 export async function checkFiles(files: ImportFiles, context: CheckContext): Promise<CheckedFiles> {
-  const reading = startReading(context);
+  const reading = createReadContext(context);
   const followingFile = files.follows === undefined ? undefined : await findFollowingFile(files.follows, context.signal);
   const follows = files.follows === undefined || followingFile ? undefined : await openFollows(files.follows);
-  const population = follows === undefined ? emptyPopulation : await readPopulation(follows, context);
-  const known = { naming: follows?.naming, users: population.users };
+  const userIndex = follows === undefined ? emptyUserIndex : await buildUserIndex(follows, context);
+  const known = { naming: follows?.naming, users: userIndex.users };
   const options = { format: files.postsFormat, writer: files.author, server: files.server, followersOnly: files.followersOnly };
   const posts = files.posts === undefined ? undefined : await openPosts(files.posts, options, known, reading);
   if (files.reactions !== undefined && (posts === undefined || !hasIds(posts)))
@@ -66,9 +66,9 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
   const naming = follows?.naming ?? (posts?.format === 'table' ? posts.naming : 'handles');
   const reactions = files.reactions === undefined ? undefined : await openReactions(files.reactions, naming);
   const media = { images: 0, others: 0 };
-  const state: CheckState = { ...context, population, newcomers: new Set(), privateAuthors: new Set(), ids: new Set(), media };
+  const state: CheckState = { ...context, userIndex, newcomers: new Set(), privateAuthors: new Set(), ids: new Set(), media };
   const postCount = posts === undefined ? 0 : await checkPosts(posts, state);
-  if (postCount > 0 && !hasAuthors(posts!) && population.users.length === 0)
+  if (postCount > 0 && !hasAuthors(posts!) && userIndex.users.length === 0)
     throw follows === undefined
       ? new ImportFileError(
           posts!.path,
@@ -78,27 +78,27 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
       : new ImportFileError(follows.path, undefined, 'has no users who could be authors of the posts');
   const { count: reactionCount, unknown } = reactions === undefined ? { count: 0, unknown: 0 } : await checkReactions(reactions, state);
   const archive = posts?.format === 'archive' ? posts : undefined;
-  const unsupported: LeftOut[] = [];
+  const unsupported: Skipped[] = [];
   for (const { owner, locked, network, folder } of archive?.accounts ?? []) {
-    if (!population.has(owner)) state.newcomers.add(owner);
+    if (!userIndex.has(owner)) state.newcomers.add(owner);
     // A public account could be followed by anyone on its old server too, so its followers-only posts reach no wider audience here.
     if (locked === false) state.privateAuthors.delete(owner);
     if (locked) state.privateAuthors.add(owner);
     if (network === 'activitypub' || network === 'starling')
       unsupported.push(...(await countUnimported(folder, files.messages !== undefined, context)));
   }
-  const only = archive?.accounts.length === 1 ? archive.accounts[0] : undefined;
-  const origin = { owner: files.author ?? only?.owner, server: files.server ?? only?.server };
+  const singleAccount = archive?.accounts.length === 1 ? archive.accounts[0] : undefined;
+  const origin = { owner: files.author ?? singleAccount?.owner, server: files.server ?? singleAccount?.server };
   const following = followingFile && (await readFollowing(followingFile, origin, reading));
   if (following) state.newcomers.add(following.owner);
   const messages = files.messages === undefined ? undefined : await readMessages(files.messages, files, reading);
-  // The archive may contain the same file.
-  const listed = new Set(following && archive?.leftOut.map(({ what, item }) => `${what} ${item}`));
+  // The archive may contain the same following_accounts.csv, so avoid reporting its skipped entries twice.
+  const alreadyReported = new Set(following && archive?.leftOut.map(({ what, item }) => `${what} ${item}`));
   const otherMedia = 'videos, remote media and other attachments that cannot be imported';
   const leftOut = [
     ...(archive?.leftOut ?? []),
     ...unsupported,
-    ...(following?.leftOut.filter(({ what, item }) => !listed.has(`${what} ${item}`)) ?? []),
+    ...(following?.leftOut.filter(({ what, item }) => !alreadyReported.has(`${what} ${item}`)) ?? []),
     ...(messages?.leftOut ?? []),
     ...(archive?.posts.map(({ otherMedia: count = 0, url, id }) => ({ what: otherMedia, count, item: url ?? id })) ?? [
       { what: otherMedia, count: media.others },
@@ -108,7 +108,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
   return {
     follows,
     following,
-    population,
+    userIndex,
     posts,
     postCount,
     hasImages: media.images > 0,
@@ -122,7 +122,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
 }
 
 interface CheckState extends CheckContext {
-  readonly population: Population;
+  readonly userIndex: UserIndex;
   readonly newcomers: Set<FileUser>;
   readonly privateAuthors: Set<FileUser>;
   /** Post ids. */
@@ -132,7 +132,7 @@ interface CheckState extends CheckContext {
 
 async function checkPosts(
   posts: PostsFile,
-  { population, newcomers, privateAuthors, ids, media, signal, count: reportRows }: CheckState,
+  { userIndex, newcomers, privateAuthors, ids, media, signal, count: reportRows }: CheckState,
 ): Promise<number> {
   const areAuthored = hasAuthors(posts);
   const checkOrder = posts.format === 'archive' ? () => undefined : createOrderCheck(posts.path);
@@ -152,12 +152,12 @@ async function checkPosts(
       media.others += post.otherMedia ?? 0;
       if (!areAuthored) continue;
       if (!isPublicOrUnlisted(post.details)) privateAuthors.add(post.author!);
-      if (population.has(post.author!)) hasKnownAuthor = true;
+      if (userIndex.has(post.author!)) hasKnownAuthor = true;
       else newcomers.add(post.author!);
     }
   }
   // This applies only to an author column. A single --author does not have to be in the follows file.
-  if (count > 0 && posts.format === 'table' && posts.author !== undefined && population.users.length > 0 && !hasKnownAuthor)
+  if (count > 0 && posts.format === 'table' && posts.author !== undefined && userIndex.users.length > 0 && !hasKnownAuthor)
     throw new ImportFileError(
       posts.path,
       undefined,
@@ -166,7 +166,7 @@ async function checkPosts(
   return count;
 }
 
-async function checkReactions(reactions: ReactionsFile, { population, newcomers, ids, signal, count: reportRows }: CheckState) {
+async function checkReactions(reactions: ReactionsFile, { userIndex, newcomers, ids, signal, count: reportRows }: CheckState) {
   let count = 0;
   let unknown = 0;
   for await (const batch of readReactions(reactions)) {
@@ -176,7 +176,7 @@ async function checkReactions(reactions: ReactionsFile, { population, newcomers,
       if (!ids.has(post)) unknown += 1;
       else {
         count += 1;
-        if (!population.has(user)) newcomers.add(user);
+        if (!userIndex.has(user)) newcomers.add(user);
       }
     }
   }

@@ -1,8 +1,8 @@
 import type { Throttle } from '../../platform/throttle.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import type { Progress } from '../jobs/context.ts';
-import type { LeftOut } from './left-out.ts';
-import type { Intake } from './images/intake.ts';
+import type { Skipped } from './skipped.ts';
+import type { ImageUploader } from './images/intake.ts';
 import type { Sender } from './sending/send-commands.ts';
 
 export interface ImportContext extends Sender {
@@ -11,8 +11,8 @@ export interface ImportContext extends Sender {
   /** Waits until the read models have caught up with all sent commands. Undefined on a node without a database. */
   readonly readModels?: (() => Promise<Queryable>) | undefined;
   /** Called if posts or messages have images. */
-  readonly openIntake?: () => Promise<Intake | undefined>;
+  readonly openUploader?: () => Promise<ImageUploader | undefined>;
   /** Receives every item that was left out or needs attention. The summary has only counts and examples. */
-  readonly writeReport?: ((items: readonly LeftOut[]) => Promise<void>) | undefined;
+  readonly writeReport?: ((items: readonly Skipped[]) => Promise<void>) | undefined;
   report(progress: Progress): void;
 }

@@ -3,7 +3,7 @@ import { ImportFileError } from './text/import-file-error.ts';
 import { columnName, findFirstRow, findHeader, findRecords, isCommentOrBlank, type Layout, withSpaces } from './text/layout.ts';
 import { readText } from './text/lines.ts';
 import { firstRows, type Row } from './text/rows.ts';
-import { type Naming, namingOf, parseUser, quote } from './users.ts';
+import { type Naming, detectNaming, parseUser, quote } from './users.ts';
 
 const followeeNames = ['followee', 'followed', 'follows', 'following'];
 /** A column with one of these names is the counterpart of a "follower" or "followee" column. */
@@ -21,43 +21,44 @@ const firstFollowsSecond: FollowColumns = { follower: 0, followee: 1 };
 /** Detects the format from the start of the file. @throws {ImportFileError} */
 export async function openFollows(path: string): Promise<FollowsFile> {
   const records = await findRecords(path);
-  if (records !== undefined) return tableOf(path, records);
+  if (records !== undefined) return toFollowsFile(path, records);
   for await (const { text } of readText(path)) {
-    const layout = findHeader(text, (names) => columnsOf(names) !== undefined, withSpaces) ?? findFirstRow(text, isFollow);
+    const layout = findHeader(text, (names) => findFollowColumns(names) !== undefined, withSpaces) ?? findFirstRow(text, isFollow);
     if (layout === undefined) throw unrecognizedFormatError(path, text);
     const { header, separator, rowsAbove } = layout;
-    if (header === undefined) return { path, layout, columns: firstFollowsSecond, naming: namingIn(layout.first, firstFollowsSecond) };
+    if (header === undefined)
+      return { path, layout, columns: firstFollowsSecond, naming: detectRowNaming(layout.first, firstFollowsSecond) };
     const above = firstRows(text, separator).slice(0, rowsAbove - 1);
     const follow = above.findIndex((row) => isFollow(row));
     if (follow >= 0) throw new ImportFileError(path, follow + 1, 'a follow appears above the header: move it below');
-    return tableOf(path, layout);
+    return toFollowsFile(path, layout);
   }
   throw new ImportFileError(path, undefined, 'is empty: expected rows with a follower and a followee');
 }
 
-function tableOf(path: string, layout: Layout): FollowsFile {
-  const columns = columnsOf(layout.header!.map(columnName));
-  if (columns !== undefined) return { path, layout, columns, naming: namingIn(layout.first, columns) };
+function toFollowsFile(path: string, layout: Layout): FollowsFile {
+  const columns = findFollowColumns(layout.header!.map(columnName));
+  if (columns !== undefined) return { path, layout, columns, naming: detectRowNaming(layout.first, columns) };
   throw new ImportFileError(path, undefined, 'this JSON does not say who follows whom: expected a list of {"follower": …, "followee": …}');
 }
 
 /** Detects from the first data row whether users are numbers or handles. */
-function namingIn(row: Row = [], { follower, followee }: FollowColumns): Naming {
-  return namingOf(row[follower]) === 'numbers' ? 'numbers' : namingOf(row[followee]);
+function detectRowNaming(row: Row = [], { follower, followee }: FollowColumns): Naming {
+  return detectNaming(row[follower]) === 'numbers' ? 'numbers' : detectNaming(row[followee]);
 }
 
 /** Returns whether this is a data row of a headerless table. A row of names followed by a row of numbers is an unrecognized header. */
 function isFollow(row: Row, next?: Row): boolean {
-  const naming = namingIn(row, firstFollowsSecond);
+  const naming = detectRowNaming(row, firstFollowsSecond);
   const isPair = [row[0], row[1]].every((cell) => parseUser(cell, naming) !== undefined) && isEdgeAttributes(row.slice(2), naming);
   if (!isPair || row.some((cell) => headerWords.has(columnName(cell)))) return false;
   // Generated column names, such as R's V1 and V2, are a header unless the users in the next row have such names too.
   const stem = /^(v|x|node|col|column)_?[01],\1_?[12]$/i.exec(`${row[0]},${row[1]}`)?.[1];
   if (stem !== undefined && next !== undefined && !new RegExp(String.raw`^${stem}_?\d`).test(next[0]!)) return false;
-  return next === undefined || (next.length > 1 && namingIn(next, firstFollowsSecond) === naming);
+  return next === undefined || (next.length > 1 && detectRowNaming(next, firstFollowsSecond) === naming);
 }
 
-function columnsOf(names: readonly string[]): FollowColumns | undefined {
+function findFollowColumns(names: readonly string[]): FollowColumns | undefined {
   const follower = names.indexOf('follower');
   const followee = names.findIndex((name) => followeeNames.includes(name));
   const user = names.findIndex((name) => userNames.includes(name));
@@ -89,7 +90,7 @@ function adviceFor(line: string): string {
   const cells = line.trim().split(separator);
   // "source" and "target" are ambiguous: an edge may point to the followee, or in the direction that posts travel.
   const isHeader = cells.some(
-    (cell) => headerWords.has(columnName(cell.replaceAll('"', ''))) || parseUser(cell, namingOf(cell)) === undefined,
+    (cell) => headerWords.has(columnName(cell.replaceAll('"', ''))) || parseUser(cell, detectNaming(cell)) === undefined,
   );
   if (isHeader || cells.length < 3) return 'name its columns "follower" and "followee"';
   const example = ['follower', 'followee', ...cells.slice(2).map((_, at) => `column${at + 3}`)].join(', ');

@@ -13,7 +13,7 @@ interface PostsContext {
   readonly total: number;
   readonly idOf: (user: FileUser) => UserId;
   readonly commandIdOf: ReturnType<typeof createCommandIds>;
-  readonly absent: InactiveUsers;
+  readonly inactiveUsers: InactiveUsers;
   /** The import makes these accounts private, which must not change the visibility that the file gives their posts. */
   readonly privateAuthors: ReadonlySet<FileUser>;
   /** Posts with images that an earlier import already created. */
@@ -28,7 +28,7 @@ const bytesPerCharacter = 6;
 /** The phase of an import that sends the posts. */
 export function postsPhase(file: PostsFile, posts: AsyncIterable<readonly LinkedPost[]>, context: PostsContext): Phase<LinkedPost> {
   const archive = file.format === 'archive' ? file : undefined;
-  // Posts of several known authors reply to each other, so they start in the order of the file. One author's commands stay in order anyway.
+  // Posts by different authors may reply to each other, so they are sent in file order. A single author's commands are always ordered.
   const isOrdered = (hasAuthors(file) || hasIds(file)) && archive?.accounts.length !== 1;
   const longest = archive?.posts.reduce((length, post) => Math.max(length, lengthOf(post)), 1) ?? 1;
   return {
@@ -37,8 +37,8 @@ export function postsPhase(file: PostsFile, posts: AsyncIterable<readonly Linked
     ...(isOrdered ? { items: oneByOne(posts), aheadMax: 1 } : { items: posts }),
     batchSizeMax: Math.max(1, Math.floor(messageBytesMax / (longest * bytesPerCharacter))),
     userOf: ({ author }) => author,
-    otherOf: ({ reposted }) => reposted?.author,
-    commandOf: (post) => postCommand(post, archive?.isHistory ?? false, context),
+    otherUserOf: ({ reposted }) => reposted?.author,
+    toCommand: (post) => postCommand(post, archive?.isHistory ?? false, context),
     isDone: ({ postId, exists }) => exists || context.written?.has(postId) === true,
     isSlow: ({ details }) => details?.media !== undefined,
     ...(hasIds(file) && { afterDependencies: createDependencyOrder() }),
@@ -52,7 +52,11 @@ function lengthOf({ text, details, images = [] }: Partial<Pick<LinkedPost, 'text
   );
 }
 
-function postCommand(post: LinkedPost, isHistory: boolean, { idOf, commandIdOf, absent, privateAuthors }: PostsContext): CommandRequest {
+function postCommand(
+  post: LinkedPost,
+  isHistory: boolean,
+  { idOf, commandIdOf, inactiveUsers, privateAuthors }: PostsContext,
+): CommandRequest {
   const { postId, text, reposted, editedAt } = post;
   if (reposted !== undefined)
     return commandRequest(commandIdOf('repost', reposted.postId), {
@@ -61,7 +65,7 @@ function postCommand(post: LinkedPost, isHistory: boolean, { idOf, commandIdOf, 
       authorId: idOf(reposted.author),
     });
   const [inReplyTo, quote] = [post.parent, post.quoted].map((other) =>
-    other && !absent.has(other.author) ? { postId: other.postId, authorId: idOf(other.author) } : undefined,
+    other && !inactiveUsers.has(other.author) ? { postId: other.postId, authorId: idOf(other.author) } : undefined,
   );
   const details = quote ? { ...post.details, quote } : post.details;
   const content = {

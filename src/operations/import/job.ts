@@ -3,10 +3,10 @@ import { hashPassword } from '../../gateway/sessions/passwords.ts';
 import { limits } from '../../config/limits.ts';
 import type { Node } from '../../node/node.ts';
 import { waitUntilReadable, waitUntilProjected } from '../jobs/wait.ts';
-import { handleArg, integerArg, pathArg, booleanArg, textArg, job, oneOf, optional, invalidArgument } from '../jobs/job.ts';
+import { handleArg, integerArg, pathArg, booleanArg, textArg, defineJob, oneOf, optional, invalidArgument } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { importNetwork } from './import-network.ts';
-import { type Intake, openIntake } from './images/intake.ts';
+import { type ImageUploader, openUploader } from './images/intake.ts';
 import { postsFormats } from './posts-format.ts';
 import { throttledCommands } from './sending/throttled-commands.ts';
 import { withReport } from './report-file.ts';
@@ -15,7 +15,7 @@ import { parseUrl } from '../../text/parse-url.ts';
 /** Nodes that are running an import. A concurrent import would only fill the mailboxes. */
 const importing = new WeakSet<Node>();
 
-function aHost(value: unknown, name: string): string {
+function hostArg(value: unknown, name: string): string {
   const host = parseUrl(`https://${textArg(value, name).replace(/^https?:\/\//, '')}`)?.host;
   if (host === undefined) throw invalidArgument(name, 'must be a host name, such as mastodon.social');
   return host;
@@ -28,7 +28,7 @@ const parameters = {
   author: optional(handleArg),
   reactions: optional(pathArg),
   messages: optional(pathArg),
-  server: optional(aHost),
+  server: optional(hostArg),
   followersOnly: booleanArg,
   report: optional(pathArg),
   password: optional(textArg),
@@ -36,16 +36,16 @@ const parameters = {
   inFlight: integerArg(limits.importInFlightDefault, 1, limits.importInFlightMax),
 };
 
-export const importJob = job('import', parameters, async (node, { password, report, ...args }, context) => {
+export const importJob = defineJob('import', parameters, async (node, { password, report, ...args }, context) => {
   if ((args.follows ?? args.posts ?? args.messages) === undefined) throw invalidArgument('follows', 'or "posts" is required');
   if (importing.has(node)) throw new JobFailed('BUSY', 'another import is running: wait for it to finish');
   importing.add(node);
-  let intake: Intake | undefined;
+  let uploader: ImageUploader | undefined;
   async function open() {
-    intake ??= await openIntake(node);
+    uploader ??= await openUploader(node);
     // The read model must be current, because it shows which posts an earlier import created.
-    if (intake) await waitUntilReadable(node, context);
-    return intake;
+    if (uploader) await waitUntilReadable(node, context);
+    return uploader;
   }
   const { readSide } = node;
   const readModels = readSide && (() => waitUntilReadable(node, context).then(() => readSide.database));
@@ -59,12 +59,12 @@ export const importJob = job('import', parameters, async (node, { password, repo
       readModels,
     };
     const summary = await withReport(report, (writeReport) =>
-      importNetwork(request, { ...ports, openIntake: open, writeReport, ...context }),
+      importNetwork(request, { ...ports, openUploader: open, writeReport, ...context }),
     );
     await waitUntilProjected(node, context);
     return summary;
   } finally {
     importing.delete(node);
-    await intake?.close();
+    await uploader?.close();
   }
 });

@@ -62,16 +62,16 @@ export function parseFileId(cell: string | undefined): string | undefined {
 
 /** Rejects a file in which a post comes after a reply to it or a repost of it, because posts are imported in file order. */
 export function createOrderCheck(path: string): (links: Links) => void {
-  const awaited = new Set<string>();
+  const forwardReferences = new Set<string>();
   const seen = new Set<string>();
   return ({ id, replyTo, reposts }) => {
-    if (id !== undefined && awaited.has(id))
+    if (id !== undefined && forwardReferences.has(id))
       throw new ImportFileError(
         path,
         undefined,
         `post ${id} appears after a reply to it or a repost of it: sort the file by time, oldest first`,
       );
-    for (const other of [replyTo, reposts]) if (other !== undefined && !seen.has(other)) awaited.add(other);
+    for (const other of [replyTo, reposts]) if (other !== undefined && !seen.has(other)) forwardReferences.add(other);
     if (id !== undefined) seen.add(id);
   };
 }

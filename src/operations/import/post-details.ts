@@ -1,7 +1,7 @@
 import { isStorable } from '../../actors/decider.ts';
 import { limits } from '../../config/limits.ts';
 import type { PostDetails } from '../../network/content/posts/details.ts';
-import { type Layout, wholeName } from './text/layout.ts';
+import { type Layout, normalizeName } from './text/layout.ts';
 import { isMissing } from './text/missing.ts';
 import type { Row } from './text/rows.ts';
 import { quote } from './users.ts';
@@ -16,7 +16,7 @@ export function parseAudience(word: string): Audience | undefined {
 }
 
 /** Omits empty and default values. */
-export function detailsOf(audience: Audience, warning: unknown, sensitive: unknown, language?: unknown): PostDetails {
+export function toPostDetails(audience: Audience, warning: unknown, sensitive: unknown, language?: unknown): PostDetails {
   return {
     ...(typeof warning === 'string' && warning.trim() !== '' && { contentWarning: warning.trim() }),
     ...(sensitive === true && { sensitive }),
@@ -47,7 +47,7 @@ export function withDetailFields(layout: Layout): Layout {
 
 /** Undefined if the table has none. */
 export function findDetailColumns(header: Row): DetailColumns | undefined {
-  const find = (name: keyof DetailColumns) => header.flatMap((cell, at) => (columnNames[name].test(wholeName(cell)) ? at : []));
+  const find = (name: keyof DetailColumns) => header.flatMap((cell, at) => (columnNames[name].test(normalizeName(cell)) ? at : []));
   const columns = { visibility: find('visibility'), protected: find('protected'), warning: find('warning'), sensitive: find('sensitive') };
   return Object.values(columns).some((found) => found.length > 0) ? columns : undefined;
 }
@@ -60,7 +60,7 @@ export function parseDetailCells(row: Row, columns: DetailColumns): PostDetails 
   const audience = parseAudience(word);
   if (audience === undefined)
     return `the visibility ${quote(word)} is not supported: remove such posts, or change it to public, unlisted or followers`;
-  const details = detailsOf(isSet('protected') ? 'followers' : audience, cell('warning'), isSet('sensitive'));
+  const details = toPostDetails(isSet('protected') ? 'followers' : audience, cell('warning'), isSet('sensitive'));
   if (!hasValidWarning(details)) return 'the content warning is too long or damaged';
   return Object.keys(details).length > 0 ? details : undefined;
 }

@@ -3,7 +3,7 @@ import { limits } from '../../config/limits.ts';
 import { postTextRejection } from '../../network/content/posts/text-rules.ts';
 import type { PostDetails } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
-import type { LeftOut } from './left-out.ts';
+import type { Skipped } from './skipped.ts';
 import { type LinkColumns, type Links, parseLinks } from './links.ts';
 import type { ArchivedAccount } from './personal/archived-account.ts';
 import { parseImages, type ImageColumns, type PostImages } from './images/columns.ts';
@@ -11,7 +11,7 @@ import { type DetailColumns, parseDetailCells } from './post-details.ts';
 import { ImportFileError } from './text/import-file-error.ts';
 import { isRepeatedHeader, type Layout, readRows, checkRepeatedHeader } from './text/layout.ts';
 import { readLines } from './text/lines.ts';
-import { unescaped, withoutParagraphs } from './text/markup.ts';
+import { unescapeHtml, paragraphsToText } from './text/markup.ts';
 import { isMissingText } from './text/missing.ts';
 import { isBlank, oneColumn, type Row } from './text/rows.ts';
 import { type FileUser, type Naming, parseUser, invalidUserMessage } from './users.ts';
@@ -84,7 +84,7 @@ export interface PostsArchive {
   /** The posts that are not imported. */
   readonly omitted: readonly ArchivePost[];
   readonly accounts: readonly ArchivedAccount[];
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly Skipped[];
 }
 
 /** Returns whether the posts have ids that replies, reposts and likes can refer to. */
@@ -172,7 +172,7 @@ function parseRow(row: Row, file: PostsTable): Post | string | undefined {
   if (!imagesOnly && cell === '' && media?.otherMedia)
     return 'the post has no text, and none of its attachments is an image file next to the table';
   if (!imagesOnly && isMissingText(cell)) return `"${cell}" is a placeholder for a missing text: remove the rows that have no text`;
-  const text = imagesOnly ? '' : withoutParagraphs(file.areEscaped ? unescaped(cell) : cell);
+  const text = imagesOnly ? '' : paragraphsToText(file.areEscaped ? unescapeHtml(cell) : cell);
   const error = imagesOnly ? undefined : validatePostText(text);
   if (error !== undefined) return error;
   const links = file.links === undefined ? {} : parseLinks(row, file.links);

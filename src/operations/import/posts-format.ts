@@ -1,5 +1,5 @@
 import { type ArchiveOptions, openArchive } from './archive/archive.ts';
-import { type Reading, startReading } from './archive/reading.ts';
+import { type ReadContext, createReadContext } from './archive/reading.ts';
 import { linkColumns, parseFileId } from './links.ts';
 import { looksLikeMessages } from './personal/messages-file.ts';
 import { findImageColumns } from './images/columns.ts';
@@ -14,15 +14,15 @@ import {
   type Layout,
   readRows,
   separators,
-  wholeName,
+  normalizeName,
   withSpaces,
 } from './text/layout.ts';
 import { readBeginning, readText } from './text/lines.ts';
 import { areEscaped } from './text/markup.ts';
 import { isQuoted } from './text/quoted-lines.ts';
-import { recordPathOf } from './text/records.ts';
+import { detectRecordPath } from './text/records.ts';
 import { firstRows, isBlank, oneColumn, type Row } from './text/rows.ts';
-import { type FileUser, type Naming, namingOf, parseUser } from './users.ts';
+import { type FileUser, type Naming, detectNaming, parseUser } from './users.ts';
 
 // Detects the format of a posts file: one literal post per line, a table with optionally quoted cells, or an archive. A table is recognized
 // by its header or, failing that, by its quoting. An archive is recognized by its first bytes. If the format is ambiguous, the operator
@@ -46,7 +46,7 @@ export async function openPosts(
   path: string,
   options: PostsOptions,
   known: KnownUsers,
-  reading: Reading = startReading({ signal: new AbortController().signal, count: () => undefined }),
+  reading: ReadContext = createReadContext({ signal: new AbortController().signal, count: () => undefined }),
 ): Promise<PostsFile> {
   const { format, writer } = options;
   const archive = format === undefined ? await openArchive(path, { ...options, naming: known.naming }, reading) : undefined;
@@ -64,27 +64,27 @@ export async function openPosts(
     throw new ImportFileError(path, undefined, 'already has an author column: omit --author, or remove that column');
   if (file.format === 'lines') return file;
   const images = await findImageColumns(path, file.layout);
-  return { ...file, images, areEscaped: await areEscaped(textsOf(file)), areNewestFirst: await areNewestFirst(file) };
+  return { ...file, images, areEscaped: await areEscaped(readTextColumn(file)), areNewestFirst: await areNewestFirst(file) };
 }
 
 /** Later posts have numerically greater ids, so descending ids mean newest first. */
 async function areNewestFirst({ path, layout, links }: PostsTable): Promise<boolean> {
   if (links === undefined) return false;
-  let above: string | undefined;
+  let previousId: string | undefined;
   let isDescending = false;
   for await (const { rows } of readRows(path, layout)) {
     for (const row of rows) {
       const id = parseFileId(row[links.id]);
       if (id === undefined || !/^\d+$/.test(id)) continue;
-      if (above !== undefined && (id.length - above.length || (id < above ? -1 : 1)) > 0) return false;
-      isDescending = above !== undefined;
-      above = id;
+      if (previousId !== undefined && (id.length - previousId.length || (id < previousId ? -1 : 1)) > 0) return false;
+      isDescending = previousId !== undefined;
+      previousId = id;
     }
   }
   return isDescending;
 }
 
-async function* textsOf({ path, layout, text }: PostsTable): AsyncGenerator<readonly string[]> {
+async function* readTextColumn({ path, layout, text }: PostsTable): AsyncGenerator<readonly string[]> {
   for await (const { rows } of readRows(path, layout)) yield rows.map((row) => row[text]?.trim() ?? '');
 }
 
@@ -93,10 +93,10 @@ const noWriter = { writer: undefined };
 async function openTexts(path: string, format: PostsFormat | undefined, known: KnownUsers): Promise<PostLines | PostsTable> {
   if (format === 'lines') return { path, format, ...noWriter };
   const records = await findRecords(path);
-  if (records !== undefined) return tableOf(path, withDetailFields(records), known.naming);
+  if (records !== undefined) return toPostsTable(path, withDetailFields(records), known.naming);
   for await (const { text } of readText(path)) {
     const layout = findHeader(text, isHeader, isQuotedHeader(text) ? withSpaces : separators);
-    if (layout !== undefined) return tableOf(path, layout, known.naming);
+    if (layout !== undefined) return toPostsTable(path, layout, known.naming);
     if (format === undefined) {
       rejectEmbeddedJson(path, text);
       rejectCode(path, text);
@@ -143,11 +143,11 @@ const fallbackAuthorNames = ['name', 'nickname', 'nick'];
 /** Nested JSON fields, such as `user.screen_name`. */
 const handleNames = /^(?:author|user|account) (?:username|screen name|acct|handle)$/;
 
-function tableOf(path: string, layout: Layout, known: Naming | undefined): PostsTable {
+function toPostsTable(path: string, layout: Layout, known: Naming | undefined): PostsTable {
   const header = layout.header!;
   const names = header.map(columnName);
   // Match the whole name, so that "tweet_id" is not mistaken for "tweet".
-  const text = textColumn(header.map(wholeName));
+  const text = textColumn(header.map(normalizeName));
   if (text < 0 && layout.records === undefined)
     throw new ImportFileError(path, layout.rowsAbove, 'the header has no column for the posts: name their column "text"');
   if (text < 0)
@@ -157,12 +157,12 @@ function tableOf(path: string, layout: Layout, known: Naming | undefined): Posts
       'this JSON has no posts: expected a list of {"author": …, "text": …}. To import each line literally, pass --posts-format lines',
     );
   const authors = names.flatMap((name, column) => (authorNames.includes(name) ? [column] : []));
-  const handles = header.findIndex((cell) => handleNames.test(wholeName(cell)));
+  const handles = header.findIndex((cell) => handleNames.test(normalizeName(cell)));
   const fallback = names.findIndex((name) => fallbackAuthorNames.includes(name));
   const candidates = [handles, ...authors, ...(authors.length === 0 ? [fallback] : [])].filter((column) => column >= 0);
-  const naming = known ?? namingOf(layout.first?.[candidates[0]!]);
+  const naming = known ?? detectNaming(layout.first?.[candidates[0]!]);
   // If there are both id and handle columns, choose the one that matches the follows file.
-  const author = candidates.find((column) => namingOf(layout.first?.[column]) === naming) ?? candidates[0];
+  const author = candidates.find((column) => detectNaming(layout.first?.[column]) === naming) ?? candidates[0];
   return {
     path,
     format: 'table',
@@ -189,19 +189,19 @@ function isQuotedHeader(text: string): boolean {
 
 function isHeader(names: readonly string[], rows: readonly Row[], at: number): boolean {
   if (textColumn(names) < 0) return false;
-  const above = rows.slice(0, at);
+  const previousId = rows.slice(0, at);
   // A title is followed by a blank row. Without one, the line "text" could be a post.
-  if (names.length === 1) return above.every(isCommentOrBlank) || isCommentOrBlank(above.at(-1)!);
+  if (names.length === 1) return previousId.every(isCommentOrBlank) || isCommentOrBlank(previousId.at(-1)!);
   // A post such as "Text, call or write" also looks like a header, but the next line is unlikely to have as many commas.
   const next = rows.slice(at + 1).find((row) => !isBlank(row));
-  const areTitles = above.every((row) => isCommentOrBlank(row) || row.filter((cell) => cell.trim() !== '').length === 1);
+  const areTitles = previousId.every((row) => isCommentOrBlank(row) || row.filter((cell) => cell.trim() !== '').length === 1);
   return areTitles && (next === undefined || next.length >= names.length);
 }
 
 /** Rejects JSON that follows other text, because it would be posted literally. */
 function rejectEmbeddedJson(path: string, text: string): void {
   const lines = text.split('\n');
-  const line = lines.slice(0, 20).findIndex((_, at) => recordPathOf(lines.slice(at).join('\n')) !== undefined);
+  const line = lines.slice(0, 20).findIndex((_, at) => detectRecordPath(lines.slice(at).join('\n')) !== undefined);
   if (line >= 0)
     throw new ImportFileError(
       path,

@@ -1,12 +1,12 @@
 import { open, rm } from 'node:fs/promises';
 import { csvLine } from '../../network/model/export/csv.ts';
-import type { LeftOut } from './left-out.ts';
+import type { Skipped } from './skipped.ts';
 import { ImportFileError } from './text/import-file-error.ts';
 
 /** Runs an import and writes what it left out as CSV. The file is created first, so that a wrong path is noticed before anything is imported. */
 export async function withReport<Result>(
   path: string | undefined,
-  run: (write?: (leftOut: readonly LeftOut[]) => Promise<void>) => Promise<Result>,
+  run: (write?: (leftOut: readonly Skipped[]) => Promise<void>) => Promise<Result>,
 ): Promise<Result> {
   if (path === undefined) return run();
   const file = await open(path, 'wx', 0o600).catch((cause: NodeJS.ErrnoException) => {

@@ -18,7 +18,7 @@ const longNumber = /^[1-9]\d{15,28}$/;
 /** Spreadsheets display and save numbers of more than 15 digits in a form such as 1.23457E+17. */
 const rounded = /^\d(?:[.,]\d+)?E\+?\d+$/i;
 
-export function namingOf(cell: string | undefined): Naming {
+export function detectNaming(cell: string | undefined): Naming {
   return numeric.test(cell?.trim() ?? '') ? 'numbers' : 'handles';
 }
 
@@ -30,7 +30,7 @@ export function parseUser(cell: string | undefined, naming: Naming): FileUser | 
   const name = cell.trim();
   const whole = plainNumber(name);
   if (shortNumber.test(whole)) return Number(whole);
-  return longNumber.test(name) ? copy(handleOfNumber(name)) : undefined;
+  return longNumber.test(name) ? copy(numberToHandle(name)) : undefined;
 }
 
 /**
@@ -67,16 +67,16 @@ export function invalidUserMessage(cell: string | undefined, naming: Naming): st
     return `${quoted} is a placeholder for a missing value: remove the rows that have no user${advice}`;
   }
   if (naming === 'handles') return `${quoted} is not a valid handle: use 1 to 30 characters from a-z, 0-9 and _`;
-  if (parseHandle(name) === undefined || namingOf(name) === 'numbers')
+  if (parseHandle(name) === undefined || detectNaming(name) === 'numbers')
     return `expected a whole number without leading zeros, but found ${quoted}`;
   return `this file identifies users by number, but ${quoted} is not a number. If the numbers are handles, write "@" before the first one`;
 }
 
 export function handleOf(user: FileUser): Handle {
-  return typeof user === 'number' ? handleOfNumber(user) : user;
+  return typeof user === 'number' ? numberToHandle(user) : user;
 }
 
-function handleOfNumber(number: number | string): Handle {
+function numberToHandle(number: number | string): Handle {
   return `u${number}` as Handle;
 }
 

@@ -42,7 +42,7 @@ export interface ReplayStep {
 }
 
 /** Both arrays have one element per shadow schema. */
-export interface Replayed {
+export interface ReplayStepResult {
   readonly reached: readonly (string | null)[];
   readonly afterLoad: AfterLoad;
 }
@@ -93,7 +93,7 @@ async function withLog<T>(dataDirectory: string, work: (log: LmdbEventLog) => Pr
   return work(log).finally(() => log.close());
 }
 
-async function replayFrom(log: EventLog, throttle: Throttle, { step, places, shadows: named }: ReplayStep): Promise<Replayed> {
+async function replayFrom(log: EventLog, throttle: Throttle, { step, places, shadows: named }: ReplayStep): Promise<ReplayStepResult> {
   const shadows = named.map((shadow) => ({ ...shadow, projection: projections.find(({ name }) => name === shadow.name)! }));
   const connection = await openDatabase(places.target, { logger, applicationName: 'starling background' });
   const database = withoutTimeouts(withLowPriorityBackends(connection, places.cluster));

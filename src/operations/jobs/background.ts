@@ -13,8 +13,8 @@ import type { describeCopy } from '../backup/describe-copy.ts';
 import type { Manifest } from '../backup/manifest.ts';
 import { nodeOptions } from '../cluster/node-options.ts';
 import { withLowPriorityBackends } from '../verify/low-priority.ts';
-import type { ChildMessage, Task, Replayed, ReplayStep } from './background-process.ts';
-import { readSideOf } from './job.ts';
+import type { ChildMessage, Task, ReplayStepResult, ReplayStep } from './background-process.ts';
+import { requireReadSide } from './job.ts';
 import { JobFailed } from './job-failed.ts';
 
 /** The bundled `background-process.ts`. */
@@ -65,7 +65,7 @@ export async function openBackground(node: Node): Promise<ReplayOptions['backgro
   const target = await findEmbeddedPostgres(folder);
   if (target === undefined) return undefined;
   const text = `select from pg_settings where name = 'unix_socket_directories' and setting = $1 and current_database() = $2`;
-  if ((await readSideOf(node).database.query({ text, values: [target.host, target.database] })).length === 0) return undefined;
+  if ((await requireReadSide(node).database.query({ text, values: [target.host, target.database] })).length === 0) return undefined;
   const connection = await openDatabase(target, { logger: node.logger, applicationName: 'starling background' });
   const places = { directory: node.directory.path, target, cluster: join(folder, 'cluster') };
   const database = withLowPriorityBackends(connection, places.cluster);
@@ -85,7 +85,7 @@ async function replayInChild(
   work: ReplayContext,
 ): Promise<AfterLoad> {
   const named = shadows.map(({ projection, held, targetCommit }) => ({ name: projection.name, held, targetCommit }));
-  const { reached, afterLoad } = await runInChild<Replayed>({ step, places, shadows: named }, work);
+  const { reached, afterLoad } = await runInChild<ReplayStepResult>({ step, places, shadows: named }, work);
   for (const [at, { held }] of shadows.entries()) held.place = reached[at]!;
   return afterLoad;
 }

@@ -10,24 +10,24 @@ import type { JobContext } from './context.ts';
 /** The part of a CLI command that runs inside a node. Its arguments and result are sent as JSON. */
 export interface Job<Result> {
   readonly name: JobName;
-  run(node: Node, given: ControlRequest['arguments'], context: JobContext): Promise<Result>;
+  run(node: Node, raw: ControlRequest['arguments'], context: JobContext): Promise<Result>;
 }
 
 type Parser<Value> = (value: unknown, name: string) => Value;
 
 /** Defines a job, with one parser per argument. Unknown arguments are rejected, because the caller would expect them to have an effect. */
-export function job<Args, Result>(
+export function defineJob<Args, Result>(
   name: JobName,
   parsers: { readonly [Name in keyof Args]: Parser<Args[Name]> },
   work: (node: Node, args: Args, context: JobContext) => Promise<Result>,
 ): Job<Result> {
   return {
     name,
-    async run(node, given, context) {
-      const unknown = Object.keys(given).find((each) => !Object.hasOwn(parsers, each));
+    async run(node, raw, context) {
+      const unknown = Object.keys(raw).find((argName) => !Object.hasOwn(parsers, argName));
       if (unknown !== undefined)
         throw invalidArgument(unknown, `is unknown (supported arguments: ${Object.keys(parsers).join(', ') || 'none'})`);
-      const args = Object.entries<Parser<unknown>>(parsers).map(([each, read]) => [each, read(given[each], each)]);
+      const args = Object.entries<Parser<unknown>>(parsers).map(([argName, parse]) => [argName, parse(raw[argName], argName)]);
       return work(node, Object.fromEntries(args) as Args, context);
     },
   };
@@ -61,8 +61,8 @@ export function booleanArg(value: unknown, name: string): boolean {
 }
 
 export function integerArg(defaultValue: number, min: number, max: number): Parser<number> {
-  return (given, name) => {
-    const value = given ?? defaultValue;
+  return (raw, name) => {
+    const value = raw ?? defaultValue;
     if (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max) return value;
     throw invalidArgument(name, `must be a whole number from ${min} to ${max}`);
   };
@@ -75,8 +75,8 @@ export function oneOf<Value>(values: readonly Value[]): Parser<Value> {
   };
 }
 
-export function optional<Value>(read: Parser<Value>): Parser<Value | undefined> {
-  return (value, name) => (value === undefined ? undefined : read(value, name));
+export function optional<Value>(parse: Parser<Value>): Parser<Value | undefined> {
+  return (value, name) => (value === undefined ? undefined : parse(value, name));
 }
 
 export function invalidArgument(name: string, message: string): JobFailed {
@@ -84,7 +84,7 @@ export function invalidArgument(name: string, message: string): JobFailed {
 }
 
 /** @throws {JobFailed} if the node has no read models. */
-export function readSideOf(node: Node): ReadSide {
+export function requireReadSide(node: Node): ReadSide {
   if (node.readSide) return node.readSide;
   throw new JobFailed('NO_READ_MODELS', 'this node only runs actors: use a node with the gateway or projections role, or set DATABASE_URL');
 }

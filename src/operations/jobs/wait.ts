@@ -2,7 +2,7 @@ import type { Position } from '../../events/position.ts';
 import { networkProjection } from '../../network/tables.ts';
 import type { Node } from '../../node/node.ts';
 import { readProjectionStatus } from '../../projections/runner/statuses.ts';
-import { readSideOf } from './job.ts';
+import { requireReadSide } from './job.ts';
 import { JobFailed } from './job-failed.ts';
 import type { JobContext } from './context.ts';
 
@@ -12,7 +12,7 @@ const unleasedPollsMax = 10;
 
 /** Waits until the `network` read model has reached `position` (by default the head of the log), on whichever node runs the projection. */
 export async function waitUntilReadable(node: Node, { signal, report }: JobContext, position?: Position): Promise<void> {
-  const { database, caughtUp } = readSideOf(node);
+  const { database, caughtUp } = requireReadSide(node);
   const until = position ?? (await node.log.tail())?.position;
   if (until === undefined) return;
   let unleasedPolls = 0;

@@ -27,13 +27,13 @@ export class Distribution {
     const percentile = (share: number): number => {
       let seen = 0;
       const found = buckets.find(([, values]) => (seen += values) >= share * this.count);
-      return found === undefined ? 0 : Math.min(rounded(valueOf(found[0])), rounded(this.longest));
+      return found === undefined ? 0 : Math.min(rounded(bucketCenterMs(found[0])), rounded(this.longest));
     };
     return { count: this.count, p50: percentile(0.5), p90: percentile(0.9), p99: percentile(0.99), max: rounded(this.longest), buckets };
   }
 }
 
-/** In milliseconds. */
+/** A latency summary. All times are in milliseconds. */
 export interface Latency {
   readonly count: number;
   readonly p50: number;
@@ -45,7 +45,7 @@ export interface Latency {
 }
 
 /** The center of a bucket, in milliseconds. */
-export function valueOf(bucket: number): number {
+export function bucketCenterMs(bucket: number): number {
   return Math.exp(bucket * growth) / 1_000;
 }
 

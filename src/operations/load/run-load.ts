@@ -10,7 +10,7 @@ import type { Run } from './virtual-user.ts';
 import type { Records } from './records.ts';
 import type { Scenario } from '../../../bin/load.d.ts';
 import { SignUps } from './sign-ups.ts';
-import { userFor } from './user.ts';
+import { createScenarioUser } from './user.ts';
 
 /** Concurrent sign-ups across all load processes. */
 const concurrentSignUps = 16;
@@ -100,13 +100,13 @@ export async function runLoad(
   const users = numbers.map((number) => new VirtualUser(number, seededRandom(options.seed * 100_003 + number), shared));
   const startedAt = new Date(clock.now()).toISOString();
   try {
-    await beginAll(users, options.scenario, shared, ports);
+    await runSetupPhase(users, options.scenario, shared, ports);
     await ports.waitForSetup();
     const beginning = measurements.takeTotals();
     const loopDelay = monitorEventLoopDelay({ resolution: 5 });
     loopDelay.enable();
     const startMs = clock.monotonicMs();
-    const { perSecond, leftOut } = signal.aborted ? { perSecond: [], leftOut: 0 } : await actAll(users, options, shared, ports);
+    const { perSecond, leftOut } = signal.aborted ? { perSecond: [], leftOut: 0 } : await runMeasuredPhase(users, options, shared, ports);
     loopDelay.disable();
     const seconds = Math.round((clock.monotonicMs() - startMs) / 100) / 10;
     const whole = measurements.totals();
@@ -122,11 +122,11 @@ export async function runLoad(
 
 type Ports = Parameters<typeof runLoad>[1];
 
-async function beginAll(users: readonly VirtualUser[], { begin }: Scenario, run: Run, { clock }: Ports): Promise<void> {
+async function runSetupPhase(users: readonly VirtualUser[], { begin }: Scenario, run: Run, { clock }: Ports): Promise<void> {
   await Promise.all(
     users.map(async (user) => {
       try {
-        await runAction(() => begin?.(userFor(user, run, clock.monotonicMs())));
+        await runAction(() => begin?.(createScenarioUser(user, run, clock.monotonicMs())));
       } finally {
         run.signUps.markDone(user.number);
       }
@@ -135,7 +135,7 @@ async function beginAll(users: readonly VirtualUser[], { begin }: Scenario, run:
 }
 
 /** Starts actions as a Poisson process at the given rate, each for a random user. */
-async function actAll(users: readonly VirtualUser[], options: LoadOptions, run: Run, { clock, signal, onSecond }: Ports) {
+async function runMeasuredPhase(users: readonly VirtualUser[], options: LoadOptions, run: Run, { clock, signal, onSecond }: Ports) {
   const { scenario, durationMs, seed } = options;
   const random = seededRandom(seed + options.part.first);
   const perSecond: Second[] = [];
@@ -162,7 +162,7 @@ async function actAll(users: readonly VirtualUser[], options: LoadOptions, run: 
         continue;
       }
       const user = users[Math.floor(random.float() * users.length)]!;
-      const action = runAction(() => scenario.act?.(userFor(user, run, startMs + due)))
+      const action = runAction(() => scenario.act?.(createScenarioUser(user, run, startMs + due)))
         .catch((error: unknown) => {
           failure ??= error;
           failed.abort();

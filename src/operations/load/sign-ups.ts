@@ -7,8 +7,8 @@ import { Semaphore } from '../../platform/semaphore.ts';
 export class SignUps {
   private readonly semaphore: Semaphore;
   /** The indexes of users who have not signed up yet. */
-  private readonly awaited: Set<number>;
-  private readonly all: Promise<void>;
+  private readonly pending: Set<number>;
+  private readonly barrier: Promise<void>;
   private readonly onDone: () => void;
   private release = (): void => undefined;
 
@@ -17,9 +17,9 @@ export class SignUps {
     { concurrency, onDone, others }: { concurrency: number; onDone(done: number): void; others(): Promise<void> },
   ) {
     this.semaphore = new Semaphore(concurrency);
-    this.onDone = () => onDone(users.length - this.awaited.size);
-    this.awaited = new Set(users);
-    this.all = new Promise((resolve) => (this.release = () => resolve(others())));
+    this.onDone = () => onDone(users.length - this.pending.size);
+    this.pending = new Set(users);
+    this.barrier = new Promise((resolve) => (this.release = () => resolve(others())));
   }
 
   async run(user: number, signUp: () => Promise<void>): Promise<void> {
@@ -28,13 +28,13 @@ export class SignUps {
     } finally {
       this.markDone(user);
     }
-    await this.all;
+    await this.barrier;
   }
 
-  /** The user has signed up, or never will. */
+  /** Call this when a user has signed up or never will. */
   markDone(user: number): void {
-    if (!this.awaited.delete(user)) return;
+    if (!this.pending.delete(user)) return;
     this.onDone();
-    if (this.awaited.size === 0) this.release();
+    if (this.pending.size === 0) this.release();
   }
 }

@@ -49,8 +49,8 @@ export function subscribeToHome(options: {
   readonly since: string | undefined;
   readonly clock: Clock;
   readonly signal: AbortSignal;
-  onPush(entry: TimelineEvent['homeTimeline']): void;
-  onBreak(code: string): void;
+  onEvent(entry: TimelineEvent['homeTimeline']): void;
+  onDisconnect(code: string): void;
 }): HomeSubscription {
   const { url, handle, token, since, clock, signal } = options;
   let cursor: string | undefined;
@@ -102,9 +102,9 @@ export function subscribeToHome(options: {
             ({ cursor } = data.homeTimeline);
             const { node, repostedBy } = data.homeTimeline;
             if (node.author.handle === handle && repostedBy === null) lastOwnId = node.id;
-            options.onPush(data.homeTimeline);
+            options.onEvent(data.homeTimeline);
           },
-          error: (cause) => end(codeOf(cause)),
+          error: (cause) => end(errorCodeOf(cause)),
           complete: () => end('completed'),
         },
       );
@@ -116,7 +116,7 @@ export function subscribeToHome(options: {
       const code = await connect();
       if (signal.aborted) return;
       // A deliberate disconnect is not a server error.
-      if (!wasCut) options.onBreak(code);
+      if (!wasCut) options.onDisconnect(code);
       wasCut = false;
       await clock.sleep(reconnectAfterMs, signal);
     }
@@ -135,7 +135,7 @@ export function subscribeToHome(options: {
 }
 
 /** Operation errors arrive as an array, and connection errors as a close or error event. */
-function codeOf(cause: unknown): string {
+function errorCodeOf(cause: unknown): string {
   if (Array.isArray(cause)) return String((cause[0] as { extensions?: { code?: string } }).extensions?.code);
   const { code, error } = cause as { code?: number | string; error?: { code?: string } };
   return `socket ${error?.code ?? code ?? 'broken'}`;

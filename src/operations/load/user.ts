@@ -15,7 +15,7 @@ interface PostNode {
  * Creates the scenario API for one action. Its first operation is timed from the scheduled time (`dueMs`, on the monotonic clock), which
  * avoids coordinated omission when the servers or this client fall behind.
  */
-export function userFor(client: VirtualUser, { clock, measurements, everybody }: Run, dueMs: number): User {
+export function createScenarioUser(client: VirtualUser, { clock, measurements, everybody }: Run, dueMs: number): User {
   let from: number | undefined = dueMs;
 
   async function measured<Result>(name: string, operation: () => Promise<Result>): Promise<Result> {
@@ -42,22 +42,22 @@ export function userFor(client: VirtualUser, { clock, measurements, everybody }:
     async post(text, inReplyTo) {
       const input = { text, ...(inReplyTo && { inReplyTo: inReplyTo.id }) };
       const { post } = await write('post', () => client.command('createPost', input));
-      return post ? postOf(post as PostNode) : undefined;
+      return post ? toPost(post as PostNode) : undefined;
     },
     like: async ({ id }) => void (await write('like', () => client.command('like', { id }))),
     repost: async ({ id }) => void (await write('repost', () => client.command('repost', { id }))),
     follow: (handle) => write('follow', () => client.follow(handle)),
     async home(count = 20) {
       const { homeTimeline } = await read('home', queries.home, { first: count });
-      return postsOf(homeTimeline as Entries);
+      return toPosts(homeTimeline as Entries);
     },
     async profile(handle) {
       const { user } = await read('profile', queries.profile, { handle });
-      return user ? postsOf((user as { posts: Entries }).posts) : [];
+      return user ? toPosts((user as { posts: Entries }).posts) : [];
     },
     async thread({ id }) {
       const { post } = await read('thread', queries.thread, { id });
-      return post ? (post as { thread: PostNode[] }).thread.map(postOf) : [];
+      return post ? (post as { thread: PostNode[] }).thread.map(toPost) : [];
     },
     subscribe: async () => client.subscribe(),
     ask: (name, document, variables = {}) => (isMutation(document) ? write : measured)(name, () => client.query(document, variables)),
@@ -69,10 +69,10 @@ function isMutation(document: string): boolean {
   return /^\s*(?:#.*\s*)*mutation\b/.test(document);
 }
 
-function postsOf({ edges }: Entries): Post[] {
-  return edges.map(({ node }) => postOf(node));
+function toPosts({ edges }: Entries): Post[] {
+  return edges.map(({ node }) => toPost(node));
 }
 
-function postOf({ id, text, author }: PostNode): Post {
+function toPost({ id, text, author }: PostNode): Post {
   return { id, text, author: author.handle };
 }

@@ -160,13 +160,13 @@ export class VirtualUser {
       since,
       clock,
       signal,
-      onPush({ node, repostedBy }) {
+      onEvent({ node, repostedBy }) {
         const delayMs = clock.now() - Date.parse(node.createdAt);
         const isMeasured = repostedBy === null && node.text !== lastText;
         records?.push({ kind: 'pushed', subscriber, postId: node.id, ...(isMeasured && { createdAt: node.createdAt, delayMs }) });
         if (isMeasured) measurements.recordDelivery(delayMs);
       },
-      onBreak: (code) => measurements.recordError(code),
+      onDisconnect: (code) => measurements.recordError(code),
     });
     return this.subscribed;
   }

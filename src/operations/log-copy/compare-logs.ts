@@ -2,7 +2,7 @@ import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import type { JobContext } from '../jobs/context.ts';
-import { differenceOf } from './copy-log.ts';
+import { describeDifference } from './copy-log.ts';
 import { readCommits } from './read-commits.ts';
 
 export interface LogComparison {
@@ -10,15 +10,17 @@ export interface LogComparison {
   readonly commits: number;
   readonly events: number;
   readonly different: number;
-  /** Commits of FROM that TO does not have. */
+  /** Commits in the source that the target lacks. */
   readonly missing: number;
-  /** Commits that only TO has, which means that the copy has been used. */
+  /** Commits that only the target has, which means that it has been written to since the copy. */
   readonly added: number;
   /** Describes the first difference. */
-  readonly first: string | undefined;
+  readonly firstDifference: string | undefined;
 }
 
-/** Compares both logs up to `upTo`, a position in `from`. Positions are compared too if the copy preserved them. */
+/**
+ * Compares the source up to `upTo` (undefined if it is empty) with the whole target. Positions are compared too if the copy preserved them.
+ */
 export async function compareLogs(
   from: EventLog,
   to: EventLog,
@@ -27,10 +29,10 @@ export async function compareLogs(
 ): Promise<LogComparison> {
   const samePositions = from.id === to.id;
   const last = upTo?.commit ?? 0;
-  const sourceCommits = commitsOf(from, last, signal);
-  const targetCommits = commitsOf(to, (await to.tail())?.position.commit ?? 0, signal);
-  const found = { commits: 0, events: 0, different: 0, missing: 0, added: 0, first: undefined as string | undefined };
-  const chain = new Map<StreamName, number>();
+  const sourceCommits = iterateCommits(from, last, signal);
+  const targetCommits = iterateCommits(to, (await to.tail())?.position.commit ?? 0, signal);
+  const found = { commits: 0, events: 0, different: 0, missing: 0, added: 0, firstDifference: undefined as string | undefined };
+  const lastCommitByStream = new Map<StreamName, number>();
   try {
     for (;;) {
       const source = (await sourceCommits.next()).value;
@@ -42,16 +44,16 @@ export async function compareLogs(
       }
       if (target === undefined) {
         found.missing += 1;
-        found.first ??= `${describePlace(source)}: missing in TO`;
+        found.firstDifference ??= `${describeCommit(source)}: missing in TO`;
         continue;
       }
-      const difference = differenceOf(source, target, samePositions) ?? chainDifference(target, chain);
-      chain.set(target.stream, target.commit);
+      const difference = describeDifference(source, target, samePositions) ?? chainDifference(target, lastCommitByStream);
+      lastCommitByStream.set(target.stream, target.commit);
       found.commits += 1;
       found.events += source.events.length;
       if (difference !== undefined) {
         found.different += 1;
-        found.first ??= `${describePlace(source)}: ${difference}`;
+        found.firstDifference ??= `${describeCommit(source)}: ${difference}`;
       }
       if (found.commits % 1_000 === 0) report({ phase: 'verify', done: source.commit, total: last, unit: 'commits' });
     }
@@ -63,7 +65,7 @@ export async function compareLogs(
   }
 }
 
-async function* commitsOf(log: EventLog, last: number, signal: AbortSignal): AsyncGenerator<RecordedCommit, undefined> {
+async function* iterateCommits(log: EventLog, last: number, signal: AbortSignal): AsyncGenerator<RecordedCommit, undefined> {
   for await (const batch of readCommits(log, 'start', last, signal)) yield* batch;
   return undefined;
 }
@@ -74,11 +76,11 @@ async function countRest(commits: AsyncGenerator<RecordedCommit, undefined>): Pr
   return count;
 }
 
-function chainDifference({ stream, predecessor }: RecordedCommit, chain: ReadonlyMap<StreamName, number>): string | undefined {
-  const last = chain.get(stream) ?? null;
+function chainDifference({ stream, predecessor }: RecordedCommit, lastCommitByStream: ReadonlyMap<StreamName, number>): string | undefined {
+  const last = lastCommitByStream.get(stream) ?? null;
   return predecessor === last ? undefined : `the chain is broken in TO: the predecessor is commit ${predecessor}, but should be ${last}`;
 }
 
-function describePlace({ commit, stream, firstVersion }: RecordedCommit): string {
+function describeCommit({ commit, stream, firstVersion }: RecordedCommit): string {
   return `commit ${commit} (${stream}, version ${firstVersion})`;
 }

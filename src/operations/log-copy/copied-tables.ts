@@ -8,7 +8,7 @@ import { exists } from '../../platform/disk/exists.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 import { stateTables } from '../../network/state-tables.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import { lineOf, loadRows, readRows } from '../backup/saved-tables.ts';
+import { formatRow, loadRows, readRows } from '../backup/saved-tables.ts';
 import type { SavedRow } from '../backup/saved-tables.ts';
 
 /** `log copy` leaves the state tables in this file of the target directory. The first start loads them into whichever database it uses. */
@@ -18,7 +18,7 @@ export const copiedTablesName = 'copied-tables.ndjson';
 export async function writeCopiedTables(directory: string, rows: AsyncIterable<SavedRow>): Promise<void> {
   const path = join(directory, copiedTablesName);
   const draft = `${path}.new`;
-  const lines = Readable.from(rows).map(({ table, json }: SavedRow) => lineOf(table, json));
+  const lines = Readable.from(rows).map(({ table, json }: SavedRow) => formatRow(table, json));
   await pipeline(lines, createWriteStream(draft, { mode: 0o600 }));
   await syncPath(draft);
   await rename(draft, path);

@@ -18,7 +18,7 @@ const concurrency = 4;
 
 /** Copies the files that the target lacks, and deletes none. Returns undefined if the source has no images. */
 export async function copyImages(plan: CopyPlan, snapshot: TableSnapshot | undefined): Promise<PartResult | undefined> {
-  const { from, to, media, forgotten, ports, job } = plan;
+  const { from, to, media, redactions, ports, job } = plan;
   const source = from.engine === 'lmdb' ? { folder: join(from.directory, 'media') } : media;
   const target = to.engine === 'lmdb' ? { folder: join(to.directory, 'media') } : media;
   const listed = source && source !== target ? await listImageIds(source, ports.clock, job.signal) : new Set<string>();
@@ -39,7 +39,7 @@ export async function copyImages(plan: CopyPlan, snapshot: TableSnapshot | undef
       message: `${counted(listed.size, 'image')}. Set STARLING_MEDIA to the store of the new gateways, and copy again.`,
     };
 
-  const ids = [...listed].filter((id) => !forgotten?.hasImage(id, owners.get(id)));
+  const ids = [...listed].filter((id) => !redactions?.hasImage(id, owners.get(id)));
   const copied = await copyFiles(ids, source, target, plan);
   return {
     outcome: 'done',

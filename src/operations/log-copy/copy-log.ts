@@ -46,7 +46,7 @@ async function findCopiedEnd(source: EventLog, target: LogImport, last: number, 
   const original = target.keepsPositions
     ? await source.commitAt(lastPositionOf(source.id, copy))
     : await nthCommit(source, target.count(), last, signal);
-  if (original === undefined || differenceOf(original, copy, target.keepsPositions) !== undefined) {
+  if (original === undefined || describeDifference(original, copy, target.keepsPositions) !== undefined) {
     throw new JobFailed(
       'COPY_DIVERGED',
       `the target has ${target.count()} commits, and its last commit does not match the source: it was written to, or copied from another log. ` +
@@ -66,7 +66,7 @@ async function nthCommit(source: EventLog, count: number, last: number, signal: 
 }
 
 /** Describes the first difference without revealing user content. With `samePositions`, commit numbers and predecessors must match too. */
-export function differenceOf(original: RecordedCommit, copy: RecordedCommit, samePositions: boolean): string | undefined {
+export function describeDifference(original: RecordedCommit, copy: RecordedCommit, samePositions: boolean): string | undefined {
   const differ = (what: string, a: unknown, b: unknown) => `${what} is ${String(a)} in FROM and ${String(b)} in TO`;
   if (samePositions && original.commit !== copy.commit) return differ('the number of the commit', original.commit, copy.commit);
   if (original.stream !== copy.stream) return differ('the stream', original.stream, copy.stream);

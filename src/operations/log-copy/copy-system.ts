@@ -19,7 +19,10 @@ export interface CopiedSystem extends CopySummary {
   readonly parts: readonly PartResult[];
 }
 
-/** Copies the log, the state tables, the images and the site key. `dense` comes from `openLogToRead`. @throws as `copyLog` does. */
+/**
+ * Copies the log, the state tables, the images and the site key. `dense` means that the source's commit numbers have no gaps. @throws the
+ * errors of `copyLog`.
+ */
 export async function copySystem(
   log: EventLog,
   plan: Omit<CopyPlan, 'keepsPositions'>,
@@ -28,7 +31,7 @@ export async function copySystem(
   const target = await openCopyTarget(plan.to, { id: log.id, namespace: log.namespace, dense }, plan.ports);
   const stack = createShutdownStack(plan.ports.logger);
   try {
-    if (plan.forgotten && target.count() > 0)
+    if (plan.redactions && target.count() > 0)
       throw new JobFailed(
         'COPY_DIVERGED',
         'TO contains an earlier copy, which may include content that has since been deleted: with --forget, choose an empty target',
@@ -62,7 +65,7 @@ async function prepareStateCopy(plan: CopyPlan, stack: ShutdownStack): Promise<(
       return result ? [result] : [];
     } catch (cause) {
       plan.job.signal.throwIfAborted();
-      const advice = `Fix that and run the command again${plan.forgotten ? ' with an empty TO' : ''}, or use --log-only.`;
+      const advice = `Fix that and run the command again${plan.redactions ? ' with an empty TO' : ''}, or use --log-only.`;
       return [{ outcome: 'failed', message: `${part} (${(cause as Error).message}). ${advice}` }];
     }
   }

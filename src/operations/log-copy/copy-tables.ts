@@ -9,9 +9,9 @@ import { readRows } from '../backup/saved-tables.ts';
 import type { SavedRow } from '../backup/saved-tables.ts';
 import { counted } from '../../text/counted.ts';
 import { replaceTables, writeCopiedTables } from './copied-tables.ts';
-import { forgetRows } from './forget-rows.ts';
+import { redactRows } from './forget-rows.ts';
 import type { CopyPlan, PartResult } from './plan.ts';
-import { logServedBy } from './table-snapshot.ts';
+import { readDatabaseLogId } from './table-snapshot.ts';
 import type { TableSnapshot } from './table-snapshot.ts';
 
 /** Writes the snapshot into the target directory or, for a log on servers, into DATABASE_URL. Never changes a database that a node has used. */
@@ -25,12 +25,12 @@ export async function copyTables(plan: CopyPlan, snapshot: TableSnapshot | undef
 
   const database = await openDatabase({ url: databaseUrl }, { logger: ports.logger, applicationName: 'starling log copy' });
   try {
-    const served = await logServedBy(database);
-    if (served === undefined) {
+    const databaseLogId = await readDatabaseLogId(database);
+    if (databaseLogId === undefined) {
       await migrate(database, stateMigrations);
       return await transfer(plan, snapshot, 'DATABASE_URL', (rows) => replaceTables(database, rows));
     }
-    if (served !== plan.sourceLogId) return skipped('DATABASE_URL belongs to another log: set it to an empty database.');
+    if (databaseLogId !== plan.sourceLogId) return skipped('DATABASE_URL belongs to another log: set it to an empty database.');
     if (!plan.keepsPositions)
       return skipped('TO needs a new database: copy FROM into a data directory first, and from there with the new DATABASE_URL.');
     if (from.engine === 'lmdb' && (await exists(join(from.directory, postgresFolder))))
@@ -51,7 +51,7 @@ function skipped(advice: string): PartResult {
 }
 
 async function transfer(
-  { forgotten, keepsPositions, job }: CopyPlan,
+  { redactions, keepsPositions, job }: CopyPlan,
   { file, origin }: TableSnapshot,
   destination: string,
   write: (rows: AsyncIterable<SavedRow>) => Promise<void>,
@@ -59,7 +59,7 @@ async function transfer(
   const invalid = keepsPositions ? [] : stateTables.filter(({ dependsOnPositions }) => dependsOnPositions);
   let count = 0;
   async function* rows(): AsyncIterable<SavedRow> {
-    for await (const row of forgotten ? forgetRows(readRows(file), forgotten) : readRows(file)) {
+    for await (const row of redactions ? redactRows(readRows(file), redactions) : readRows(file)) {
       job.signal.throwIfAborted();
       if (invalid.some(({ name }) => name === row.table)) continue;
       count += 1;

@@ -18,7 +18,7 @@ import { profileImageKinds } from '../../network/identity/accounts/events.ts';
 // Events are immutable, so deleted content stays in the log. `log copy --forget` redacts it: each event keeps its position, type and ids,
 // but its personal fields are emptied. Content that is the subject of an open report or appeal is preserved.
 
-/** The state at the head of the log. */
+/** The content that is deleted as of the head of the log, and the reports that are still open. */
 interface Deleted {
   /** Includes direct messages. */
   readonly posts: ReadonlySet<PostId>;
@@ -30,14 +30,17 @@ interface Deleted {
 }
 
 /** Identifies what was redacted, so that data outside the log can be filtered too. */
-export interface Forgotten {
+export interface Redactions {
   hasAccount(userId: UserId): boolean;
   /** True if only redacted events refer to the image, or if a deleted account never posted it. Valid once the whole log has been copied. */
   hasImage(id: string, owner: UserId | undefined): boolean;
 }
 
 /** Scans the log once, and returns a view of it in which deleted content is redacted. */
-export async function forgetDeleted(log: EventLog, { signal, report }: JobContext): Promise<EventLog & { readonly forgotten: Forgotten }> {
+export async function redactDeleted(
+  log: EventLog,
+  { signal, report }: JobContext,
+): Promise<EventLog & { readonly redactions: Redactions }> {
   const last = (await log.tail())?.position.commit ?? 0;
   const posts = new Set<PostId>();
   const accounts = new Set<StreamName>();
@@ -73,30 +76,30 @@ export async function forgetDeleted(log: EventLog, { signal, report }: JobContex
     const postId = decidedPosts.get(decisionId);
     if (postId) posts.delete(postId);
   }
-  const toForget = personalFieldsOf({ posts, accounts, formerProfileImages, openReports });
-  const isImageForgotten = new Map<string, boolean>();
-  function forget(commit: RecordedCommit): RecordedCommit {
-    const redacted = redactCommit(commit, toForget);
+  const fieldsToRedact = createRedactionPolicy({ posts, accounts, formerProfileImages, openReports });
+  const isImageRedacted = new Map<string, boolean>();
+  function redact(commit: RecordedCommit): RecordedCommit {
+    const redacted = redactCommit(commit, fieldsToRedact);
     for (const image of redacted.events.flatMap(imagesInEvent))
-      if (isImageForgotten.get(image.id) !== false) isImageForgotten.set(image.id, isPlaceholder(image));
+      if (isImageRedacted.get(image.id) !== false) isImageRedacted.set(image.id, isPlaceholder(image));
     return redacted;
   }
   const hasAccount = (userId: UserId) => accounts.has(userStreamOf(userId));
   return {
     ...log,
-    forgotten: { hasAccount, hasImage: (id, owner) => isImageForgotten.get(id) ?? (owner !== undefined && hasAccount(owner)) },
+    redactions: { hasAccount, hasImage: (id, owner) => isImageRedacted.get(id) ?? (owner !== undefined && hasAccount(owner)) },
     async commitAt(position) {
       const commit = await log.commitAt(position);
-      return commit && forget(commit);
+      return commit && redact(commit);
     },
     async *subscribe(...args) {
-      for await (const batch of log.subscribe(...args)) yield batch.map(forget);
+      for await (const batch of log.subscribe(...args)) yield batch.map(redact);
     },
   };
 }
 
 /** Returns the fields to redact from an event, or undefined to leave it intact. */
-type FieldsToForget = (commit: RecordedCommit, event: DomainEvent, index: number) => readonly string[] | undefined;
+type FieldsToRedact = (commit: RecordedCommit, event: DomainEvent, index: number) => readonly string[] | undefined;
 
 /** Reports and moderation decisions are retained after an account is deleted, as they are in the read model. */
 const moderationRecord = new Set<DomainEvent['type']>(['ReportMade', 'ModerationDecided', 'AppealAnswered']);
@@ -104,7 +107,7 @@ const moderationRecord = new Set<DomainEvent['type']>(['ReportMade', 'Moderation
 /** Events that an open report about an account preserves. Keys, votes, lists and muted words are not evidence. */
 const evidence = new Set<DomainEvent['type']>(['UserRegistered', 'ProfileChanged', 'PostCreated', 'PostEdited', 'NoteMade', 'AppealMade']);
 
-function personalFieldsOf({ posts, accounts, formerProfileImages, openReports }: Deleted): FieldsToForget {
+function createRedactionPolicy({ posts, accounts, formerProfileImages, openReports }: Deleted): FieldsToRedact {
   const reports = [...openReports.values()];
   const reportedPosts = new Set(reports.map(({ postId }) => postId));
   const reportedAccounts = new Set(reports.filter(({ postId }) => postId === undefined).map(({ userId }) => userStreamOf(userId)));
@@ -132,8 +135,8 @@ function personalFieldsOf({ posts, accounts, formerProfileImages, openReports }:
 
 const isPostVersion = (event: DomainEvent) => event.type === 'PostCreated' || event.type === 'PostEdited';
 
-function redactCommit(commit: RecordedCommit, toForget: FieldsToForget): RecordedCommit {
-  const fields = commit.events.map((event, index) => toForget(commit, event, index));
+function redactCommit(commit: RecordedCommit, fieldsToRedact: FieldsToRedact): RecordedCommit {
+  const fields = commit.events.map((event, index) => fieldsToRedact(commit, event, index));
   if (fields.every((names) => names === undefined)) return commit;
   const events = commit.events.map((event, index) => redactEvent(event, fields[index] ?? [])) as unknown as NonEmpty<DomainEvent>;
   // A command's fingerprint is a hash of its input, from which a short text could be guessed.
@@ -141,9 +144,9 @@ function redactCommit(commit: RecordedCommit, toForget: FieldsToForget): Recorde
 }
 
 /** Empties string fields and omits optional ones. */
-function redactEvent(event: DomainEvent, forgotten: readonly string[]): DomainEvent {
+function redactEvent(event: DomainEvent, fieldNames: readonly string[]): DomainEvent {
   const fields = Object.entries(event).flatMap(([name, value]) => {
-    if (!forgotten.includes(name)) return [[name, value]];
+    if (!fieldNames.includes(name)) return [[name, value]];
     if (name === 'details' && isPostVersion(event)) {
       const media = event.details?.media?.map(placeholderFor);
       // Without its visibility, the thread would show everyone that there was a reply.
@@ -159,7 +162,9 @@ function redactEvent(event: DomainEvent, forgotten: readonly string[]): DomainEv
   return Object.fromEntries(fields) as DomainEvent;
 }
 
-/** Keeps the random id, so that the copy gives the same rows in `picture_uses`, from which the sweeper learns which files to delete. */
+/**
+ * Keeps the image's random id, so that the copy produces the same `picture_uses` rows. The sweeper uses them to find the files to delete.
+ */
 const placeholderFor = ({ id }: Image): Image => ({ id, width: 1, height: 1, animated: false, blurhash: '' });
 
 const isPlaceholder = ({ blurhash }: Image): boolean => blurhash === '';

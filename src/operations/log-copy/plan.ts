@@ -1,7 +1,7 @@
 import type { LogId } from '../../events/ids.ts';
 import type { StoreAddress } from '../../config/addresses/media-store.ts';
 import type { JobContext } from '../jobs/context.ts';
-import type { Forgotten } from './forget.ts';
+import type { Redactions } from './forget.ts';
 import type { LogAddress, LogPorts } from './log-address.ts';
 
 /** Describes the copy of a system. */
@@ -11,7 +11,7 @@ export interface CopyPlan {
   readonly sourceLogId: LogId;
   readonly keepsPositions: boolean;
   /** Set with `--forget`. */
-  readonly forgotten: Forgotten | undefined;
+  readonly redactions: Redactions | undefined;
   /** These three are the operator's settings, without defaults. Each may describe the source or the target. */
   readonly databaseUrl: string | undefined;
   readonly media: StoreAddress | undefined;
@@ -24,6 +24,9 @@ export interface CopyPlan {
 export interface PartResult {
   /** `skipped`: the settings do not allow a complete copy of this part. */
   readonly outcome: 'done' | 'skipped' | 'failed';
-  /** A sentence if the part is done. Otherwise it names what is missing, followed by advice. */
+  /**
+   * A complete sentence if the part is done. Otherwise the command prints it after "NOT COPIED:", so it names the missing part and then
+   * gives advice.
+   */
   readonly message: string;
 }

@@ -20,7 +20,7 @@ import type { CopyPlan } from './plan.ts';
 /** All rows of the source's state tables at one moment, in a temporary file. */
 export interface TableSnapshot {
   readonly file: string;
-  /** Where they came from, for messages. */
+  /** The source of the rows, for use in messages. */
   readonly origin: string;
 }
 
@@ -41,7 +41,7 @@ export async function snapshotTables(plan: CopyPlan, stack: ShutdownStack): Prom
 
   try {
     const external = databaseUrl === undefined ? undefined : await connect({ url: databaseUrl });
-    if (external && (await logServedBy(external)) === plan.sourceLogId) {
+    if (external && (await readDatabaseLogId(external)) === plan.sourceLogId) {
       await saveAll(external, file);
       return { file, origin: 'DATABASE_URL' };
     }
@@ -61,8 +61,8 @@ export async function snapshotTables(plan: CopyPlan, stack: ShutdownStack): Prom
   }
 }
 
-/** The log whose read models a database holds. Undefined if no node has used the database yet. */
-export async function logServedBy(db: Queryable): Promise<LogId | undefined> {
+/** Returns the id of the log that a database's read models were built from, or undefined if no node has used the database yet. */
+export async function readDatabaseLogId(db: Queryable): Promise<LogId | undefined> {
   if ((await db.query({ text: `select where to_regclass('starling.checkpoints') is null` })).length > 0) return undefined;
   return (await db.query<{ id: LogId }>({ text: 'select log_id as id from starling.checkpoints limit 1' }))[0]?.id;
 }

@@ -12,14 +12,14 @@ import { configuredLog, openLogToRead } from '../log-copy/log-address.ts';
 import { network } from '../../node/network.ts';
 import { describeFailure } from '../../network/instance/health/describe.ts';
 import {
-  dependencyFailuresOf,
-  exemptionsOf,
-  logStatusOf,
-  nodeStatusOf,
-  problemsOf,
-  mediaProblemsOf,
-  projectionStatusOf,
-  warningsOf,
+  loadDependencyFailures,
+  loadRateLimitExemptions,
+  readLogStatus,
+  toNodeStatus,
+  findClusterProblems,
+  findMediaProblems,
+  toReadModelStatus,
+  findReplicaWarnings,
 } from './node-status.ts';
 import type { NodeStatus, ReadModelStatus, StatusReport } from './node-status.ts';
 import { readMediaStatus } from '../../network/reporting/dashboard/media-status.ts';
@@ -57,20 +57,20 @@ export async function readClusterStatus(
     if (database) stack.push('database', () => database.close());
     const [members, logStatus, statuses, pictures] = await Promise.all([
       watchMembers({ ...ports, transport, space }, signal),
-      logStatusOf(log),
+      readLogStatus(log),
       database ? readProjectionStatuses(database, log, network.projections) : null,
       database ? readMediaStatus(database, config.media, ports.clock) : null,
     ]);
-    const dependencyFailures = await dependencyFailuresOf(database, pictures);
+    const dependencyFailures = await loadDependencyFailures(database, pictures);
     signal.throwIfAborted();
-    const nodes = members.map(nodeStatusOf);
-    const projections = statuses?.map(projectionStatusOf) ?? null;
-    const problems = [...problemsOf(nodes, projections ?? []), ...mediaProblemsOf(pictures)];
+    const nodes = members.map(toNodeStatus);
+    const projections = statuses?.map(toReadModelStatus) ?? null;
+    const problems = [...findClusterProblems(nodes, projections ?? []), ...findMediaProblems(pictures)];
     return {
       healthy: problems.length === 0,
       problems,
       warnings: [
-        ...warningsOf(logStatus),
+        ...findReplicaWarnings(logStatus),
         ...dependencyFailures.map(describeFailure),
         ...(database ? await stateLossWarnings(database) : []),
       ],
@@ -78,7 +78,7 @@ export async function readClusterStatus(
       nodes,
       projections,
       pictures,
-      rateLimitExemptions: await exemptionsOf(database),
+      rateLimitExemptions: await loadRateLimitExemptions(database),
       dependencyFailures,
     };
   } finally {

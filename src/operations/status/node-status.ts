@@ -84,34 +84,34 @@ export interface ReadModelStatus {
   readonly heldBy: string | null;
 }
 
-export const statusJob: Job<StatusReport> = { name: 'status', run: (node, _, context) => statusOf(node, context) };
+export const statusJob: Job<StatusReport> = { name: 'status', run: (node, _, context) => readNodeStatus(node, context) };
 
-async function statusOf(node: Node, context: JobContext): Promise<StatusReport> {
+async function readNodeStatus(node: Node, context: JobContext): Promise<StatusReport> {
   const { clock, metrics } = node;
   const [before, startMs] = [await sum(metrics.commands), clock.monotonicMs()];
   await clock.sleep(statusSampleMs, context.signal);
   const commandsPerSecond = ((await sum(metrics.commands)) - before) / ((clock.monotonicMs() - startMs) / 1000);
-  const log = await logStatusOf(node.log);
-  const projections = node.readSide ? (await readStatuses(node.readSide, node.log)).map(projectionStatusOf) : [];
-  const nodes = node.membership.members().map(nodeStatusOf);
+  const log = await readLogStatus(node.log);
+  const projections = node.readSide ? (await readStatuses(node.readSide, node.log)).map(toReadModelStatus) : [];
+  const nodes = node.membership.members().map(toNodeStatus);
   // Only gateways use the store.
   const media = node.roles.includes('gateway') ? node.media : undefined;
-  const pictures = node.readSide ? await readMediaStatus(node.readSide.database, media, clock) : null;
-  const dependencyFailures = await dependencyFailuresOf(node.readSide?.database, pictures);
+  const mediaStatus = node.readSide ? await readMediaStatus(node.readSide.database, media, clock) : null;
+  const dependencyFailures = await loadDependencyFailures(node.readSide?.database, mediaStatus);
   const { problems: known = [] } = (await node.ready()).details;
   const problems = [
     ...known,
-    ...problemsOf(
+    ...findClusterProblems(
       nodes,
       projections.filter(({ name }) => !known.some((problem) => problem.includes(`"${name}"`))),
     ),
-    ...mediaProblemsOf(pictures),
+    ...findMediaProblems(mediaStatus),
   ];
   return {
     healthy: problems.length === 0,
     problems,
     warnings: [
-      ...warningsOf(log),
+      ...findReplicaWarnings(log),
       ...dependencyFailures.map(describeFailure),
       ...(node.readSide ? await stateLossWarnings(node.readSide.database) : []),
     ],
@@ -128,19 +128,19 @@ async function statusOf(node: Node, context: JobContext): Promise<StatusReport> 
     actors: { active: node.actors?.activeActors ?? 0, waiting: await sum(metrics.mailboxDepth), commandsPerSecond },
     nodes,
     projections,
-    pictures,
-    rateLimitExemptions: await exemptionsOf(node.readSide?.database),
+    pictures: mediaStatus,
+    rateLimitExemptions: await loadRateLimitExemptions(node.readSide?.database),
     dependencyFailures,
   };
 }
 
-export async function logStatusOf(log: EventLog): Promise<LogStatus> {
+export async function readLogStatus(log: EventLog): Promise<LogStatus> {
   const [tail, copies] = await Promise.all([log.tail(), log.replicas?.().catch(() => undefined)]);
   const { position } = tail ?? {};
   return { id: log.id, commits: position?.commit ?? 0, position: position ? formatPosition(position) : null, copies: copies ?? null };
 }
 
-export function warningsOf({ copies }: LogStatus): string[] {
+export function findReplicaWarnings({ copies }: LogStatus): string[] {
   if (copies === null || copies.silent.length === 0) return [];
   const { all, silent } = copies;
   return [
@@ -149,38 +149,41 @@ export function warningsOf({ copies }: LogStatus): string[] {
 }
 
 /** Problems that can be detected from any process: unowned shards and unhealthy read models. */
-export function problemsOf(nodes: readonly NodeStatus[], projections: readonly ReadModelStatus[]): string[] {
+export function findClusterProblems(nodes: readonly NodeStatus[], projections: readonly ReadModelStatus[]): string[] {
   const unserved = shardCount - nodes.reduce((total, { shards }) => total + shards, 0);
   const shardProblem = `${unserved} of ${shardCount} shards have no owner, so their users cannot write: start a node with the actors role`;
-  return [...(unserved > 0 ? [shardProblem] : []), ...projections.flatMap((projection) => problemOf(projection) ?? [])];
+  return [...(unserved > 0 ? [shardProblem] : []), ...projections.flatMap((projection) => findReadModelProblem(projection) ?? [])];
 }
 
-export function mediaProblemsOf(pictures: MediaStatus | null): string[] {
-  return pictures?.away ? [`the media store is unavailable (${pictures.away}): text still works, but image requests return 503`] : [];
+export function findMediaProblems(mediaStatus: MediaStatus | null): string[] {
+  return mediaStatus?.away ? [`the media store is unavailable (${mediaStatus.away}): text still works, but image requests return 503`] : [];
 }
 
-export async function dependencyFailuresOf(database: Queryable | undefined, pictures: MediaStatus | null): Promise<DependencyFailure[]> {
-  // An unavailable database is reported separately, and that of an older release lacks the table.
+export async function loadDependencyFailures(
+  database: Queryable | undefined,
+  mediaStatus: MediaStatus | null,
+): Promise<DependencyFailure[]> {
+  // Errors are ignored: an unavailable database is reported separately, and an older release's database lacks the table.
   const failures = database ? await readDependencyFailures(database).catch(() => []) : [];
-  // If the store was probed just now, that result replaces older downloads, and an outage explains every other storage failure.
+  // A fresh probe of the store supersedes recorded download failures. If the store is unavailable, it supersedes all storage failures.
   const isSuperseded = ({ dependency, part }: DependencyFailure) =>
-    dependency === 'storage' && pictures?.store && (part === 'downloads' || pictures.away !== null);
+    dependency === 'storage' && mediaStatus?.store && (part === 'downloads' || mediaStatus.away !== null);
   return failures.filter((failure) => !isSuperseded(failure));
 }
 
-export async function exemptionsOf(database: Queryable | undefined): Promise<Exemptions | null> {
+export async function loadRateLimitExemptions(database: Queryable | undefined): Promise<Exemptions | null> {
   // The database of an older release lacks the tables.
   return database ? readExemptions(database).catch(() => null) : null;
 }
 
-function problemOf({ name, stoppedBy, waitsFor, heldBy, lagEvents }: ReadModelStatus): string | undefined {
+function findReadModelProblem({ name, stoppedBy, waitsFor, heldBy, lagEvents }: ReadModelStatus): string | undefined {
   if (stoppedBy !== null) return `the read model "${name}" has stopped`;
   if (waitsFor !== null) return `the read model "${name}" is stalled: ${waitsFor}`;
   if (heldBy === null) return `no node is updating the read model "${name}": start one with the projections role`;
   return lagEvents > limits.readyLagCommitsMax ? `the read model "${name}" is far behind` : undefined;
 }
 
-export function nodeStatusOf(member: Member): NodeStatus {
+export function toNodeStatus(member: Member): NodeStatus {
   const { id, name, pid, roles, phase, startedAt, lastSeenAt, shards, activeActors, commandsPerSecond } = member;
   return {
     id,
@@ -196,7 +199,7 @@ export function nodeStatusOf(member: Member): NodeStatus {
   };
 }
 
-export function projectionStatusOf(status: ProjectionStatus): ReadModelStatus {
+export function toReadModelStatus(status: ProjectionStatus): ReadModelStatus {
   return { ...status, position: status.position && formatPosition(status.position) };
 }
 

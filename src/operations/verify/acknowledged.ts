@@ -30,12 +30,12 @@ export async function createAcknowledgedCheck(
 
   function check(command: string, { outcome, at, type }: Response, effects: readonly Effect[], order: number): void {
     const description = `${type} ${command}`;
-    if (effects.length === 0) return outcome === 'accepted' ? findings.found('acknowledgedMissing', description, order) : undefined;
+    if (effects.length === 0) return outcome === 'accepted' ? findings.addFault('acknowledgedMissing', description, order) : undefined;
     const where = effects.map(([commit]) => commit).join(' and ');
-    if (effects.length > 1) findings.found('acknowledgedTwice', `${description}: in commits ${where}`, order);
-    if (outcome === 'rejected') findings.found('rejectedDone', `${description}: in commit ${where}`, order);
+    if (effects.length > 1) findings.addFault('acknowledgedTwice', `${description}: in commits ${where}`, order);
+    if (outcome === 'rejected') findings.addFault('rejectedDone', `${description}: in commit ${where}`, order);
     if (outcome === 'accepted' && at && !effects.some(([commit, index]) => commit === at[0] && index === at[1]))
-      findings.found('acknowledgedElsewhere', `${description}: in commit ${where}, and not in commit ${at[0]}`, order);
+      findings.addFault('acknowledgedElsewhere', `${description}: in commit ${where}, and not in commit ${at[0]}`, order);
   }
 
   return {
@@ -47,7 +47,7 @@ export async function createAcknowledgedCheck(
         const effects: Effect[] = [];
         return { take: (record, order) => ('outcome' in record ? check(command, record, effects, order) : void effects.push(record)) };
       });
-      findings.checked('acknowledged commands', facts);
+      findings.markChecked('acknowledged commands', facts);
     },
   };
 }

@@ -42,11 +42,11 @@ export async function compareMemory(
       ['public timeline', publicPage(memory, viewer, range), await readPublicTimeline(live, log.id, viewer, range)],
     ] as const;
     for (const [timeline, fromMemory, read] of pages)
-      if (fromMemory !== undefined && !isSame(fromMemory, read)) findings.found('entriesInMemory', `${timeline}, as ${handle} sees it`);
+      if (fromMemory !== undefined && !isSame(fromMemory, read)) findings.addFault('entriesInMemory', `${timeline}, as ${handle} sees it`);
     compared += pages.filter(([, fromMemory]) => fromMemory !== undefined).length;
     report({ phase: 'timelines in memory', done: index + 1, total: viewers.length, unit: 'users' });
   }
-  findings.checked('home timelines', { 'pages from memory': compared });
+  findings.markChecked('home timelines', { 'pages from memory': compared });
 }
 
 /** Loads only the rows that these viewers' pages need, so that memory use does not grow with the site. */

@@ -33,12 +33,12 @@ export async function compareQueries(comparison: Comparison, sample: Sample): Pr
     await compareLists(comparison, viewer, viewers[(index + 1) % viewers.length]!.id);
     report({ phase: 'timelines and lists', done: index + 1, total: viewers.length, unit: 'users' });
   }
-  findings.checked('home timelines', {
+  findings.markChecked('home timelines', {
     users: viewers.length,
     'of users': await count(rebuilt, `${networkProjection.schema}.users`),
     entries,
   });
-  findings.checked('notifications', { users: viewers.length, entries: notifications });
+  findings.markChecked('notifications', { users: viewers.length, entries: notifications });
   await compareSearch(comparison);
   await checkFollowersOnlyPosts(comparison);
   await compareMemory(comparison, viewers);
@@ -46,21 +46,21 @@ export async function compareQueries(comparison: Comparison, sample: Sample): Pr
 
 /** Returns how many entries were compared. */
 async function compareHome({ live, rebuilt, log, findings }: Comparison, viewer: Viewer): Promise<number> {
-  const [shown, expected] = [await homeOf(live, log.id, viewer), await homeOf(rebuilt, log.id, viewer)];
+  const [actual, expected] = [await readHomeEntries(live, log.id, viewer), await readHomeEntries(rebuilt, log.id, viewer)];
   const missing = new Map(expected.map(({ position, what }) => [packPosition(position), what]));
   const seen = new Set<bigint>();
-  for (const [index, { position, what }] of shown.entries()) {
+  for (const [index, { position, what }] of actual.entries()) {
     const place = packPosition(position);
-    if (seen.has(place)) findings.found('entriesDoubled', what);
-    else if (!missing.delete(place)) findings.found('entriesForeign', what);
-    if (index > 0 && comparePositions(position, shown[index - 1]!.position) > 0) findings.found('entriesUnordered', what);
+    if (seen.has(place)) findings.addFault('entriesDoubled', what);
+    else if (!missing.delete(place)) findings.addFault('entriesForeign', what);
+    if (index > 0 && comparePositions(position, actual[index - 1]!.position) > 0) findings.addFault('entriesUnordered', what);
     seen.add(place);
   }
-  for (const what of missing.values()) findings.found('entriesMissing', what);
+  for (const what of missing.values()) findings.addFault('entriesMissing', what);
   return seen.size;
 }
 
-async function homeOf(db: Queryable, logId: LogId, viewer: Viewer) {
+async function readHomeEntries(db: Queryable, logId: LogId, viewer: Viewer) {
   const entries: { readonly position: Position; readonly what: string }[] = [];
   while (entries.length < limits.verifyEntriesPerUserMax) {
     const after = entries.at(-1)?.position;
@@ -79,10 +79,10 @@ async function compareNotifications({ live, rebuilt, log, findings }: Comparison
       ({ kind, actor, postId, position }) =>
         `notifications of ${handle}: ${kind} by ${actor.id}${postId ? ` of ${postId}` : ''} at ${packPosition(position)}`,
     );
-  const [shown, missing] = [await read(live), new Set(await read(rebuilt))];
-  for (const what of shown) if (!missing.delete(what)) findings.found('notifications', `${what}: unexpected or duplicated`);
-  for (const what of missing) findings.found('notifications', `${what}: missing`);
-  return shown.length;
+  const [actual, missing] = [await read(live), new Set(await read(rebuilt))];
+  for (const what of actual) if (!missing.delete(what)) findings.addFault('notifications', `${what}: unexpected or duplicated`);
+  for (const what of missing) findings.addFault('notifications', `${what}: missing`);
+  return actual.length;
 }
 
 /**
@@ -113,9 +113,9 @@ async function compareLists({ live, rebuilt, log, findings }: Comparison, viewer
       where state is null and who <> all($2) order by since desc limit ${firstPage.count}`;
     const expected = hidden.includes(of) ? [] : await ids(text, of, list === 'blocked' ? [] : hidden);
     const [page] = await readUserLists(live, log.id, viewer.id, list, [of as UserId | PostId], firstPage);
-    const shown = page!.rows.map(({ user, position }) => `${user.id} ${packPosition(position)}`);
-    if (shown.join() !== expected.join())
-      findings.found('lists', `${list} of ${of}, as ${viewer.handle} sees it: found ${shown.length}, expected ${expected.length}`);
+    const actual = page!.rows.map(({ user, position }) => `${user.id} ${packPosition(position)}`);
+    if (actual.join() !== expected.join())
+      findings.addFault('lists', `${list} of ${of}, as ${viewer.handle} sees it: found ${actual.length}, expected ${expected.length}`);
   }
 }
 
@@ -137,11 +137,11 @@ async function compareSearch({ live, rebuilt, findings }: Comparison): Promise<v
     for (const { word, have } of await rebuilt.query<{ word: string; have: number }>({ text })) {
       const found = await count(live, `${table} where ${matches}`, [word]);
       // The word is user content, so the report omits it.
-      if (found !== have) findings.found('search', `${what}: a search for one word found ${found}, expected ${have}`);
+      if (found !== have) findings.addFault('search', `${what}: a search for one word found ${found}, expected ${have}`);
       searched += 1;
     }
   }
-  findings.checked('read models', { 'words searched': searched });
+  findings.markChecked('read models', { 'words searched': searched });
 }
 
 async function count(db: Queryable, from: string, ...values: unknown[]): Promise<number> {

@@ -9,8 +9,8 @@ import type { Projection } from '../../projections/projection.ts';
 import { compareQueries } from './compare-queries.ts';
 import { compareTables } from './compare-tables.ts';
 import type { Comparison } from './compare-tables.ts';
-import { backgroundSettings, withRebuilt } from './rebuild.ts';
-import type { Rebuilt } from './rebuild.ts';
+import { backgroundSettings, withRebuildConnection } from './rebuild.ts';
+import type { RebuildConnection } from './rebuild.ts';
 import type { Sample } from './sample.ts';
 
 interface Ports extends Omit<Comparison, 'live' | 'rebuilt'> {
@@ -27,37 +27,38 @@ export async function compareReadModels(ports: Ports): Promise<void> {
   if (!(await hasRows(database, `select where to_regclass('starling.checkpoints') is not null`))) return;
   await assertDatabaseMatchesLog(database, log.id);
   for (const projection of projections) {
-    const commit = await checkpointOf(projection, database, ports);
+    const commit = await readValidCheckpoint(projection, database, ports);
     if (commit === undefined) continue;
-    if (!(await waitUntilClean(projection, waiting))) return findings.postponed();
-    await withRebuilt(projection, ports, async (rebuilt) => {
+    if (!(await waitUntilClean(projection, waiting))) return findings.markPostponed();
+    await withRebuildConnection(projection, ports, async (rebuilt) => {
       // Apply most of the log before taking the snapshot, to keep the snapshot's transaction short.
       await rebuilt.advanceTo(commit);
       while (!(await compareSnapshot(projection, rebuilt, ports)))
-        if (!(await waitUntilClean(projection, waiting))) return findings.postponed();
+        if (!(await waitUntilClean(projection, waiting))) return findings.markPostponed();
     }).catch((error: unknown) => {
       // SQLSTATE class 23: the events violate a constraint, for example with two posts that share an id.
       if (!/^23...$/.test(String((error as { code?: unknown }).code))) throw error;
-      findings.checked('read models', {});
-      findings.found('rows', `${projection.name}: cannot be rebuilt from the log, and was not compared: ${(error as Error).message}`);
+      findings.markChecked('read models', {});
+      findings.addFault('rows', `${projection.name}: cannot be rebuilt from the log, and was not compared: ${(error as Error).message}`);
     });
     if (findings.report().postponed) return;
   }
 }
 
 /** Returns false if an account was deleted in the meantime and its rows have not been cleaned up yet. */
-function compareSnapshot(projection: Projection, rebuilt: Rebuilt, ports: Ports): Promise<boolean> {
+function compareSnapshot(projection: Projection, rebuilt: RebuildConnection, ports: Ports): Promise<boolean> {
   const { database, findings } = ports;
   const { schema } = projection;
   return database.transaction({ isolation: 'repeatable read', readOnly: true, noTimeout: true }, async (live) => {
-    // The lock keeps a replay from swapping in tables that the snapshot cannot see. It must come first, and `noTimeout` has taken a snapshot already.
+    // The lock stops a replay from swapping in tables that the snapshot cannot see, so it must precede the snapshot. `noTimeout` has
+    // already taken a snapshot, so start a new transaction.
     await live.query({
       text: `commit and chain; lock table ${schema}.${projection.tables[0]!.name} in access share mode; ${backgroundSettings}`,
     });
     if (await projection.cleanUp?.isNeeded(live, schema)) return false;
-    const commit = await checkpointOf(projection, live, ports);
+    const commit = await readValidCheckpoint(projection, live, ports);
     if (commit === undefined) return true;
-    findings.checked('read models', { [`${projection.name} at commit`]: commit });
+    findings.markChecked('read models', { [`${projection.name} at commit`]: commit });
     await rebuilt.advanceTo(commit);
     await compareProjection({ ...ports, live, rebuilt }, projection, ports.sample);
     return true;
@@ -70,21 +71,21 @@ export async function compareProjection(comparison: Comparison, projection: Proj
 }
 
 /** Returns the checkpoint of the live rows, or undefined if there is nothing to compare. */
-async function checkpointOf({ name, schema }: Projection, db: Queryable, { log, findings }: Ports): Promise<number | undefined> {
+async function readValidCheckpoint({ name, schema }: Projection, db: Queryable, { log, findings }: Ports): Promise<number | undefined> {
   const checkpoint = await findCheckpoint(db, schema);
   if (checkpoint === undefined) {
     // Tables and their checkpoint are always created together.
     const orphanQuery = 'select from pg_namespace where nspname = $1 and nspname not in (select projection from starling.checkpoints)';
     if (!(await hasRows(db, orphanQuery, schema))) return undefined;
-    findings.checked('read models', {});
-    findings.found('noCheckpoint', `${schema}: has tables but no checkpoint, so it is not being updated`);
+    findings.markChecked('read models', {});
+    findings.addFault('noCheckpoint', `${schema}: has tables but no checkpoint, so it is not being updated`);
     return undefined;
   }
   const commit = unpackCommitNumber(checkpoint.place ?? '0');
   const end = await findLastCommit(log, commit);
   if (commit <= end) return commit;
-  findings.checked('read models', { [`${name} at commit`]: commit });
-  findings.found('beyondLog', `${name}: the checkpoint is at commit ${commit}, but the log ends at commit ${end}`);
+  findings.markChecked('read models', { [`${name} at commit`]: commit });
+  findings.addFault('beyondLog', `${name}: the checkpoint is at commit ${commit}, but the log ends at commit ${end}`);
   return undefined;
 }
 

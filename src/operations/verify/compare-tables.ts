@@ -36,19 +36,19 @@ export async function compareTables(comparison: Comparison, { name, schema, tabl
     const [found, expected] = [await digestTable(live, schema, table), await digestTable(rebuilt, schema, table)];
     const kind = kinds.find(([, names]) => names.includes(table))?.[0] ?? 'rows';
     if (!isDeepStrictEqual(found, expected)) await compareRows(comparison, `${schema}.${table}`, kind);
-    findings.checked('read models', { [table === 'types' ? 'kinds of events in runs' : table]: found.rows });
+    findings.markChecked('read models', { [table === 'types' ? 'kinds of events in runs' : table]: found.rows });
     report({ phase: `comparing ${name}`, done: index + 1, total: tables.length, unit: 'tables' });
   }
 }
 
 /** Merge-joins both sides on the primary key. */
 async function compareRows({ live, rebuilt, findings }: Comparison, table: string, kind: FaultKind): Promise<void> {
-  const key = await keyOf(rebuilt, table);
-  const found = (row: Row, message: string, as = kind) => findings.found(as, `${table} (${nameOf(row, key)}): ${message}`);
-  const expected = rowsOf(rebuilt, table, key);
+  const key = await readPrimaryKey(rebuilt, table);
+  const found = (row: Row, message: string, as = kind) => findings.addFault(as, `${table} (${describeRow(row, key)}): ${message}`);
+  const expected = streamSortedRows(rebuilt, table, key);
   let next = await expected.next();
   let previousId: string | undefined;
-  for await (const { id, row } of rowsOf(live, table, key)) {
+  for await (const { id, row } of streamSortedRows(live, table, key)) {
     for (; !next.done && next.value.id < id; next = await expected.next()) found(next.value.row, 'missing');
     if (next.done || next.value.id > id) found(row, id === previousId ? 'duplicated' : 'unexpected, the log has no such row');
     else {
@@ -64,19 +64,19 @@ async function compareRows({ live, rebuilt, findings }: Comparison, table: strin
   for (; !next.done; next = await expected.next()) found(next.value.row, 'missing');
 }
 
-async function keyOf(db: Queryable, table: string): Promise<string[]> {
+async function readPrimaryKey(db: Queryable, table: string): Promise<string[]> {
   const text = `select attname from pg_index join pg_attribute on attrelid = indexrelid where indrelid = '${table}'::regclass and indisprimary order by attnum`;
   return (await db.query<{ attname: string }>({ text })).map(({ attname }) => attname);
 }
 
 /** `id` is the hex-encoded key, which sorts the same in JavaScript and on every server. */
-function rowsOf(db: Queryable, table: string, key: readonly string[]) {
+function streamSortedRows(db: Queryable, table: string, key: readonly string[]) {
   const id = `encode(convert_to(jsonb_build_array(${key.join()})::text, 'UTF8'), 'hex') collate "C"`;
-  return eachRow<{ id: string; row: Row }>(db, `select ${id} as id, to_jsonb(whole) as row from ${table} whole order by 1`);
+  return streamRows<{ id: string; row: Row }>(db, `select ${id} as id, to_jsonb(whole) as row from ${table} whole order by 1`);
 }
 
-/** Streams a result through a cursor. A session must finish one result before it starts another. */
-export async function* eachRow<Found extends object>(db: Queryable, query: string): AsyncGenerator<Found, void> {
+/** Streams a result through a cursor. Only one such result can be open on a connection at a time. */
+export async function* streamRows<Found extends object>(db: Queryable, query: string): AsyncGenerator<Found, void> {
   await db.query({ text: `declare compared no scroll cursor for ${query}` });
   for (;;) {
     const rows = await db.query<Found>({ text: `fetch ${rowsPerFetch} from compared` });
@@ -86,8 +86,8 @@ export async function* eachRow<Found extends object>(db: Queryable, query: strin
   await db.query({ text: 'close compared' });
 }
 
-/** Masks key columns that may contain user content, such as a hashtag. */
-function nameOf(row: Row, key: readonly string[]): string {
+/** Identifies a row in the report. Key columns that may contain user content, such as a hashtag, are masked. */
+function describeRow(row: Row, key: readonly string[]): string {
   const isShown = (column: string) =>
     typeof row[column] === 'number' || ['handle', 'kind', 'type'].includes(column) || /^[\da-f]{8}-[\da-f-]{27}$/.test(String(row[column]));
   const columns = Object.hasOwn(row, 'handle') ? [...new Set(['handle', ...key])] : key;

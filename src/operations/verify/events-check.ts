@@ -29,7 +29,7 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
   let openRun: RunId | undefined;
 
   const found = (place: number, stream: StreamName, type: string, violation: string) =>
-    findings.found('impossibleEvents', `commit ${unpackCommitNumber(String(place))} (${stream}): ${type} ${violation}`, place);
+    findings.addFault('impossibleEvents', `commit ${unpackCommitNumber(String(place))} (${stream}): ${type} ${violation}`, place);
 
   function record(event: DomainEvent, stream: StreamName, place: number): Violation {
     if (event.type === 'RunStarted' || event.type === 'RunEnded') {

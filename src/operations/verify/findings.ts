@@ -50,11 +50,11 @@ export interface Fault {
 
 export interface Findings {
   /** Marks a section as checked, so that the report lists its faults even if their count is 0. `facts` counts what was checked. */
-  checked(section: Section, facts: Readonly<Record<string, number>>): void;
+  markChecked(section: Section, facts: Readonly<Record<string, number>>): void;
   /** Records a fault. `example` must not contain user content. `order` sorts examples that are found out of order. */
-  found(kind: FaultKind, example: string, order?: number): void;
-  /** The read models cannot be compared yet. */
-  postponed(): void;
+  addFault(kind: FaultKind, example: string, order?: number): void;
+  /** Records that the read models cannot be compared yet. */
+  markPostponed(): void;
   report(): Report;
 }
 
@@ -73,13 +73,13 @@ export function createFindings(examplesMax: number): Findings {
   const found = new Map<FaultKind, { count: number; examples: { example: string; order: number }[] }>();
   let isPostponed = false;
   return {
-    postponed() {
+    markPostponed() {
       isPostponed = true;
     },
-    checked(section, facts) {
+    markChecked(section, facts) {
       looked[section] = { ...looked[section], ...facts };
     },
-    found(kind, example, order = Infinity) {
+    addFault(kind, example, order = Infinity) {
       const fault = found.get(kind) ?? { count: 0, examples: [] };
       found.set(kind, fault);
       fault.count += 1;

@@ -1,5 +1,5 @@
 import { live as schema } from '../../network/model/live-schema.ts';
-import { eachRow } from './compare-tables.ts';
+import { streamRows } from './compare-tables.ts';
 import type { Comparison } from './compare-tables.ts';
 
 /** Finds followers-only posts in public indexes. Comparing with rebuilt rows would miss this, because they would have the same bug. */
@@ -12,7 +12,7 @@ export async function checkFollowersOnlyPosts({ live, findings }: Comparison): P
   };
   for (const [table, condition] of Object.entries(publicTables)) {
     const text = `select id from ${schema}.posts where closed and exists (select from ${schema}.${table} where ${condition})`;
-    for await (const { id } of eachRow<{ id: string }>(live, text))
-      findings.found('posts', `post ${id} is followers-only, but public in ${table}`);
+    for await (const { id } of streamRows<{ id: string }>(live, text))
+      findings.addFault('posts', `post ${id} is followers-only, but public in ${table}`);
   }
 }

@@ -27,7 +27,7 @@ export function createLogCheck(log: Partial<Pick<LmdbEventLog, 'indexedHead'>>, 
     // An unreadable predecessor has already been reported.
     if (predecessor !== null && unreadable.has(predecessor)) return;
     const found = (kind: 'outOfOrder' | 'brokenChains', message: string) =>
-      findings.found(kind, `commit ${commit} (${stream}, version ${firstVersion}): ${message}`, commit);
+      findings.addFault(kind, `commit ${commit} (${stream}, version ${firstVersion}): ${message}`, commit);
     const version = end === undefined ? 0 : end.version + 1;
     const before = end?.commit ?? null;
     if (end !== undefined && firstVersion < version) found('outOfOrder', `comes after version ${end.version}`);
@@ -40,12 +40,12 @@ export function createLogCheck(log: Partial<Pick<LmdbEventLog, 'indexedHead'>>, 
     // The stream may have grown since, or end with a commit that cannot be read.
     if (head === undefined || (head !== 'no-stream' && (head.position.commit > last || unreadable.has(head.position.commit)))) return;
     if (head === 'no-stream' || head.version !== version || head.position.commit !== commit)
-      findings.found('wrongEnds', `${stream}: ends with version ${version} in commit ${commit}, which does not match the index`, commit);
+      findings.addFault('wrongEnds', `${stream}: ends with version ${version} in commit ${commit}, which does not match the index`, commit);
   }
 
   return {
     visit({ commit, stream, firstVersion, predecessor, events, time, metadata }) {
-      if (commit <= last) findings.found('outOfOrder', `commit ${commit} was read after commit ${last}`, commit);
+      if (commit <= last) findings.addFault('outOfOrder', `commit ${commit} was read after commit ${last}`, commit);
       links.add(stream, commit, [firstVersion, predecessor, events.length, time, metadata?.commandId ?? null]);
       last = commit;
       seen.commits += 1;
@@ -53,7 +53,7 @@ export function createLogCheck(log: Partial<Pick<LmdbEventLog, 'indexedHead'>>, 
     },
     undecodable(commit, reason) {
       if (commit !== undefined) unreadable.add(commit);
-      findings.found('undecodable', reason);
+      findings.addFault('undecodable', reason);
     },
     async finish() {
       await links.drain('streams', (stream) => {
@@ -66,13 +66,13 @@ export function createLogCheck(log: Partial<Pick<LmdbEventLog, 'indexedHead'>>, 
             checkChain(stream, commit, link, end);
             const earlier = commandId === null ? undefined : commands.add(commandId, commit, time);
             if (earlier !== undefined)
-              findings.found('doubledCommands', `${stream}: command ${commandId} in commits ${earlier} and ${commit}`, commit);
+              findings.addFault('doubledCommands', `${stream}: command ${commandId} in commits ${earlier} and ${commit}`, commit);
             end = { version: firstVersion + events - 1, commit };
           },
           end: () => checkEnd(stream as StreamName, end!),
         };
       });
-      findings.checked('log', seen);
+      findings.markChecked('log', seen);
     },
   };
 }

@@ -14,7 +14,7 @@ export interface ThrottledJob extends JobContext {
 /** Reads a log incrementally from the start. Unlike other readers, it skips undecodable commits, so that verify can count them. */
 export interface LogWalk {
   /** Visits the next commits, up to and including this number. */
-  to(commit: number): Promise<void>;
+  advanceTo(commit: number): Promise<void>;
 }
 
 export interface Visitor {
@@ -44,7 +44,7 @@ export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report,
   const reached = () => (after === 'start' ? 0 : after.commit);
 
   /** The subscription stopped at a damaged commit. Visits the commits before it one by one, then skips it. */
-  async function stepOver(cause: LogCorrupt, last: number): Promise<void> {
+  async function skipCorruptCommit(cause: LogCorrupt, last: number): Promise<void> {
     const end = Math.min(last, reached() + commitsPerBatchMax);
     for (let number = reached() + 1; number <= end; number += 1) {
       try {
@@ -63,7 +63,7 @@ export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report,
   }
 
   return {
-    async to(last) {
+    async advanceTo(last) {
       while (!stopped && reached() < last) {
         try {
           for await (const batch of readCommits(log, after, last, signal)) {
@@ -78,7 +78,7 @@ export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report,
           return;
         } catch (error) {
           if (!(error instanceof LogCorrupt)) throw error;
-          await stepOver(error, last);
+          await skipCorruptCommit(error, last);
         }
       }
     },

@@ -40,44 +40,46 @@ export function createMediaCheck(address: StoreAddress, database: Database | und
   const images = createSorter<ImageRecord>(sorting);
 
   function recordEvent(event: DomainEvent, stream: StreamName, place: number): void {
-    const show = (by: string, shown: readonly { readonly id: string }[]) => uses.add(stream, place, { by, ids: shown.map(({ id }) => id) });
-    if (event.type === 'PostCreated' && event.details?.media) show(`post ${event.postId}`, event.details.media);
-    if (event.type === 'PostEdited') show(`post ${event.postId}`, event.details?.media ?? []);
-    if (event.type === 'PostDeleted') show(`post ${event.postId}`, []);
+    const recordUse = (by: string, attached: readonly { readonly id: string }[]) =>
+      uses.add(stream, place, { by, ids: attached.map(({ id }) => id) });
+    if (event.type === 'PostCreated' && event.details?.media) recordUse(`post ${event.postId}`, event.details.media);
+    if (event.type === 'PostEdited') recordUse(`post ${event.postId}`, event.details?.media ?? []);
+    if (event.type === 'PostDeleted') recordUse(`post ${event.postId}`, []);
     if (event.type === 'AccountDeleted') uses.add(stream, place, 'deleted');
-    if (event.type === 'MessageSent' && event.media) show(`message ${event.messageId}`, event.media);
-    if (event.type === 'MessageDeleted') show(`message ${event.messageId}`, []);
+    if (event.type === 'MessageSent' && event.media) recordUse(`message ${event.messageId}`, event.media);
+    if (event.type === 'MessageDeleted') recordUse(`message ${event.messageId}`, []);
     if (event.type === 'ReportMade' && event.postId)
       uses.add(userStreamOf(event.userId), place, { report: event.reportId, of: event.postId });
     if (event.type === 'ModerationDecided') for (const id of event.reportIds) evidence.add(id, place, []);
     if (event.type === 'ReportClosed') evidence.add(event.reportId, place, []);
     if (event.type === 'ProfileChanged')
       for (const kind of profileImageKinds)
-        if (event[kind] !== undefined) show(`the ${kind} of ${stream}`, event[kind] ? [event[kind]] : []);
+        if (event[kind] !== undefined) recordUse(`the ${kind} of ${stream}`, event[kind] ? [event[kind]] : []);
   }
 
   async function collectUsedImages(): Promise<void> {
     await uses.drain('images in use', () => {
-      const shown = new Map<string, readonly string[]>();
+      const attached = new Map<string, readonly string[]>();
       return {
         take(use, place) {
-          if (use === 'deleted') shown.clear();
-          else if ('report' in use) evidence.add(use.report, place, shown.get(`post ${use.of}`) ?? shown.get(`message ${use.of}`) ?? []);
-          else if (use.ids.length > 0) shown.set(use.by, use.ids);
-          else shown.delete(use.by);
+          if (use === 'deleted') attached.clear();
+          else if ('report' in use)
+            evidence.add(use.report, place, attached.get(`post ${use.of}`) ?? attached.get(`message ${use.of}`) ?? []);
+          else if (use.ids.length > 0) attached.set(use.by, use.ids);
+          else attached.delete(use.by);
         },
         end() {
           // Sorted after reports, so that a fault names the post if it still exists.
-          for (const [by, ids] of shown) for (const id of ids) images.add(id, 1, { by });
+          for (const [by, ids] of attached) for (const id of ids) images.add(id, 1, { by });
         },
       };
     });
     await evidence.drain('images in reports', (report) => {
-      let kept: readonly string[] = [];
+      let protectedIds: readonly string[] = [];
       return {
-        take: (ids) => void (kept = ids),
+        take: (ids) => void (protectedIds = ids),
         end() {
-          for (const id of kept) images.add(id, 0, { by: `report ${report}` });
+          for (const id of protectedIds) images.add(id, 0, { by: `report ${report}` });
         },
       };
     });
@@ -113,12 +115,12 @@ async function compareStore(
     for await (const { id, variant, key, found } of readFiles(store, batch.keys(), signal)) {
       const { by, files } = batch.get(id)!;
       const written = files?.[variant];
-      if (!found && by) findings.found('mediaMissing', `${key} of ${by}`);
-      if (found && !by && files === undefined && hasRows) findings.found('mediaUnknown', key);
+      if (!found && by) findings.addFault('mediaMissing', `${key} of ${by}`);
+      if (found && !by && files === undefined && hasRows) findings.addFault('mediaUnknown', key);
       if (found && written) {
         compared += 1;
         const difference = found.bytes === written.bytes ? 'SHA-256 mismatch' : `${found.bytes} bytes instead of ${written.bytes}`;
-        if (found.sha256 !== written.sha256) findings.found('mediaDamaged', `${key} of ${by ?? 'an unused upload'}: ${difference}`);
+        if (found.sha256 !== written.sha256) findings.addFault('mediaDamaged', `${key} of ${by ?? 'an unused upload'}: ${difference}`);
       }
     }
     stored += batch.size;
@@ -132,11 +134,11 @@ async function compareStore(
       async end() {
         if (known.by) used += 1;
         if (known.isStored) batch.set(id, known);
-        else if (known.by) for (const variant of variants) findings.found('mediaMissing', `${id}.${variant} of ${known.by}`);
+        else if (known.by) for (const variant of variants) findings.addFault('mediaMissing', `${id}.${variant} of ${known.by}`);
         if (batch.size === imagesPerBatch) await compareBatch();
       },
     };
   });
   await compareBatch();
-  findings.checked('pictures', { 'in use': used, stored, 'files compared with their SHA-256': compared });
+  findings.markChecked('pictures', { 'in use': used, stored, 'files compared with their SHA-256': compared });
 }

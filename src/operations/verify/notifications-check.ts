@@ -34,7 +34,7 @@ export function createNotificationsCheck(
   const delivered = new Set(all.flatMap(({ notified }) => notified.map((position) => String(packPosition(position)))));
   const registered = new Map<UserId, number>();
   const expectedByUser = new Map<UserId, Map<string, Notification>>();
-  /** Users, posts and pairs of them that could make a notification optional, mapped to whether they do. */
+  /** Keys are users, posts, or pairs of them. The value becomes true if an event makes the related notifications optional. */
   const exemptions = new Map<string, boolean>();
   const deleted = new Set<UserId>();
   /** The positions of edits, poll endings and repeated follow requests, whose recipients are not checked. */
@@ -103,19 +103,19 @@ export function createNotificationsCheck(
       const place = packPosition(position).toString();
       const description = `${name}: notification at ${place}`;
       const before = notified[index - 1];
-      if (seen.has(place)) findings.found('pushesDoubled', description);
+      if (seen.has(place)) findings.addFault('pushesDoubled', description);
       else if (!expected.has(place) && !unchecked.has(place))
-        findings.found('pushesForeign', `${description}, which matches no event in the log`);
+        findings.addFault('pushesForeign', `${description}, which matches no event in the log`);
       else if (since !== undefined && comparePositions(position, since) <= 0)
-        findings.found('pushesForeign', `${description}, from before "since"`);
-      else if (before !== undefined && comparePositions(position, before) < 0) findings.found('pushesUnordered', description);
+        findings.addFault('pushesForeign', `${description}, from before "since"`);
+      else if (before !== undefined && comparePositions(position, before) < 0) findings.addFault('pushesUnordered', description);
       seen.add(place);
     }
     if (filtering.has(userId) || deleted.has(userId)) return;
     for (const [place, each] of expected) {
       if (seen.has(place) || !isSubscribedAt(subscriber, unpackPosition(logId, place))) continue;
       const isOptional = exemptionKeysOf(each, userId).some((key) => exemptions.get(key)) || left.get(threadOf(each.postId))?.has(userId);
-      if (!isOptional) findings.found('pushesLost', `${name}: notification at ${place}`);
+      if (!isOptional) findings.addFault('pushesLost', `${name}: notification at ${place}`);
     }
   }
 
@@ -132,7 +132,7 @@ export function createNotificationsCheck(
     visit: eachEvent(visit),
     finish() {
       for (const subscriber of all) check(subscriber);
-      findings.checked('pushes', { notifications: all.reduce((sum, { notified }) => sum + notified.length, 0) });
+      findings.markChecked('pushes', { notifications: all.reduce((sum, { notified }) => sum + notified.length, 0) });
     },
   };
 }

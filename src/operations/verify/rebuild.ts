@@ -12,18 +12,24 @@ import type { ThrottledJob } from './log-walk.ts';
 // Rebuilds rows like a replay, but in temporary tables. These are invisible to other connections, are not replicated, and are dropped when
 // the connection closes.
 
-/** A session that redirects the names of the live tables to the rebuilt ones. */
-export interface Rebuilt extends Queryable {
+/** A connection that rewrites queries for the live tables to use the rebuilt ones. */
+export interface RebuildConnection extends Queryable {
   /** Applies the log up to and including this commit. */
   advanceTo(commit: number): Promise<void>;
 }
+
+/** Most commits have one event, so a flush is about the size of a replay batch. */
+const commitsPerFlush = eventsPerReplayBatchMax;
 
 export async function allowsTemporaryTables(db: Queryable): Promise<boolean> {
   const text = `select where has_database_privilege(current_database(), 'temporary') and current_setting('transaction_read_only') = 'off'`;
   return (await db.query({ text })).length > 0;
 }
 
-/** Disables timeouts and parallel workers. Older servers have no `transaction_timeout`. */
+/**
+ * Verification can take a long time and should use one core, so this disables timeouts and parallel workers. Older servers have no
+ * `transaction_timeout`.
+ */
 export const backgroundSettings = `set local statement_timeout = 0; set local idle_in_transaction_session_timeout = 0;
   set local max_parallel_workers_per_gather = 0; set local max_parallel_maintenance_workers = 0;
   select set_config('transaction_timeout', '0', true) where current_setting('transaction_timeout', true) is not null`;
@@ -32,10 +38,10 @@ export const backgroundSettings = `set local statement_timeout = 0; set local id
 const nextTransaction = `commit and chain; set local plan_cache_mode = auto; set local default_statistics_target = 10; ${backgroundSettings}`;
 
 /** Runs `work` with empty temporary tables for a projection. */
-export function withRebuilt(
+export function withRebuildConnection(
   projection: Projection,
   context: ThrottledJob & { readonly log: EventLog; readonly scratch: Database },
-  work: (rebuilt: Rebuilt) => Promise<void>,
+  work: (rebuilt: RebuildConnection) => Promise<void>,
 ): Promise<void> {
   const schema = projection.schema;
   return context.scratch.transaction({ noTimeout: true, synchronousCommit: false }, async (db) => {
@@ -51,21 +57,25 @@ export function withRebuilt(
     // A failed rebuild may have left its tables on the connection.
     await db.query({ text: `discard temp; set temp_buffers = '128MB'; ${nextTransaction}` });
     for (const table of projection.tables) await query({ text: inSchema(table.indexedAfterLoad ? table.create : tableSql(table), schema) });
-    await work({ query, advanceTo: createAdvance({ query }, projection, context) });
+    await work({ query, advanceTo: createCatchUp({ query }, projection, context) });
     await db.query({ text: 'discard temp' });
   });
 }
 
 /** The first call bulk-loads and creates the indexes. Later calls write as the live projection does. */
-function createAdvance(db: Queryable, projection: Projection, context: ThrottledJob & { readonly log: EventLog }): Rebuilt['advanceTo'] {
+function createCatchUp(
+  db: Queryable,
+  projection: Projection,
+  context: ThrottledJob & { readonly log: EventLog },
+): RebuildConnection['advanceTo'] {
   const { name, schema, tables, cleanUp } = projection;
   const loader = startLoad(projection, schema);
-  const waiting: RecordedCommit[] = [];
+  const pendingCommits: RecordedCommit[] = [];
   let isLoaded = false;
 
-  async function write(commitsMin: number): Promise<void> {
-    if (waiting.length < commitsMin) return;
-    const commits = waiting.splice(0);
+  async function flush(commitsMin: number): Promise<void> {
+    if (pendingCommits.length < commitsMin) return;
+    const commits = pendingCommits.splice(0);
     if (!isLoaded) for (const commit of commits) loader.add(commit);
     await (isLoaded ? projection.write(db, schema, commits) : loader.take()(db));
     await db.query({ text: nextTransaction });
@@ -81,15 +91,15 @@ function createAdvance(db: Queryable, projection: Projection, context: Throttled
   }
 
   const visitor = {
-    visit: (commit: RecordedCommit) => void waiting.push(commit),
-    afterBatch: () => write(eventsPerReplayBatchMax),
+    visit: (commit: RecordedCommit) => void pendingCommits.push(commit),
+    afterBatch: () => flush(commitsPerFlush),
     // The log check reports these.
     undecodable: () => undefined,
   };
   const walk = createLogWalk(context.log, visitor, context, `rebuilding ${name}`);
   return async (commit) => {
-    await walk.to(commit);
-    await write(1);
+    await walk.advanceTo(commit);
+    await flush(1);
     if (!isLoaded) await finishLoad();
     while (await cleanUp?.step(db, schema)) await db.query({ text: nextTransaction });
   };

@@ -25,7 +25,7 @@ export type CommandRecord = UserReference & {
    * applied.
    */
   readonly outcome: 'accepted' | 'rejected' | 'unknown';
-  /** As in the payload. */
+  /** The position in the mutation's payload. */
   readonly position?: string;
   /** The name of the mutation, for the report. */
   readonly type?: string;
@@ -93,13 +93,19 @@ interface Log {
 
 /** @throws {JobFailed} at the first invalid line. */
 export async function* readCommandRecords(file: string, log: Log): AsyncGenerator<RecordedResponse> {
-  for await (const { record, lineError } of linesOf(file, Infinity)) {
-    const commandId = parseCommandId(textOf(record['commandId']));
+  for await (const { record, lineError } of readJsonLines(file, Infinity)) {
+    const commandId = parseCommandId(stringOrEmpty(record['commandId']));
     if (commandId === undefined) throw lineError('"commandId" is missing or invalid');
     const outcome = (['accepted', 'rejected', 'unknown'] as const).find((name) => name === record['outcome']);
     if (outcome === undefined) throw lineError('"outcome" must be accepted, rejected or unknown');
     const type = typeof record['type'] === 'string' ? record['type'] : 'command';
-    yield { userId: userOf(record, log, lineError), commandId, outcome, position: positionOf(record, 'position', log, lineError), type };
+    yield {
+      userId: parseUserReference(record, log, lineError),
+      commandId,
+      outcome,
+      position: parsePositionField(record, 'position', log, lineError),
+      type,
+    };
   }
 }
 
@@ -108,7 +114,7 @@ export async function readPushRecords(file: string, log: Log): Promise<Subscribe
   const subscribers = new Map<string, Subscriber>();
   /** Interns post ids, because many subscribers receive the same post. */
   const postIds = new Map<PostId, PostId>();
-  for await (const { record, lineError } of linesOf(file, limits.verifyRecordsMax)) {
+  for await (const { record, lineError } of readJsonLines(file, limits.verifyRecordsMax)) {
     const { kind, subscriber: name } = record;
     if (typeof name !== 'string' || name === '') throw lineError('"subscriber" is missing');
     const known = subscribers.get(name);
@@ -116,23 +122,23 @@ export async function readPushRecords(file: string, log: Log): Promise<Subscribe
       const timeline = subscribedTimelines.find((each) => each === record['timeline']);
       if (known) throw lineError(`"${name}" has already subscribed`);
       if (timeline === undefined) throw lineError(`"timeline" must be one of ${subscribedTimelines.join(', ')}`);
-      const since = positionOf(record, 'since', log, lineError);
+      const since = parsePositionField(record, 'since', log, lineError);
       const received = { until: undefined, pushes: [], removed: new Set<PostId>(), resetAt: undefined, notified: [] };
-      subscribers.set(name, { name, timeline, userId: userOf(record, log, lineError), since, ...received });
+      subscribers.set(name, { name, timeline, userId: parseUserReference(record, log, lineError), since, ...received });
     } else if (known === undefined) {
       throw lineError(`"${name}" has not subscribed yet`);
     } else if (kind === 'pushed' && known.timeline === 'notifications') {
-      known.notified.push(notifiedAt(record, log, lineError));
+      known.notified.push(parseNotificationCursor(record, log, lineError));
     } else if (kind === 'pushed' || kind === 'removed') {
-      const postId = parsePostId(textOf(record['postId']));
+      const postId = parsePostId(stringOrEmpty(record['postId']));
       if (postId === undefined) throw lineError('"postId" is missing or invalid');
       if (!postIds.has(postId)) postIds.set(postId, postId);
       if (kind === 'pushed') known.pushes.push(postIds.get(postId)!);
       else known.removed.add(postIds.get(postId)!);
     } else if (kind === 'reset') {
-      known.resetAt = positionOf(record, 'position', log, lineError);
+      known.resetAt = parsePositionField(record, 'position', log, lineError);
     } else if (kind === 'until') {
-      known.until = positionOf(record, 'position', log, lineError);
+      known.until = parsePositionField(record, 'position', log, lineError);
     } else {
       throw lineError('"kind" must be subscribed, pushed, removed, reset or until');
     }
@@ -140,13 +146,13 @@ export async function readPushRecords(file: string, log: Log): Promise<Subscribe
   return [...subscribers.values()];
 }
 
-function textOf(value: unknown): string {
+function stringOrEmpty(value: unknown): string {
   return typeof value === 'string' ? value : '';
 }
 
-function notifiedAt({ cursor }: Readonly<Record<string, unknown>>, log: Log, lineError: LineError): Position {
+function parseNotificationCursor({ cursor }: Readonly<Record<string, unknown>>, log: Log, lineError: LineError): Position {
   try {
-    return parseCursor('notifications', textOf(cursor), log.id);
+    return parseCursor('notifications', stringOrEmpty(cursor), log.id);
   } catch {
     throw lineError('"cursor" is missing or is not a notification cursor');
   }
@@ -154,23 +160,23 @@ function notifiedAt({ cursor }: Readonly<Record<string, unknown>>, log: Log, lin
 
 type LineError = (message: string) => JobFailed;
 
-function userOf({ handle, userId }: Readonly<Record<string, unknown>>, log: Log, lineError: LineError): UserId {
-  const known = parseHandle(textOf(handle));
-  const id = parseUserId(textOf(userId)) ?? (known && userIdOf(known, log.namespace));
+function parseUserReference({ handle, userId }: Readonly<Record<string, unknown>>, log: Log, lineError: LineError): UserId {
+  const known = parseHandle(stringOrEmpty(handle));
+  const id = parseUserId(stringOrEmpty(userId)) ?? (known && userIdOf(known, log.namespace));
   if (id === undefined) throw lineError('"handle" or "userId" is missing or invalid');
   return id;
 }
 
-function positionOf(record: Readonly<Record<string, unknown>>, name: string, log: Log, lineError: LineError): Position | undefined {
+function parsePositionField(record: Readonly<Record<string, unknown>>, name: string, log: Log, lineError: LineError): Position | undefined {
   const text = record[name];
   if (text === undefined || text === null) return undefined;
-  const position = parsePosition(textOf(text));
+  const position = parsePosition(stringOrEmpty(text));
   if (position === undefined) throw lineError(`"${name}" is not a valid position`);
   if (position.logId !== log.id) throw lineError(`"${name}" is a position of another log`);
   return position;
 }
 
-async function* linesOf(
+async function* readJsonLines(
   file: string,
   recordsMax: number,
 ): AsyncGenerator<{ record: Readonly<Record<string, unknown>>; lineError: LineError }> {

@@ -33,7 +33,7 @@ export interface Sorter<Item> {
   /** `order` is a non-negative integer. `item` must be serializable as JSON. */
   add(subject: string, order: number, item: Item): void;
   /** Call this once, after the last `add`. It creates a group for each subject and passes it that subject's records in order. */
-  drain(phase: string, groupOf: (subject: string) => Group<Item>): Promise<void>;
+  drain(phase: string, createGroup: (subject: string) => Group<Item>): Promise<void>;
 }
 
 type Run = IterableIterator<string, undefined>;
@@ -51,13 +51,13 @@ export function createSorter<Item>({ spill, signal, report, pauseIfDue, sizes = 
 
   async function mergeOnDisk(inputs: readonly Run[]): Promise<Run> {
     const parts: Run[] = [];
-    for (const line of merged(inputs)) {
+    for (const line of mergeRuns(inputs)) {
       if (lines.push(line) < sizes.recordsPerRun) continue;
       parts.push(spill.put(lines.splice(0)));
       await pause();
     }
     if (lines.length > 0) parts.push(spill.put(lines.splice(0)));
-    return chained(parts);
+    return concatRuns(parts);
   }
 
   return {
@@ -70,19 +70,19 @@ export function createSorter<Item>({ spill, signal, report, pauseIfDue, sizes = 
       total += 1;
       if (lines.length === sizes.recordsPerRun) runs.push(spill.put(lines.splice(0).toSorted()));
     },
-    async drain(phase, groupOf) {
+    async drain(phase, createGroup) {
       runs.push(lines.splice(0).toSorted().values());
       while (runs.length > sizes.runsPerMerge) runs.push(await mergeOnDisk(runs.splice(0, sizes.runsPerMerge)));
       let current: string | undefined;
       let group: Group<Item> | undefined;
       let done = 0;
-      for (const line of merged(runs.splice(0))) {
+      for (const line of mergeRuns(runs.splice(0))) {
         const first = line.indexOf('\t');
         const second = line.indexOf('\t', first + 1);
         const subject = line.slice(0, first);
         if (subject !== current) {
           if (group?.end) await group.end();
-          group = groupOf(subject);
+          group = createGroup(subject);
           current = subject;
         }
         group!.take(JSON.parse(line.slice(second + 1)) as Item, Number(line.slice(first + 2, second)));
@@ -96,12 +96,12 @@ export function createSorter<Item>({ spill, signal, report, pauseIfDue, sizes = 
   };
 }
 
-function merged(runs: readonly Run[]): Run {
+function mergeRuns(runs: readonly Run[]): Run {
   const half = runs.length >> 1;
-  return half === 0 ? runs[0]! : mergedPair(merged(runs.slice(0, half)), merged(runs.slice(half)));
+  return half === 0 ? runs[0]! : mergePair(mergeRuns(runs.slice(0, half)), mergeRuns(runs.slice(half)));
 }
 
-function* mergedPair(left: Run, right: Run): Run {
+function* mergePair(left: Run, right: Run): Run {
   let next = right.next().value;
   for (const line of left) {
     for (; next !== undefined && next < line; next = right.next().value) yield next;
@@ -111,6 +111,6 @@ function* mergedPair(left: Run, right: Run): Run {
 }
 
 /** Releases each part and its buffer after reading it. */
-function* chained(parts: Run[]): Run {
+function* concatRuns(parts: Run[]): Run {
   while (parts.length > 0) yield* parts.shift()!;
 }

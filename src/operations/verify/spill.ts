@@ -40,11 +40,11 @@ export function createSpill(folders: readonly string[], onFull?: () => void): Sp
       const bytes = Buffer.from(`${lines.join('\n')}\n`);
       if (!isFull && write(bytes)) {
         size += bytes.length;
-        return linesOf(chunksOfFile(file!.descriptor, size - bytes.length, size));
+        return splitLines(readFileChunks(file!.descriptor, size - bytes.length, size));
       }
       if (!isFull) onFull?.();
       isFull = true;
-      return linesOf(chunksOf(bytes));
+      return splitLines(splitIntoChunks(bytes));
     },
     close() {
       if (file) closeSync(file.descriptor);
@@ -52,7 +52,7 @@ export function createSpill(folders: readonly string[], onFull?: () => void): Sp
   };
 }
 
-function* linesOf(chunks: Iterable<Buffer>): Generator<string, undefined> {
+function* splitLines(chunks: Iterable<Buffer>): Generator<string, undefined> {
   const decoder = new StringDecoder();
   let rest = '';
   for (const chunk of chunks) {
@@ -62,7 +62,7 @@ function* linesOf(chunks: Iterable<Buffer>): Generator<string, undefined> {
   }
 }
 
-function* chunksOfFile(descriptor: number, start: number, end: number): Generator<Buffer> {
+function* readFileChunks(descriptor: number, start: number, end: number): Generator<Buffer> {
   const chunk = Buffer.allocUnsafe(bytesPerRead);
   for (let at = start; at < end;) {
     const length = readSync(descriptor, chunk, 0, Math.min(bytesPerRead, end - at), at);
@@ -72,7 +72,7 @@ function* chunksOfFile(descriptor: number, start: number, end: number): Generato
   }
 }
 
-function* chunksOf(bytes: Buffer): Generator<Buffer> {
+function* splitIntoChunks(bytes: Buffer): Generator<Buffer> {
   for (let at = 0; at < bytes.length; at += bytesPerRead) yield bytes.subarray(at, at + bytesPerRead);
 }
 

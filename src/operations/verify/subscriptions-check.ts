@@ -122,7 +122,7 @@ export function createSubscriptionsCheck(logId: LogId, subscribers: readonly Sub
         if (!filtering.has(subscriber.userId)) checkLost(checked, entries, findings);
         if (subscriber.timeline === 'changes') checkRemoved(checked, entries, findings);
       }
-      findings.checked('pushes', { subscribers: all.length, pushes: all.reduce((sum, { pushes }) => sum + pushes.length, 0) });
+      findings.markChecked('pushes', { subscribers: all.length, pushes: all.reduce((sum, { pushes }) => sum + pushes.length, 0) });
     },
   };
 }
@@ -164,14 +164,14 @@ function checkDelivered(subscriber: TrackedSubscriber, entries: Entries, finding
   for (const id of pushes) {
     const entry = entries.get(id);
     const description = `${name}: post ${id}`;
-    if (seen.has(id)) findings.found('pushesDoubled', description);
-    else if (entry === undefined) findings.found('pushesForeign', `${description}, which is not in the log`);
+    if (seen.has(id)) findings.addFault('pushesDoubled', description);
+    else if (entry === undefined) findings.addFault('pushesForeign', `${description}, which is not in the log`);
     else if (since !== undefined && !precedes(since, entry.position))
-      findings.found('pushesForeign', `${description}, from before "since"`);
-    else if (!heldSince(subscriber, entry))
-      findings.found('pushesForeign', `${description} by ${entry.author}, whom the subscriber has not followed since`);
+      findings.addFault('pushesForeign', `${description}, from before "since"`);
+    else if (!followedAnyTimeSince(subscriber, entry))
+      findings.addFault('pushesForeign', `${description} by ${entry.author}, whom the subscriber has not followed since`);
     if (before && entry && !seen.has(id) && !precedes(before.position, entry.position))
-      findings.found('pushesUnordered', `${description} after ${before.id}`);
+      findings.addFault('pushesUnordered', `${description} after ${before.id}`);
     seen.add(id);
     before = entry ?? before;
   }
@@ -192,8 +192,8 @@ function checkLost(subscriber: TrackedSubscriber, entries: Entries, findings: Fi
   };
   const seen = new Set(pushes);
   for (const entry of subscriber.candidates) {
-    if (seen.has(entry.id) || !isExpected(entry) || !heldUntil(subscriber, entry, until)) continue;
-    findings.found('pushesLost', `${name}: post ${entry.id} by ${entry.author}`);
+    if (seen.has(entry.id) || !isExpected(entry) || !followedUntil(subscriber, entry, until)) continue;
+    findings.addFault('pushesLost', `${name}: post ${entry.id} by ${entry.author}`);
   }
 }
 
@@ -204,8 +204,8 @@ function checkRemoved(subscriber: TrackedSubscriber, entries: Entries, findings:
     const entry = entries.get(id);
     const deleted = entry?.deleted;
     if (until === undefined || deleted === undefined || precedes(until, deleted) || removed.has(id)) continue;
-    const isOptional = (resetAt !== undefined && !precedes(resetAt, deleted)) || !heldUntil(subscriber, entry!, until);
-    if (!isOptional) findings.found('pushesLost', `${name}: the deletion of post ${id}`);
+    const isOptional = (resetAt !== undefined && !precedes(resetAt, deleted)) || !followedUntil(subscriber, entry!, until);
+    if (!isOptional) findings.addFault('pushesLost', `${name}: the deletion of post ${id}`);
   }
 }
 
@@ -214,7 +214,7 @@ function precedes(a: Position, b: Position): boolean {
 }
 
 /** Returns whether the relationship held continuously from the entry to `until`. */
-function heldUntil({ userId, follows, muted }: TrackedSubscriber, { author, position }: Entry, until: Position): boolean {
+function followedUntil({ userId, follows, muted }: TrackedSubscriber, { author, position }: Entry, until: Position): boolean {
   if (author === userId) return true;
   if (muted.has(author)) return false;
   const intervals = follows.get(author) ?? [];
@@ -222,7 +222,7 @@ function heldUntil({ userId, follows, muted }: TrackedSubscriber, { author, posi
 }
 
 /** Returns whether the relationship held at any time since the entry. */
-function heldSince({ userId, timeline, follows }: TrackedSubscriber, { author, position }: Entry): boolean {
+function followedAnyTimeSince({ userId, timeline, follows }: TrackedSubscriber, { author, position }: Entry): boolean {
   if (author === userId) return true;
   if (timeline === 'user') return false;
   return (follows.get(author) ?? []).some(({ to }) => to === undefined || precedes(position, to));

@@ -27,7 +27,7 @@ const verifyExamplesMax = 5;
 export interface VerifyOptions {
   readonly sample: Sample;
   /** The responses and subscription events that load clients recorded. */
-  readonly answers?: AsyncIterable<RecordedResponse>;
+  readonly responses?: AsyncIterable<RecordedResponse>;
   readonly subscribers?: readonly Subscriber[];
   /** The media store, if images are to be checked. */
   readonly media?: StoreAddress | undefined;
@@ -60,7 +60,7 @@ export async function verifySystem(system: System, options: VerifyOptions, conte
 
 async function runChecks(
   { log, database, scratch }: System,
-  { sample, answers, subscribers, media }: VerifyOptions,
+  { sample, responses, subscribers, media }: VerifyOptions,
   context: SortContext,
 ): Promise<Report> {
   const findings = createFindings(verifyExamplesMax);
@@ -70,7 +70,7 @@ async function runChecks(
     ...(media ? [createMediaCheck(media, database, findings, context)] : []),
     logCheck,
     createEventsCheck(log.namespace, findings, context),
-    ...(answers ? [await createAcknowledgedCheck(answers, findings, context)] : []),
+    ...(responses ? [await createAcknowledgedCheck(responses, findings, context)] : []),
     ...(subscribers ? [createSubscriptionsCheck(log.id, subscribers, findings), createNotificationsCheck(log, subscribers, findings)] : []),
   ];
   const all = (step: 'survey' | 'visit') => (commit: RecordedCommit) => {
@@ -79,8 +79,8 @@ async function runChecks(
 
   if (database) await compareReadModels({ log, database, scratch: scratch ?? database, sample, findings, ...context });
   const last = (await log.tail())?.position.commit ?? 0;
-  if (subscribers) await createLogWalk(log, { visit: all('survey'), undecodable: () => undefined }, context, 'pushes').to(last);
-  await createLogWalk(log, { visit: all('visit'), undecodable: logCheck.undecodable }, context).to(last);
+  if (subscribers) await createLogWalk(log, { visit: all('survey'), undecodable: () => undefined }, context, 'pushes').advanceTo(last);
+  await createLogWalk(log, { visit: all('visit'), undecodable: logCheck.undecodable }, context).advanceTo(last);
   for (const check of checks) await check.finish();
   return findings.report();
 }

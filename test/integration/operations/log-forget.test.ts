@@ -2,7 +2,7 @@ import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { copyLog } from '../../../src/operations/log-copy/copy-log.ts';
-import { forgetDeleted } from '../../../src/operations/log-copy/forget.ts';
+import { redactDeleted } from '../../../src/operations/log-copy/forget.ts';
 import { readCommits } from '../../../src/operations/log-copy/read-commits.ts';
 import { openLmdbImport, openLmdbLog } from '../../../src/events/lmdb/log.ts';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
@@ -90,7 +90,7 @@ describe('log copy --forget', () => {
     onTestFinished(() => source.close());
     await fill(source);
     const target = await openLmdbImport({ eventTypes, directory: to, source, ...ports });
-    await copyLog(await forgetDeleted(source, quiet), target, quiet);
+    await copyLog(await redactDeleted(source, quiet), target, quiet);
     await target.close();
     const copied = await openLmdbLog({ eventTypes, directory: to, ...ports });
     onTestFinished(() => copied.close());
@@ -153,7 +153,7 @@ test('--forget keeps alt text only for visible or reported images, and produces 
     expect(all.filter((n) => text.includes(image(n).description))).toEqual(kept);
   }
   await expectInCopy(writer.log, all);
-  const redacted = await forgetDeleted(writer.log, quiet);
+  const redacted = await redactDeleted(writer.log, quiet);
   await expectInCopy(redacted, [1, 3, 5]);
   const digests = [];
   for (const log of [writer.log, redacted]) {

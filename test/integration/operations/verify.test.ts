@@ -30,7 +30,7 @@ import { silentLogger } from '../../../src/platform/logger.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
 import { compareProjection } from '../../../src/operations/verify/compare-read-models.ts';
-import { withRebuilt } from '../../../src/operations/verify/rebuild.ts';
+import { withRebuildConnection } from '../../../src/operations/verify/rebuild.ts';
 import type { Projection } from '../../../src/projections/projection.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
 import { compareWithModel } from '../../support/model/verify-with-model.ts';
@@ -91,7 +91,7 @@ async function expectDetected(
   corruptions: readonly Corruption[],
   modeled: RegExp,
 ) {
-  await withRebuilt(projection, { ...quiet, log, scratch: database }, async (rebuilt) => {
+  await withRebuildConnection(projection, { ...quiet, log, scratch: database }, async (rebuilt) => {
     await rebuilt.advanceTo((await log.tail())!.position.commit);
     for (const [sql, expected] of corruptions)
       await database.transaction({}, async (live) => {
@@ -111,7 +111,7 @@ describe('a consistent system', () => {
   test('passes every check', async () => {
     const { log, database } = await copyOfSmall();
     const report = await verify(log, database, {
-      answers: [],
+      responses: [],
       subscribers: [],
       media: { folder: await tempDir('media') },
     });
@@ -534,7 +534,7 @@ describe('acknowledged commands', () => {
         .map((record) => `${JSON.stringify(record)}\n`)
         .join(''),
     );
-    const report = await verify(log, undefined, { answers: readCommandRecords(file, log) });
+    const report = await verify(log, undefined, { responses: readCommandRecords(file, log) });
     const { doubledCommands, ...faults } = faultsOf(report);
     expect(doubledCommands).toBe(1);
     return faults;
@@ -574,7 +574,7 @@ describe('acknowledged commands', () => {
       ['{"handle":"a","commandId":"c","outcome":"accepted","position":"x"}', /r.ndjson:2: "position" is not a valid position/],
     ] as const) {
       await writeFile(file, `${good}\n${line}\n`);
-      await expect(verify(writer.log, undefined, { answers: readCommandRecords(file, writer.log) })).rejects.toThrow(message);
+      await expect(verify(writer.log, undefined, { responses: readCommandRecords(file, writer.log) })).rejects.toThrow(message);
     }
     await writeFile(file, '{"kind":"pushed","subscriber":"a","postId":"b"}');
     await expect(readPushRecords(file, writer.log)).rejects.toThrow(/r.ndjson:1: "a" has not subscribed yet/);

@@ -8,7 +8,7 @@ import { endDuePolls } from '../../../src/network/content/polls/expiry.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
-import { forgetDeleted } from '../../../src/operations/log-copy/forget.ts';
+import { redactDeleted } from '../../../src/operations/log-copy/forget.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { tableSql } from '../../../src/projections/projection.ts';
@@ -100,7 +100,7 @@ test('edits are validated and idempotent, and concurrent edits are merged', asyn
   expect(await edit(post, 'text: "more" commandId: "once"')).toBe('command-id-reused');
   await ada.act('deletePost', `id: "${post.id}"`);
   expect([await edit(post, once), await edit(post, 'text: "more"')]).toEqual([undefined, 'post-not-found']);
-  expect(JSON.stringify(await commitsOf(await forgetDeleted(system.node.log, context)))).not.toContain('secret');
+  expect(JSON.stringify(await commitsOf(await redactDeleted(system.node.log, context)))).not.toContain('secret');
 });
 
 test('an edit notifies newly mentioned users and, once, those who shared the post, but not users who were already mentioned', async () => {

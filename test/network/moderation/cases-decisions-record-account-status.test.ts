@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { deletePostJob, closeReportJob, listReportsJob } from '../../../src/operations/admin/moderation.ts';
-import { linkJob } from '../../../src/operations/admin/login.ts';
+import { resetLinkJob } from '../../../src/operations/admin/login.ts';
 import { restoreJob, suspendJob } from '../../../src/operations/admin/users.ts';
-import { forgetDeleted } from '../../../src/operations/log-copy/forget.ts';
+import { redactDeleted } from '../../../src/operations/log-copy/forget.ts';
 import { readCommits } from '../../../src/operations/log-copy/read-commits.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
@@ -73,7 +73,7 @@ async function casesOf(handle: string, fields = '', caller = 'mod') {
 }
 
 async function logAfterErasure(): Promise<string> {
-  const log = await forgetDeleted(system.node.log, quiet);
+  const log = await redactDeleted(system.node.log, quiet);
   let text = '';
   for await (const batch of readCommits(log, 'start', (await log.tail())!.position.commit, quiet.signal)) text += JSON.stringify(batch);
   return text;
@@ -278,7 +278,7 @@ test('a reset link appears in the moderation record, and never works for a staff
   const use = (link: { url: string }) => codeOf('nobody', 'resetPassword', { token: link.url.split('#')[1], password });
   for (const handle of ['hiro', 'mod2', 'mod']) expect(await give('mod', handle)).toMatchObject({ code: 'no-link-for-staff', url: null });
   expect(await use(await give('mod', 'forgot'))).toBe('ok');
-  await linkJob.run(system.node, { handle: 'forgot' }, quiet);
+  await resetLinkJob.run(system.node, { handle: 'forgot' }, quiet);
   expect((await accountOf('forgot', 'history { kind by }')).history).toEqual([null, 'mod'].map((by) => ({ kind: 'RESET_LINK', by })));
   const unusedLink = await give('mod', 'forgot');
   await act('nora', 'setModerator', { handle: 'forgot', moderator: true });

@@ -45,7 +45,7 @@ export async function compareLists(
       const shown = page!.rows.map(({ user, position }) => `${user.id} ${packPosition(position)}`);
       const expected = expectedPage(model, model.users.get(viewer)!, list, subject, listed);
       if (shown.join() !== expected.join())
-        findings.found(
+        findings.addFault(
           'lists',
           `${list} of ${subject}, as ${model.users.get(viewer)!.handle} sees it: ${shown.length} for ${expected.length}`,
         );

@@ -19,12 +19,12 @@ async function compareTable({ session, findings, report, signal }: CompareContex
     const place = expected.get(a)?.get(b);
     // Hashtags are user content, so they are left out of messages.
     const label = `${table} of ${a}${table === 'hashtags' ? '' : ` and ${b}`}`;
-    if (place === undefined) findings.found('marks', `${label}: unexpected, the log has none`);
-    else if (place !== row['place']) findings.found('marks', `${label}: the position differs`);
+    if (place === undefined) findings.addFault('marks', `${label}: unexpected, the log has none`);
+    else if (place !== row['place']) findings.addFault('marks', `${label}: the position differs`);
     seen.add(`${a} ${b}`);
     if (seen.size % 1_000 === 0) report({ phase: table, done: seen.size, total, unit: table });
   }
   for (const [a, others] of expected)
-    for (const b of others.keys()) if (!seen.has(`${a} ${b}`)) findings.found('marks', `${table} of ${a}: missing`);
-  findings.checked('read models', { [table]: seen.size });
+    for (const b of others.keys()) if (!seen.has(`${a} ${b}`)) findings.addFault('marks', `${table} of ${a}: missing`);
+  findings.markChecked('read models', { [table]: seen.size });
 }

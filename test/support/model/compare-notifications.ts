@@ -24,13 +24,13 @@ export async function compareNotifications(
     for (const { kind, actor, postId, position } of rows) {
       const isPending = kind === 'FOLLOW_REQUEST' && model.users.get(recipient)!.requests?.has(actor.id);
       const name = nameOf({ kind: isPending ? 'FOLLOW' : kind, actor: actor.id, postId, place: packPosition(position).toString() });
-      if (!expected.delete(name)) findings.found('notifications', `${label}: ${name}: unexpected or duplicated`);
+      if (!expected.delete(name)) findings.addFault('notifications', `${label}: ${name}: unexpected or duplicated`);
     }
-    for (const name of expected) findings.found('notifications', `${label}: ${name}: missing`);
+    for (const name of expected) findings.addFault('notifications', `${label}: ${name}: missing`);
     entries += rows.length;
     report({ phase: 'notifications', done: index + 1, total: recipients.length, unit: 'users' });
   }
-  findings.checked('notifications', { users: recipients.length, entries });
+  findings.markChecked('notifications', { users: recipients.length, entries });
 }
 
 function nameOf({ kind, actor, postId, place }: ModelNotification): string {

@@ -26,26 +26,26 @@ export async function compareUsers({ session, model, findings, report, signal }:
     done += 1;
     if (done % 1_000 === 0) report({ phase: 'users', done, total: model.users.size, unit: 'users' });
     const user = model.users.get(row.id);
-    if (user === undefined) findings.found('users', `${row.handle} (${row.id}): unexpected, the log has no such user`);
-    else if (!unseen.delete(row.id)) findings.found('users', `${row.handle} (${row.id}): twice`);
+    if (user === undefined) findings.addFault('users', `${row.handle} (${row.id}): unexpected, the log has no such user`);
+    else if (!unseen.delete(row.id)) findings.addFault('users', `${row.handle} (${row.id}): twice`);
     else compareUser(user, row, findings);
   }
   report({ phase: 'users', done, total: done, unit: 'users' });
-  for (const id of unseen) findings.found('users', `${model.users.get(id)!.handle} (${id}): missing`);
-  findings.checked('read models', { users: done });
+  for (const id of unseen) findings.addFault('users', `${model.users.get(id)!.handle} (${id}): missing`);
+  findings.markChecked('read models', { users: done });
 }
 
 function compareUser(user: ModelUser, row: UserColumns, findings: Findings): void {
   const label = `${user.handle} (${user.id})`;
-  if (row.handle !== user.handle) findings.found('users', `${label}: the handle differs`);
+  if (row.handle !== user.handle) findings.addFault('users', `${label}: the handle differs`);
   else if (row.place !== user.place || Number(row.created_at) !== user.createdAt)
-    findings.found('users', `${label}: the position or time of registration differs`);
-  else if (!isDeepStrictEqual(digestsOf(row), user.texts)) findings.found('users', `${label}: the name, bio or password differs`);
+    findings.addFault('users', `${label}: the position or time of registration differs`);
+  else if (!isDeepStrictEqual(digestsOf(row), user.texts)) findings.addFault('users', `${label}: the name, bio or password differs`);
   const counts = { posts: user.posts.size, followers: user.followers, following: user.followees.size };
   const shown = { posts: row.post_count, followers: row.follower_count, following: row.following_count };
   for (const [what, count] of Object.entries(counts)) {
     const actual = shown[what as keyof typeof counts];
-    if (Number(actual) !== count) findings.found('counts', `${label}: ${actual} ${what}, but the log has ${count}`);
+    if (Number(actual) !== count) findings.addFault('counts', `${label}: ${actual} ${what}, but the log has ${count}`);
   }
 }
 
@@ -61,7 +61,8 @@ export async function compareFollows({ session, model, findings, report, signal 
     if (id === undefined || expected === undefined) return;
     unseen.delete(id);
     if (followees.size === expected.size) return;
-    for (const followee of expected.keys()) if (!followees.has(followee)) findings.found('follows', `${id} follows ${followee}: missing`);
+    for (const followee of expected.keys())
+      if (!followees.has(followee)) findings.addFault('follows', `${id} follows ${followee}: missing`);
   };
   const columns = 'follower, followee, place, followed_at';
   for await (const row of rowsOf<FollowColumns, 'follower' | 'followee'>(session, 'follows', columns, ['follower', 'followee'], signal)) {
@@ -74,17 +75,17 @@ export async function compareFollows({ session, model, findings, report, signal 
     if (done % 1_000 === 0) report({ phase: 'follows', done, total, unit: 'follows' });
     const what = `${row.follower} follows ${row.followee}`;
     const expected = model.users.get(row.follower)?.followees.get(row.followee);
-    if (followees.has(row.followee)) findings.found('follows', `${what}: twice`);
-    else if (expected === undefined) findings.found('follows', `${what}: unexpected, the log has no such follow`);
+    if (followees.has(row.followee)) findings.addFault('follows', `${what}: twice`);
+    else if (expected === undefined) findings.addFault('follows', `${what}: unexpected, the log has no such follow`);
     else if (expected.place !== row.place || expected.time !== Number(row.followed_at))
-      findings.found('follows', `${what}: the position or time differs`);
+      findings.addFault('follows', `${what}: the position or time differs`);
     if (expected !== undefined) followees.add(row.followee);
   }
   finish(follower);
   report({ phase: 'follows', done, total: done, unit: 'follows' });
   followees = new Set();
   for (const id of [...unseen]) finish(id);
-  findings.checked('read models', { follows: done });
+  findings.markChecked('read models', { follows: done });
 }
 
 export async function comparePosts({ session, model, findings, report, signal }: CompareContext): Promise<void> {
@@ -95,19 +96,20 @@ export async function comparePosts({ session, model, findings, report, signal }:
     done += 1;
     if (done % 1_000 === 0) report({ phase: 'posts', done, total: model.posts.size, unit: 'posts' });
     const post = model.posts.get(row.id);
-    if (post === undefined) findings.found('posts', `${row.id}: unexpected, the log has no such post`);
-    else if (!unseen.delete(row.id)) findings.found('posts', `${row.id}: twice`);
-    else if (post.author !== row.author_id) findings.found('posts', `${row.id}: the author is ${row.author_id} instead of ${post.author}`);
+    if (post === undefined) findings.addFault('posts', `${row.id}: unexpected, the log has no such post`);
+    else if (!unseen.delete(row.id)) findings.addFault('posts', `${row.id}: twice`);
+    else if (post.author !== row.author_id)
+      findings.addFault('posts', `${row.id}: the author is ${row.author_id} instead of ${post.author}`);
     else if (post.place !== row.place || post.createdAt !== Number(row.created_at))
-      findings.found('posts', `${row.id}: the position or time of creation differs`);
+      findings.addFault('posts', `${row.id}: the position or time of creation differs`);
     else if (post.inReplyTo !== row.in_reply_to || post.text !== digestOf(row.text))
-      findings.found('posts', `${row.id}: the text or the parent post differs`);
+      findings.addFault('posts', `${row.id}: the text or the parent post differs`);
     else if ([row.reply_count, row.repost_count, row.like_count].join() !== [post.replies, post.reposters.size, post.likes.size].join())
-      findings.found('counts', `post ${row.id}: the reply, repost or like count differs from the log`);
+      findings.addFault('counts', `post ${row.id}: the reply, repost or like count differs from the log`);
   }
   report({ phase: 'posts', done, total: done, unit: 'posts' });
-  for (const id of unseen) findings.found('posts', `${id} by ${model.posts.get(id)!.author}: missing`);
-  findings.checked('read models', { posts: done });
+  for (const id of unseen) findings.addFault('posts', `${id} by ${model.posts.get(id)!.author}: missing`);
+  findings.markChecked('read models', { posts: done });
 }
 
 /** All rows of a table in the order of its key. Reads them in pages. */

@@ -26,12 +26,12 @@ export async function compareSearch({ session, findings, signal }: CompareContex
     for (const [word, count] of counts) {
       const [row] = await session.query<{ count: string }>({ text: `select count(*) from ${found}`, values: [textArray([word])] });
       // The word is user content, so it is left out of the message.
-      if (Number(row!.count) !== count) findings.found('search', `${what}: a word has ${row!.count} hits instead of ${count}`);
+      if (Number(row!.count) !== count) findings.addFault('search', `${what}: a word has ${row!.count} hits instead of ${count}`);
     }
   };
   await compare('posts', postWords, 'network5.post_words where words @> $1::text[]');
   await compare('people', userWords, `network5.user_words where ${userWordsSql} @@ array_to_tsvector($1::text[])::text::tsquery`);
-  findings.checked('read models', { 'words searched': postWords.counts.size + userWords.counts.size });
+  findings.markChecked('read models', { 'words searched': postWords.counts.size + userWords.counts.size });
 }
 
 interface WordSample {

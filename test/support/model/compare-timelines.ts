@@ -22,7 +22,7 @@ export async function compareTimelines(comparing: Timelines, viewers: readonly U
     entries += await compareTimeline(comparing, viewer);
     report({ phase: 'home timelines', done: index + 1, total: viewers.length, unit: 'users' });
   }
-  findings.checked('home timelines', { users: viewers.length, 'of users': model.users.size, entries });
+  findings.markChecked('home timelines', { users: viewers.length, 'of users': model.users.size, entries });
 }
 
 /** Returns how many entries were compared. */
@@ -35,14 +35,14 @@ async function compareTimeline(comparing: Timelines, viewer: UserId): Promise<nu
     const position = entry?.position ?? ownPosition;
     const place = packPosition(position).toString();
     const what = `timeline of ${model.users.get(viewer)!.handle}: post ${id} by ${author.handle}`;
-    if (seen.has(place)) findings.found('entriesDoubled', what);
-    else if (!missing.delete(place)) findings.found('entriesForeign', `${what}, ${explainUnexpected(model, id, author.id)}`);
-    if (before !== undefined && comparePositions(position, before) > 0) findings.found('entriesUnordered', what);
+    if (seen.has(place)) findings.addFault('entriesDoubled', what);
+    else if (!missing.delete(place)) findings.addFault('entriesForeign', `${what}, ${explainUnexpected(model, id, author.id)}`);
+    if (before !== undefined && comparePositions(position, before) > 0) findings.addFault('entriesUnordered', what);
     seen.add(place);
     before = position;
   }
   for (const [, { post, what }] of missing)
-    findings.found('entriesMissing', `timeline of ${model.users.get(viewer)!.handle}: ${what} ${post.id}`);
+    findings.addFault('entriesMissing', `timeline of ${model.users.get(viewer)!.handle}: ${what} ${post.id}`);
   return seen.size;
 }
 

@@ -38,7 +38,7 @@ export function createNetworkModel(namespace: string, findings: Findings): Netwo
         const problem =
           id === undefined ? 'is outside a user stream' : applyEvent(state, id, event, { commit: commit.commit, place, time: commit.time });
         if (problem !== undefined)
-          findings.found('impossibleEvents', `commit ${commit.commit} (${commit.stream}): ${event.type} ${problem}`);
+          findings.addFault('impossibleEvents', `commit ${commit.commit} (${commit.stream}): ${event.type} ${problem}`);
       }
     },
   };

@@ -41,12 +41,12 @@ export async function compareReports(session: Queryable, reports: ReportModel, f
   const text = 'select id, place, reported_at, reporter_id, user_id, post_id, reason, closed_at from network5.reports';
   for (const row of await session.query<ReportColumns>({ text })) {
     const report = reports.get(row.id);
-    if (report === undefined) findings.found('reports', `${row.id}: unexpected, the log has no such report`);
-    else if (!isSame(report, row)) findings.found('reports', `${row.id}: differs from the log`);
+    if (report === undefined) findings.addFault('reports', `${row.id}: unexpected, the log has no such report`);
+    else if (!isSame(report, row)) findings.addFault('reports', `${row.id}: differs from the log`);
     unseen.delete(row.id);
   }
-  for (const id of unseen) findings.found('reports', `${id}: missing`);
-  findings.checked('read models', { reports: reports.size });
+  for (const id of unseen) findings.addFault('reports', `${id}: missing`);
+  findings.markChecked('read models', { reports: reports.size });
 }
 
 interface ReportColumns {

@@ -51,7 +51,7 @@ export function createStatisticsModel(findings: Findings): StatisticsModel {
   return {
     apply(commit) {
       const { events, stream, time } = commit;
-      const impossible = (what: string) => findings.found('impossibleEvents', `commit ${commit.commit} (${stream}): ${what}`);
+      const impossible = (what: string) => findings.addFault('impossibleEvents', `commit ${commit.commit} (${stream}): ${what}`);
       for (const [index, event] of events.entries()) {
         if (event.type !== 'RunStarted' && event.type !== 'RunEnded') {
           if (current !== undefined) count(commit, current, event.type, index);
@@ -92,17 +92,17 @@ async function compareRuns(session: Queryable, runs: ReadonlyMap<RunId, ModelRun
   for (const { id, place, started_at: startedAt, ended_at: endedAt, last_event_at: lastEventAt, label } of rows) {
     unseen.delete(id);
     const run = runs.get(id);
-    if (run === undefined) findings.found('statistics', `run ${id}: unexpected, the log has no such run`);
+    if (run === undefined) findings.addFault('statistics', `run ${id}: unexpected, the log has no such run`);
     else if (Number(place) !== run.place || Number(startedAt) !== run.startedAt || label !== run.label)
-      findings.found('statistics', `run ${id}: the start position, start time or label differs`);
+      findings.addFault('statistics', `run ${id}: the start position, start time or label differs`);
     else if (numberOrNull(endedAt) !== run.endedAt || numberOrNull(lastEventAt) !== run.lastEventAt)
-      findings.found(
+      findings.addFault(
         'statistics',
         `run ${id}: ended at ${endedAt} (last event at ${lastEventAt}), but the log has ${run.endedAt} (${run.lastEventAt})`,
       );
   }
-  for (const id of unseen) findings.found('statistics', `run ${id}: missing`);
-  findings.checked('read models', { runs: rows.length });
+  for (const id of unseen) findings.addFault('statistics', `run ${id}: missing`);
+  findings.markChecked('read models', { runs: rows.length });
 }
 
 async function compareAmounts(session: Queryable, amounts: ReadonlyMap<string, Amount>, findings: Findings): Promise<void> {
@@ -126,16 +126,16 @@ async function compareAmounts(session: Queryable, amounts: ReadonlyMap<string, A
     const what = (events: string | null) => `run ${run}: ${events ?? 'no'} ${type}`;
     const hasSameDistribution =
       row.seconds === String(expected.seconds) && row.squares === String(expected.squares) && Number(row.place) === expected.lastPlace;
-    if (Number(row.amount) !== expected.events) findings.found('statistics', `${what(row.amount)}, and the log has ${expected.events}`);
+    if (Number(row.amount) !== expected.events) findings.addFault('statistics', `${what(row.amount)}, and the log has ${expected.events}`);
     if (Number(row.events) !== expected.events)
-      findings.found('statistics', `${what(row.events)} over all seconds, and the log has ${expected.events}`);
+      findings.addFault('statistics', `${what(row.events)} over all seconds, and the log has ${expected.events}`);
     else if (!hasSameDistribution)
-      findings.found('statistics', `${what(row.events)}, but their times or last position differ from the log`);
+      findings.addFault('statistics', `${what(row.events)}, but their times or last position differ from the log`);
     else if (row.peak !== null && row.peak !== row.most)
-      findings.found('statistics', `${what(row.peak)} at peak, but the busiest second has ${row.most}`);
+      findings.addFault('statistics', `${what(row.peak)} at peak, but the busiest second has ${row.most}`);
   }
-  for (const [key, { events }] of unseen) findings.found('statistics', `run ${key}: missing, and the log has ${events}`);
-  findings.checked('read models', { 'kinds of events in runs': rows.length });
+  for (const [key, { events }] of unseen) findings.addFault('statistics', `run ${key}: missing, and the log has ${events}`);
+  findings.markChecked('read models', { 'kinds of events in runs': rows.length });
 }
 
 function numberOrNull(value: string | null): number | null {

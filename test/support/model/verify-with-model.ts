@@ -44,8 +44,8 @@ export async function compareWithModel(log: EventLog, database: Database, viewer
       const visit = (commit: RecordedCommit) => {
         for (const each of models) each.apply(commit);
       };
-      const walk = createLogWalk(log, { visit, undecodable: (_, why) => findings.found('undecodable', why) }, quiet);
-      await walk.to(unpackCommitNumber((await findCheckpoint(session, schema))?.place ?? '0'));
+      const walk = createLogWalk(log, { visit, undecodable: (_, why) => findings.addFault('undecodable', why) }, quiet);
+      await walk.advanceTo(unpackCommitNumber((await findCheckpoint(session, schema))?.place ?? '0'));
     };
     await fill(live, [model, marks]);
     await fill(statisticsProjection.schema, [statistics]);

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { extract } from 'tar';
 import { describe, expect, it } from 'vitest';
-import { assertReplaceable, draftOf, pack } from '../../../src/operations/backup/archive.ts';
+import { assertReplaceable, tempArchivePath, pack } from '../../../src/operations/backup/archive.ts';
 import { createManifest, manifestName, verifyManifest } from '../../../src/operations/backup/manifest.ts';
 import { saveSessions } from '../../../src/operations/backup/saved-sessions.ts';
 import { isSameLog } from '../../../src/operations/log-copy/log-address.ts';
@@ -81,7 +81,7 @@ it('appends images to the packed files as one valid tar archive, for any read bo
   const [target, image, signal] = [join(out, 'one.tar.gz'), randomBytes(70_000), new AbortController().signal];
   let packedBytes = 0;
   async function* more() {
-    packedBytes = (await stat(draftOf(folder))).size;
+    packedBytes = (await stat(tempArchivePath(folder))).size;
     yield { name: 'picture', bytes: image.length, content: [image] };
   }
   await pack(folder, ['log.mdb'], target, { replace: false, signal, more: more() });

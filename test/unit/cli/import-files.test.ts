@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { createAuthors, createCommandIds, createFingerprints, importedPostId } from '../../../src/operations/import/authors.ts';
+import { createAuthorPicker, createCommandIds, createFingerprinter, importedPostId } from '../../../src/operations/import/authors.ts';
 import { readLines } from '../../../src/operations/import/text/lines.ts';
 import { parseCommandId } from '../../../src/events/ids.ts';
 import { parsePostId } from '../../../src/network/model/post-id.ts';
@@ -129,9 +129,9 @@ describe('deriving ids and authors from imported content', () => {
     const importedCommandId = createCommandIds(namespace);
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), fc.nat(), (text, number) => {
-        const post = importedPostId(`u${number}`, createFingerprints()(text));
+        const post = importedPostId(`u${number}`, createFingerprinter()(text));
         expect(parsePostId(post)).toBe(post);
-        expect(importedPostId(`u${number}`, createFingerprints()(text))).toBe(post);
+        expect(importedPostId(`u${number}`, createFingerprinter()(text))).toBe(post);
         const command = importedCommandId('post', post);
         expect(parseCommandId(command)).toBe(command);
       }),
@@ -143,8 +143,8 @@ describe('deriving ids and authors from imported content', () => {
   });
 
   it('distinguishes lines with the same text, independently of their line numbers', () => {
-    const first = createFingerprints();
-    const second = createFingerprints();
+    const first = createFingerprinter();
+    const second = createFingerprinter();
     const of = (next: (text: string) => Buffer, texts: string[]) => texts.map((text) => next(text).toString('hex'));
     const [a1, b1, a2] = of(first, ['a', 'b', 'a']);
     expect(a1).not.toBe(a2);
@@ -158,8 +158,8 @@ describe('deriving ids and authors from imported content', () => {
 
   it('picks authors in proportion to their followers, deterministically for a seed', () => {
     const followers = Uint32Array.of(0, 30, 10, 0, 60);
-    const texts = Array.from({ length: 10_000 }, (_, index) => createFingerprints()(`text ${index}`));
-    const draw = (seed: number) => texts.map(createAuthors(followers, seed));
+    const texts = Array.from({ length: 10_000 }, (_, index) => createFingerprinter()(`text ${index}`));
+    const draw = (seed: number) => texts.map(createAuthorPicker(followers, seed));
     const drawn = draw(1);
     const share = (place: number) => drawn.filter((author) => author === place).length / texts.length;
     expect(share(0) + share(3)).toBe(0);

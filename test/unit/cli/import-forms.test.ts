@@ -97,9 +97,9 @@ describe('a follows file', () => {
   });
 
   it('lists the users in file order, with their follower counts', async () => {
-    const { population } = await check('follower\tfollowee\n5\t0\n7\t5\n9\t5\n');
-    expect(population).toMatchObject({ users: [5, 0, 7, 9], follows: 3 });
-    expect([...population.followers]).toEqual([2, 1, 0, 0]);
+    const { userIndex } = await check('follower\tfollowee\n5\t0\n7\t5\n9\t5\n');
+    expect(userIndex).toMatchObject({ users: [5, 0, 7, 9], follows: 3 });
+    expect([...userIndex.followers]).toEqual([2, 1, 0, 0]);
   });
 
   it.each([

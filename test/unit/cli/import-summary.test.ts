@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { memoryBudget, startReading } from '../../../src/operations/import/archive/reading.ts';
-import { examplesByReason, leftOutItem, sumByReason } from '../../../src/operations/import/left-out.ts';
+import { memoryBudget, createReadContext } from '../../../src/operations/import/archive/reading.ts';
+import { examplesByReason, skippedItem, sumByReason } from '../../../src/operations/import/skipped.ts';
 import { summaryLines } from '../../../src/cli/output/import-summary.ts';
 
 test('the summary reports existing data, and lists examples without control characters', () => {
-  const items = ['a\u001B[2J', 'b', 'c', 'd'].map((item) => leftOutItem('videos', item));
+  const items = ['a\u001B[2J', 'b', 'c', 'd'].map((item) => skippedItem('videos', item));
   const counts = { users: 1, knownUsers: 1, follows: 0, posts: 3, repeated: 2, reactions: 0, absent: [], elapsedMs: 0 };
   expect([...summaryLines({ ...counts, leftOut: sumByReason(items), examples: examplesByReason(items) }, {})].slice(1)).toEqual([
     '1 user already had an account.',
@@ -18,7 +18,7 @@ test('the summary reports existing data, and lists examples without control char
 });
 
 test('archives that together exceed the memory limit are rejected', () => {
-  const reading = startReading({ signal: new AbortController().signal, count: () => undefined }, 2 ** 20);
+  const reading = createReadContext({ signal: new AbortController().signal, count: () => undefined }, 2 ** 20);
   reading.retain('ada.zip', 'x'.repeat(300_000));
   expect(() => reading.retain('ben.zip', 'x'.repeat(300_000))).toThrow('ben.zip: the import would need more than 1 MiB');
 });

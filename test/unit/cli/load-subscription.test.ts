@@ -18,8 +18,8 @@ it('a subscription reconnects if it is cut before the handshake completes', asyn
     since: undefined,
     clock: systemClock,
     signal: abort.signal,
-    onPush: () => undefined,
-    onBreak: (code) => breaks.push(code),
+    onEvent: () => undefined,
+    onDisconnect: (code) => breaks.push(code),
   });
   onTestFinished(async () => {
     for (const socket of connections) socket.destroy();

@@ -1,7 +1,12 @@
 import { mkdir, readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { natsHealthOf, natsHealthPollMs, natsLeaderlessPolls, superviseNatsHealth } from '../../../src/operations/cluster/nats-health.ts';
+import {
+  assessNatsHealth,
+  natsHealthPollMs,
+  natsLeaderlessPolls,
+  superviseNatsHealth,
+} from '../../../src/operations/cluster/nats-health.ts';
 import type { MetaCluster, NatsHealth } from '../../../src/operations/cluster/nats-health.ts';
 import { configureNatsServers, countNatsServers } from '../../../src/operations/cluster/nats-servers.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
@@ -18,32 +23,32 @@ const three = (...metas: readonly (MetaCluster | undefined)[]) =>
 const healthy: NatsHealth = { isLeaderless: false, excluded: undefined, stuck: [] };
 
 test('the cluster is healthy if the leader is in contact with every running server, even if one is down', () => {
-  expect(natsHealthOf(three(leads(second, second), follows, follows))).toEqual(healthy);
-  expect(natsHealthOf(three(leads(second, 90 * second), follows, undefined))).toEqual(healthy);
+  expect(assessNatsHealth(three(leads(second, second), follows, follows))).toEqual(healthy);
+  expect(assessNatsHealth(three(leads(second, 90 * second), follows, undefined))).toEqual(healthy);
 });
 
 test('only the leader’s report is used if every server lists replicas, as in NATS 2.15', () => {
   const followerReport = (other: string) => ({ leader: 'a', replicas: [replica('a', second), replica(other, 0)] });
-  expect(natsHealthOf(three(leads(second, second), followerReport('c'), followerReport('b')))).toEqual(healthy);
+  expect(assessNatsHealth(three(leads(second, second), followerReport('c'), followerReport('b')))).toEqual(healthy);
   const leadBy = (leader: string, ...replicas: ReturnType<typeof replica>[]) => ({ leader, replicas });
   const ledByTheLast = [
     leadBy('c', replica('b', 0), replica('c', second)),
     leadBy('c', replica('a', 0), replica('c', second)),
     leadBy('c', replica('a', second), replica('b', second)),
   ];
-  expect(natsHealthOf(three(...ledByTheLast))).toEqual(healthy);
+  expect(assessNatsHealth(three(...ledByTheLast))).toEqual(healthy);
 });
 
 test('a running server is excluded if the leader does not list it or has lost contact with it', () => {
-  expect(natsHealthOf(three({ leader: 'a', replicas: [replica('b', second)] }, follows, {}))).toEqual({ ...healthy, excluded: 'c' });
-  expect(natsHealthOf(three(leads(second, 44 * second), follows, follows))).toEqual({ ...healthy, excluded: 'c' });
-  expect(natsHealthOf(three(leads(second, 0), follows, follows)), 'never heard').toEqual({ ...healthy, excluded: 'c' });
+  expect(assessNatsHealth(three({ leader: 'a', replicas: [replica('b', second)] }, follows, {}))).toEqual({ ...healthy, excluded: 'c' });
+  expect(assessNatsHealth(three(leads(second, 44 * second), follows, follows))).toEqual({ ...healthy, excluded: 'c' });
+  expect(assessNatsHealth(three(leads(second, 0), follows, follows)), 'never heard').toEqual({ ...healthy, excluded: 'c' });
 });
 
 test('no server counts as excluded while there is no leader', () => {
-  expect(natsHealthOf(three({}, {}, undefined))).toEqual(healthy);
-  expect(natsHealthOf(three(undefined, follows, follows))).toEqual(healthy);
-  expect(natsHealthOf(three({}, {}, {}))).toEqual({ ...healthy, isLeaderless: true });
+  expect(assessNatsHealth(three({}, {}, undefined))).toEqual(healthy);
+  expect(assessNatsHealth(three(undefined, follows, follows))).toEqual(healthy);
+  expect(assessNatsHealth(three({}, {}, {}))).toEqual({ ...healthy, isLeaderless: true });
 });
 
 test('all servers are restarted if they are running but stay leaderless', async () => {

@@ -35,6 +35,6 @@ test.each(['on disk', 'without a disk'])('sorts records by subject and order acr
 
 test('reports the earliest commits as examples, regardless of discovery order', () => {
   const findings = createFindings(2);
-  for (const commit of [5, 9, 2, 7]) findings.found('brokenChains', `commit ${commit}`, commit);
+  for (const commit of [5, 9, 2, 7]) findings.addFault('brokenChains', `commit ${commit}`, commit);
   expect(findings.report().faults).toMatchObject([{ count: 4, examples: ['commit 2', 'commit 5'] }]);
 });

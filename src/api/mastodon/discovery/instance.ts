@@ -18,16 +18,16 @@ const reported = { version: '4.2.0', api: 1 };
 export const instanceRoutes = [
   route('GET /api/v2/instance', null, async ({ context }) => instanceV2(await readSiteInfo(context))),
   route('GET instance', null, async ({ context }) => instanceV1(await readSiteInfo(context))),
-  route('GET instance/rules', null, async ({ context }) => rulesOf(await context.services.about.read())),
+  route('GET instance/rules', null, async ({ context }) => toRules(await context.services.about.read())),
   route(
     'GET instance/extended_description',
     null,
-    page(({ description, contact }) => [description, contact]),
+    pageHandler(({ description, contact }) => [description, contact]),
   ),
   route(
     'GET instance/privacy_policy',
     null,
-    page(({ privacy, language }) => [privacy, ...privacyParagraphs.map((text) => translatorOf(language)(text))]),
+    pageHandler(({ privacy, language }) => [privacy, ...privacyParagraphs.map((text) => translatorOf(language)(text))]),
   ),
   route('GET instance/translation_languages', null, () => ({})),
   ...['peers', 'activity', 'languages', 'domain_blocks'].map((list) => route(`GET instance/${list}`, null, () => [])),
@@ -80,7 +80,7 @@ function commonFields({ about, root, version, pushKey }: SiteInfo) {
     description: about.description,
     version: `${reported.version} (compatible; Starling ${version})`,
     languages: [about.language],
-    rules: rulesOf(about),
+    rules: toRules(about),
     configuration: { urls: { streaming: root.replace(/^http/, 'ws'), ...pages }, vapid: { public_key: pushKey }, ...capabilities },
   };
 }
@@ -123,7 +123,7 @@ const capabilities = {
   timelines_access: { live_feeds: open, hashtag_feeds: open, trending_link_feeds: open },
 };
 
-function rulesOf({ rules }: About) {
+function toRules({ rules }: About) {
   return rules.map((text, index) => ({ id: String(index + 1), text, hint: '' }));
 }
 
@@ -133,7 +133,7 @@ function emailOf({ about }: SiteInfo): string {
 }
 
 /** Apps require `updated_at`. `About` has no timestamp, so the current time is used. */
-function page(paragraphsOf: (about: About) => string[]) {
+function pageHandler(paragraphsOf: (about: About) => string[]) {
   return async ({ context: { services, clientInfo } }: Call) => ({
     content: htmlOf(
       paragraphsOf(await services.about.read())

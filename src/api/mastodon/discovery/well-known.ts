@@ -35,7 +35,7 @@ export const wellKnownRoutes = [
 
   route('GET /.well-known/webfinger', null, async ({ context, params, reply }) => {
     const root = context.clientInfo.publicUrl;
-    const requested = handleOfResource(params.required('resource'), root) ?? '';
+    const requested = parseResourceHandle(params.required('resource'), root) ?? '';
     const { handle } = orNotFound(await getUser(context, { handle: requested }));
     return reply.type('application/jrd+json; charset=utf-8').send({
       subject: `acct:${handle}@${new URL(root).host}`,
@@ -46,7 +46,7 @@ export const wellKnownRoutes = [
 ];
 
 /** Extracts the handle from `acct:ada@HOST` or a profile URL. */
-function handleOfResource(resource: string, root: string): string | undefined {
+function parseResourceHandle(resource: string, root: string): string | undefined {
   if (resource.startsWith(root)) return /^\/(?:@|users\/)(\w+)$/.exec(resource.slice(root.length))?.[1];
   const [, name, host] = /^(?:acct:)?@?(\w+)@(.+)$/.exec(resource.toLowerCase()) ?? [];
   return host === new URL(root).host ? name : undefined;

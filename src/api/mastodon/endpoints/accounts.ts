@@ -36,7 +36,7 @@ export const accountRoutes = [
   publicRoute('GET statuses/:id/reblogged_by', 'read:accounts', userListHandler('repostedBy', requirePost)),
   route('GET follow_requests', 'read:follows', userListHandler('requests', requireViewer)),
   route('GET blocks', 'read:blocks', userListHandler('blocked', requireViewer)),
-  route('GET mutes', 'read:mutes', userListHandler('muted', requireViewer, mutedAccountOf)),
+  route('GET mutes', 'read:mutes', userListHandler('muted', requireViewer, toMutedAccount)),
   route('GET /api/v2/suggestions', 'read:accounts', suggested),
   route('GET suggestions', 'read:accounts', async (call) => (await suggested(call)).map(({ account }) => account)),
 ];
@@ -74,7 +74,7 @@ function userListHandler(
   };
 }
 
-async function mutedAccountOf(user: UserRow, context: Context) {
+async function toMutedAccount(user: UserRow, context: Context) {
   return { ...(await accountOf(user, context)), mute_expires_at: timeOrNull(await getMuteExpiry(context, user.id)) };
 }
 

@@ -24,7 +24,7 @@ import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
 import { hasScope } from '../transport/access.ts';
 import { orNotFound, unsupported, notFound } from '../transport/errors.ts';
-import { commit } from '../commit.ts';
+import { completeWrite } from '../complete-write.ts';
 import { attachmentsForRedraft } from './media.ts';
 
 export const conversationRoutes = [
@@ -32,18 +32,18 @@ export const conversationRoutes = [
   route('GET timelines/direct', 'read:statuses', timeline),
   route('POST conversations/:id/read', 'write:conversations', async (call) => {
     const [{ context }, id] = [call, await requireConversationId(call)];
-    await commit(context, markConversationRead(context, { id }));
+    await completeWrite(context, markConversationRead(context, { id }));
     const read = await conversationOf(orNotFound(await loadConversation(context, id)), context);
     return canRead(context) ? read : { ...read, last_status: null };
   }),
   route('DELETE conversations/:id', 'write:conversations', async (call) => {
-    await commit(call.context, archiveConversation(call.context, { id: await requireConversationId(call) }));
+    await completeWrite(call.context, archiveConversation(call.context, { id: await requireConversationId(call) }));
     return {};
   }),
 ];
 
 /** Handlers for the `statuses/:id` routes when the id belongs to a direct message. */
-const onMessage: Readonly<Record<string, (message: MessageRow, context: Context) => unknown>> = {
+const messageHandlers: Readonly<Record<string, (message: MessageRow, context: Context) => unknown>> = {
   'GET /context': thread,
   'GET /source': async (message, context) => ({
     id: (await directStatusOf(message, context)).id,
@@ -71,7 +71,7 @@ export function withMessageFallback(declared: Route): Route {
     } catch (error) {
       const message = (error as { status?: number }).status === 404 && (await messageAt(call.params.required('id'), call.context));
       if (!message || !canRead(call.context)) throw error;
-      const handler = onMessage[`${declared.method} ${suffix}`];
+      const handler = messageHandlers[`${declared.method} ${suffix}`];
       if (handler === undefined) throw unsupported('boosting, bookmarking, pinning or editing direct messages');
       return handler(message, call.context);
     }
@@ -103,7 +103,10 @@ async function requireConversationId({ params, context }: Call): Promise<Convers
   return orNotFound(await expandConversationId(context, orNotFound(numericIdToHex(params.required('id')))));
 }
 
-/** Apps build a tree from the context and may drop what does not attach to it. So here each message replies to the one before it. */
+/**
+ * Apps build a tree from the context and may drop statuses that do not attach to it, so each message is presented as a reply to the
+ * previous one.
+ */
 async function thread(message: MessageRow, context: Context) {
   async function read(range: Omit<PageRange, 'count'>) {
     const page = await pageMessages(context, message.conversationId, { ...range, count: limits.pageSizeMax });
@@ -114,10 +117,10 @@ async function thread(message: MessageRow, context: Context) {
     read({ take: 'last', before: message.position }),
   ]);
   const all = await Promise.all([...older, message, ...newer].map((each) => directStatusOf(each, context)));
-  const chain = all.map((status, at) => ({
+  const chain = all.map((status, index) => ({
     ...status,
-    in_reply_to_id: all[at - 1]?.id ?? status.in_reply_to_id,
-    in_reply_to_account_id: all[at - 1]?.account.id ?? status.in_reply_to_account_id,
+    in_reply_to_id: all[index - 1]?.id ?? status.in_reply_to_id,
+    in_reply_to_account_id: all[index - 1]?.account.id ?? status.in_reply_to_account_id,
   }));
   return { ancestors: chain.slice(0, older.length), descendants: chain.slice(older.length + 1) };
 }
@@ -128,19 +131,19 @@ async function likers({ likerIds }: MessageRow, context: Context) {
 }
 
 async function favourite(liked: boolean, message: MessageRow, context: Context) {
-  await commit(context, (liked ? likeMessage : unlikeMessage)(context, { id: message.id }));
+  await completeWrite(context, (liked ? likeMessage : unlikeMessage)(context, { id: message.id }));
   const others = message.likerIds.filter((id) => id !== context.viewerId);
   return directStatusOf({ ...message, likerIds: liked ? [...others, viewerOf(context)] : others }, context);
 }
 
 async function mute(muted: boolean, message: MessageRow, context: Context) {
-  await commit(context, muteConversation(context, { id: message.conversationId, muted }));
+  await completeWrite(context, muteConversation(context, { id: message.conversationId, muted }));
   return directStatusOf(message, context);
 }
 
 async function remove(message: MessageRow, context: Context) {
   if (message.sender.id !== context.viewerId) throw notFound();
   const status = await directStatusOf(message, context);
-  await commit(context, deleteMessage(context, { id: message.id }));
+  await completeWrite(context, deleteMessage(context, { id: message.id }));
   return { ...status, text: message.text, media_attachments: await attachmentsForRedraft(message.media, context) };
 }

@@ -10,15 +10,15 @@ import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { orNotFound, invalid } from '../transport/errors.ts';
-import { commit } from '../commit.ts';
+import { completeWrite } from '../complete-write.ts';
 
-type KeywordOfFilter = readonly [Filter, Keyword];
+type FilterAndKeyword = readonly [Filter, Keyword];
 
-/** Apps keep an expiry by sending the time that remains, which they computed a moment ago. */
-const sameExpiryMs = 60_000;
+/** Expiry times this close count as equal. To leave an expiry unchanged, apps resend the remaining time, which is slightly stale. */
+const expiryToleranceMs = 60_000;
 
 export const filterRoutes = [
-  route('GET /api/v2/filters', 'read:filters', async (call) => (await filtersOf(call)).map(filterOf)),
+  route('GET /api/v2/filters', 'read:filters', async (call) => (await loadFilters(call)).map(filterOf)),
   route('POST /api/v2/filters', 'write:filters', async (call) => filterOf(await create(call, readFilter(call.params)))),
   route('GET /api/v2/filters/:id', 'read:filters', async (call) => filterOf(await requireFilter(call))),
   route('PUT /api/v2/filters/:id', 'write:filters', async (call) =>
@@ -31,7 +31,7 @@ export const filterRoutes = [
   route('PUT /api/v2/filters/keywords/:id', 'write:filters', async (call) => saveKeyword(call, ...(await requireKeyword(call)))),
   route('DELETE /api/v2/filters/keywords/:id', 'write:filters', async (call) => removeKeyword(call, ...(await requireKeyword(call)))),
 
-  route('GET filters', 'read:filters', async (call) => (await keywordsOf(call)).map((pair) => v1FilterOf(...pair))),
+  route('GET filters', 'read:filters', async (call) => (await loadKeywords(call)).map((pair) => v1FilterOf(...pair))),
   route('POST filters', 'write:filters', createV1),
   route('GET filters/:id', 'read:filters', async (call) => v1FilterOf(...(await requireKeyword(call)))),
   route('PUT filters/:id', 'write:filters', updateV1),
@@ -41,33 +41,33 @@ export const filterRoutes = [
   }),
 ];
 
-const filtersOf = ({ context }: Call): Promise<Filter[]> => getFilters(context);
+const loadFilters = ({ context }: Call): Promise<Filter[]> => getFilters(context);
 const requireFilter = async (call: Call): Promise<Filter> =>
-  orNotFound((await filtersOf(call)).find(({ id }) => id === call.params.text('id')));
+  orNotFound((await loadFilters(call)).find(({ id }) => id === call.params.text('id')));
 
-const keywordsOf = async (call: Call): Promise<KeywordOfFilter[]> =>
-  (await filtersOf(call)).flatMap((filter) => filter.keywords.map((keyword) => [filter, keyword] as const));
-const requireKeyword = async (call: Call): Promise<KeywordOfFilter> =>
-  orNotFound((await keywordsOf(call)).find(([, { id }]) => id === call.params.text('id')));
+const loadKeywords = async (call: Call): Promise<FilterAndKeyword[]> =>
+  (await loadFilters(call)).flatMap((filter) => filter.keywords.map((keyword) => [filter, keyword] as const));
+const requireKeyword = async (call: Call): Promise<FilterAndKeyword> =>
+  orNotFound((await loadKeywords(call)).find(([, { id }]) => id === call.params.text('id')));
 
 async function create({ context }: Call, input: FilterInput): Promise<Filter> {
   // Mastodon defaults to `warn` and requires contexts. A client that sends neither targets an earlier Starling version, in which all
   // filters hid posts.
   const action = input.action ?? (input.contexts && !isUpgrading(context.services) ? 'warn' : 'hide');
-  return orNotFound((await commit(context, createFilter(context, { ...input, action }))).filter);
+  return orNotFound((await completeWrite(context, createFilter(context, { ...input, action }))).filter);
 }
 
 async function update({ context }: Call, id: string, input: FilterInput): Promise<Filter> {
-  return orNotFound((await commit(context, updateFilter(context, id, input))).filter);
+  return orNotFound((await completeWrite(context, updateFilter(context, id, input))).filter);
 }
 
 async function remove({ context }: Call, id: string): Promise<object> {
-  await commit(context, deleteFilter(context, id));
+  await completeWrite(context, deleteFilter(context, id));
   return {};
 }
 
-async function saveKeyword(call: Call, filter: Filter, old?: Keyword): Promise<object> {
-  const keyword = readKeyword(call.params, 'keyword', old);
+async function saveKeyword(call: Call, filter: Filter, oldKeyword?: Keyword): Promise<object> {
+  const keyword = readKeyword(call.params, 'keyword', oldKeyword);
   return keywordOf(findSaved(await update(call, filter.id, { keywords: [keyword] }), keyword));
 }
 
@@ -88,12 +88,12 @@ async function createV1(call: Call): Promise<object> {
 }
 
 async function updateV1(call: Call): Promise<object> {
-  const [before, old] = await requireKeyword(call);
-  const [settings, keyword] = [readV1Settings(call), readKeyword(call.params, 'phrase', old)];
-  if (before.keywords.length > 1 && changesSettings(before, settings, call.context.services.clock.now()))
+  const [oldFilter, oldKeyword] = await requireKeyword(call);
+  const [settings, keyword] = [readV1Settings(call), readKeyword(call.params, 'phrase', oldKeyword)];
+  if (oldFilter.keywords.length > 1 && changesSettings(oldFilter, settings, call.context.services.clock.now()))
     throw invalid('These settings apply to several keywords. Change them on the website or in a newer app.');
-  const title = before.title === old.keyword ? keyword.keyword : undefined;
-  const filter = await update(call, before.id, { ...settings, title, keywords: [keyword] });
+  const title = oldFilter.title === oldKeyword.keyword ? keyword.keyword : undefined;
+  const filter = await update(call, oldFilter.id, { ...settings, title, keywords: [keyword] });
   return v1FilterOf(filter, findSaved(filter, keyword));
 }
 
@@ -101,7 +101,7 @@ function changesSettings(filter: Filter, { action, contexts, seconds }: FilterIn
   if ((action && action !== filter.action) || (contexts && !isDeepStrictEqual(new Set(contexts), new Set(filter.contexts)))) return true;
   if (seconds === undefined) return false;
   if (seconds === null || filter.expiresAt === null) return seconds !== filter.expiresAt;
-  return Math.abs(now + seconds * 1_000 - filter.expiresAt) > sameExpiryMs;
+  return Math.abs(now + seconds * 1_000 - filter.expiresAt) > expiryToleranceMs;
 }
 
 function readFilter(params: Params): FilterInput {
@@ -126,8 +126,12 @@ function readV1Settings({ params, context }: Call): FilterInput {
   return { action: hides === undefined ? undefined : hides ? 'hide' : 'warn', contexts: readContexts(params), seconds: readExpiry(params) };
 }
 
-function readKeyword(params: Params, name: string, old?: Keyword): KeywordInput {
-  return { id: old?.id, keyword: params.text(name) ?? old?.keyword ?? params.required(name), wholeWord: params.flag('whole_word') };
+function readKeyword(params: Params, name: string, oldKeyword?: Keyword): KeywordInput {
+  return {
+    id: oldKeyword?.id,
+    keyword: params.text(name) ?? oldKeyword?.keyword ?? params.required(name),
+    wholeWord: params.flag('whole_word'),
+  };
 }
 
 function readContexts(params: Params): readonly FilterContext[] | undefined {
@@ -139,7 +143,7 @@ function readContexts(params: Params): readonly FilterContext[] | undefined {
 
 function readExpiry(params: Params): number | null | undefined {
   if (params.clears('expires_in')) return null;
-  // The remaining time of a filter that has already expired.
+  // Apps send a negative duration for an expired filter.
   if (/^-\d+$/.test(params.text('expires_in') ?? '')) return 0;
   const seconds = params.count('expires_in');
   return seconds === 0 ? null : seconds;

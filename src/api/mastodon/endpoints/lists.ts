@@ -20,31 +20,31 @@ import { fromConnection, fromPages } from '../readers.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { orNotFound, invalid, unsupported } from '../transport/errors.ts';
-import { commit } from '../commit.ts';
+import { completeWrite } from '../complete-write.ts';
 import { parseIds } from './accounts.ts';
 import { respondWithStatuses } from './timelines.ts';
 
 export const listRoutes = [
-  route('GET lists', 'read:lists', async ({ context }) => (await getLists(context)).map(listOf)),
+  route('GET lists', 'read:lists', async ({ context }) => (await getLists(context)).map(toList)),
   route('GET accounts/:id/lists', 'read:lists', async (call) =>
-    (await getLists(call.context, { with: (await requireUser(call)).handle })).map(listOf),
+    (await getLists(call.context, { with: (await requireUser(call)).handle })).map(toList),
   ),
-  route('GET lists/:id', 'read:lists', async (call) => listOf(await requireList(call))),
+  route('GET lists/:id', 'read:lists', async (call) => toList(await requireList(call))),
   route('POST lists', 'write:lists', async (call) => {
     const { title = '', replyPolicy = defaultReplyPolicy } = parseSettings(call);
-    const { listId } = await commit(call.context, createList(call.context, { title, replyPolicy }));
-    return listOf({ id: listId, title, replyPolicy });
+    const { listId } = await completeWrite(call.context, createList(call.context, { title, replyPolicy }));
+    return toList({ id: listId, title, replyPolicy });
   }),
   route('PUT lists/:id', 'write:lists', async (call) => {
     const { id, ...before } = await requireList(call);
     const { title = before.title, replyPolicy = before.replyPolicy } = parseSettings(call);
-    await commit(call.context, renameList(call.context, { id, title }));
+    await completeWrite(call.context, renameList(call.context, { id, title }));
     // Apps resend the unchanged policy with every rename. Skip it, so that renaming still works with older nodes that lack this command.
-    if (replyPolicy !== before.replyPolicy) await commit(call.context, setListReplyPolicy(call.context, { id, replyPolicy }));
-    return listOf({ id, title, replyPolicy });
+    if (replyPolicy !== before.replyPolicy) await completeWrite(call.context, setListReplyPolicy(call.context, { id, replyPolicy }));
+    return toList({ id, title, replyPolicy });
   }),
   route('DELETE lists/:id', 'write:lists', async (call) => {
-    await commit(call.context, deleteList(call.context, await requireList(call)));
+    await completeWrite(call.context, deleteList(call.context, await requireList(call)));
     return {};
   }),
   route('GET lists/:id/accounts', 'read:lists', members),
@@ -57,14 +57,14 @@ export const listRoutes = [
   }),
 ];
 
-export async function listAt(number: string, context: Context): Promise<ListRow | undefined> {
-  return (await getLists(context)).find((list) => listOf(list).id === number);
+export async function findListByNumericId(numericId: string, context: Context): Promise<ListRow | undefined> {
+  return (await getLists(context)).find((list) => toList(list).id === numericId);
 }
 
-const requireList = async ({ params, context }: Call) => orNotFound(await listAt(params.required('id'), context));
+const requireList = async ({ params, context }: Call) => orNotFound(await findListByNumericId(params.required('id'), context));
 
 /** The numeric id uses the end of the UUID, which is its random part. */
-function listOf({ id, title, replyPolicy }: Omit<ListRow, 'memberCount'>) {
+function toList({ id, title, replyPolicy }: Omit<ListRow, 'memberCount'>) {
   return { id: hexToNumericId(id.slice(-15)), title, replies_policy: replyPolicy, exclusive: false };
 }
 
@@ -87,7 +87,7 @@ async function members(call: Call) {
 
 async function changeMembers(useCase: typeof addToList, call: Call) {
   const { id } = await requireList(call);
-  const users = await Promise.all(parseIds(call, limits.pageSizeMax, 'account_ids').map((number) => userAt(number, call.context)));
-  for (const { handle } of users.map(orNotFound)) await commit(call.context, useCase(call.context, { id, handle }));
+  const users = await Promise.all(parseIds(call, limits.pageSizeMax, 'account_ids').map((numericId) => userAt(numericId, call.context)));
+  for (const { handle } of users.map(orNotFound)) await completeWrite(call.context, useCase(call.context, { id, handle }));
   return {};
 }

@@ -13,18 +13,18 @@ const markers = createAppStateStore<typeof neverRead>('marker');
 const timelines = ['home', 'notifications'];
 
 export const markerRoutes = [
-  route('GET markers', 'read:statuses', ({ params, context }) => markersOf(params.list('timeline'), context)),
+  route('GET markers', 'read:statuses', ({ params, context }) => loadMarkers(params.list('timeline'), context)),
   route('POST markers', 'write:statuses', saveMarkers),
 ];
 
 /** The notifications marker is shared with the website. */
-async function markersOf(names: readonly string[], context: Context) {
+async function loadMarkers(names: readonly string[], context: Context) {
   const [stored, read] = await Promise.all([markers.read(context), getReadMarker(context)]);
-  const markerOf = (name: string) => ({
+  const toMarker = (name: string) => ({
     ...(stored.get(name) ?? neverRead),
     ...(name === 'notifications' && read.commit > 0 && { last_read_id: toNumericId(read) }),
   });
-  return Object.fromEntries(timelines.filter((name) => names.includes(name)).map((name) => [name, markerOf(name)]));
+  return Object.fromEntries(timelines.filter((name) => names.includes(name)).map((name) => [name, toMarker(name)]));
 }
 
 async function saveMarkers(call: Call) {
@@ -40,5 +40,5 @@ async function saveMarkers(call: Call) {
     const version = (stored.get(name)?.version ?? 0) + 1;
     await markers.set(context, name, { last_read_id: toNumericId(position), version, updated_at: timeOf(services.clock.now()) });
   }
-  return markersOf(requested, context);
+  return loadMarkers(requested, context);
 }

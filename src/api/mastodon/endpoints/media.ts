@@ -14,7 +14,7 @@ import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { orNotFound, invalid } from '../transport/errors.ts';
-import { commit } from '../commit.ts';
+import { completeWrite } from '../complete-write.ts';
 import { parseIds } from './accounts.ts';
 import { mediaErrors } from '../../../network/instance/media/errors.ts';
 import type { Upload } from '../../../network/instance/media/uploads.ts';
@@ -27,7 +27,7 @@ export const mediaRoutes = [
   route('GET media/:id', 'write:media', async (call) => serializeUpload(await requireUpload(call), call.context)),
   route('PUT media/:id', 'write:media', async (call) => describe(await requireUpload(call), call)),
   route('DELETE media/:id', 'write:media', async (call) => {
-    await commit(call.context, deleteUpload(call.context, await requireUpload(call)));
+    await completeWrite(call.context, deleteUpload(call.context, await requireUpload(call)));
     return {};
   }),
 ];
@@ -66,7 +66,10 @@ async function upload(call: Call) {
 }
 
 async function describe(before: Upload, { params, context }: Call) {
-  return serializeUpload(await commit(context, describeUpload(context, before, parseCaptionParams(params, before.picture))), context);
+  return serializeUpload(
+    await completeWrite(context, describeUpload(context, before, parseCaptionParams(params, before.picture))),
+    context,
+  );
 }
 
 /** The attachments of a deleted status, ready to be posted again. */

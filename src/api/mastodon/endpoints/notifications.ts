@@ -17,7 +17,7 @@ import type { Reader } from '../readers.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { orNotFound, unsupported, notFound } from '../transport/errors.ts';
-import { commit } from '../commit.ts';
+import { completeWrite } from '../complete-write.ts';
 
 type NotificationSource = NotificationRow | MessageRow;
 
@@ -102,6 +102,6 @@ async function changePolicy({ params, context }: Call) {
   if (changesFixedPolicy || !['accept', 'filter', undefined].includes(policy))
     throw unsupported('notification policies other than filtering people you do not follow');
   const choices = { strangersApart: policy === 'filter' };
-  if (policy) await commit(context, changePrivacySettings(context, choices));
+  if (policy) await completeWrite(context, changePrivacySettings(context, choices));
   return policyOf(context);
 }

@@ -4,7 +4,7 @@ import { isOutsideScopes } from '../redaction.ts';
 import { publicRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { orNotFound, invalid } from '../transport/errors.ts';
-import { commit } from '../commit.ts';
+import { completeWrite } from '../complete-write.ts';
 import { voteInPoll } from '../../../network/content/polls/service.ts';
 
 export const pollRoutes = [
@@ -21,7 +21,7 @@ async function vote(call: Call) {
   if (choices.some((choice) => options[choice] === undefined)) throw invalid('The chosen vote option does not exist');
   if (choices.length > 1 && !multiple)
     throw invalid('You have already voted on this poll in the same request. It allows one choice, so nothing was counted.');
-  await commit(context, voteInPoll(context, { id: post.id, choices }));
+  await completeWrite(context, voteInPoll(context, { id: post.id, choices }));
   const poll = orNotFound(await pollOf(post, context));
   return isOutsideScopes(post, context) ? { ...poll, options: [] } : poll;
 }

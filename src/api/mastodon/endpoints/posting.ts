@@ -8,7 +8,7 @@ import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { orNotFound, invalid, unsupported, notFound } from '../transport/errors.ts';
-import { commandIdOf, commit } from '../commit.ts';
+import { deriveCommandId, completeWrite } from '../complete-write.ts';
 import { resolveMedia } from './media.ts';
 import { defaultsOf } from './profile.ts';
 import { sendDirect } from './send-direct.ts';
@@ -40,9 +40,9 @@ async function create(call: Call) {
     media: await resolveMedia(call),
     quote: quoted ? orNotFound(await postAt(quoted, context)).id : null,
     poll: parsePoll(params),
-    commandId: commandIdOf(call),
+    commandId: deriveCommandId(call),
   };
-  const { postId, position, isLate } = await commit(context, createPost(context, input));
+  const { postId, position, isLate } = await completeWrite(context, createPost(context, input));
   const post = await (isLate && position ? getOwnPostFromLog(context, position) : context.loaders.posts.load(postId));
   return originalOf(orNotFound(post), context);
 }
@@ -66,9 +66,9 @@ async function edit(call: Call) {
     id: post.id,
     media: await resolveMedia(call, post.media),
     ...(poll && { poll: { options: poll.options, seconds: poll.seconds, repeatsDuration: true } }),
-    commandId: commandIdOf(call),
+    commandId: deriveCommandId(call),
   };
-  const { isLate } = await commit(context, editPost(context, input));
+  const { isLate } = await completeWrite(context, editPost(context, input));
   const { text, contentWarning } = content;
   return originalOf(isLate ? { ...post, text, contentWarning } : orNotFound(await context.loaders.posts.load(post.id)), context);
 }

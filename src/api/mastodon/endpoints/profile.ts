@@ -12,7 +12,7 @@ import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { orNotFound, invalid, unsupported } from '../transport/errors.ts';
-import { commit } from '../commit.ts';
+import { completeWrite } from '../complete-write.ts';
 import { imageUploadHandler } from './media.ts';
 
 /** The defaults for an app's composer. */
@@ -26,7 +26,7 @@ export const profileRoutes = [
   },
   ...['avatar', 'header'].map((kind) =>
     route(`DELETE profile/${kind}`, 'write:accounts', async ({ context }) => {
-      await commit(context, updateProfile(context, { [kind]: null }));
+      await completeWrite(context, updateProfile(context, { [kind]: null }));
       return credentialsOf(context);
     }),
   ),
@@ -89,13 +89,13 @@ async function update({ params, context }: Call) {
   const defaults = parseDefaults(params);
   const [avatar, header] = [params.text('avatar'), params.text('header')];
   const texts = { name: params.raw('display_name') ?? null, bio: params.raw('note')?.replaceAll('\r\n', '\n') ?? null };
-  await commit(context, updateProfile(context, { ...texts, ...(avatar && { avatar }), ...(header && { header }) }));
-  if (locked !== before.locked) await commit(context, setAccountLocked(context, { locked }));
+  await completeWrite(context, updateProfile(context, { ...texts, ...(avatar && { avatar }), ...(header && { header }) }));
+  if (locked !== before.locked) await completeWrite(context, setAccountLocked(context, { locked }));
   const choices = { notSuggested: !discoverable };
-  if (discoverable !== before.discoverable) await commit(context, changePrivacySettings(context, choices));
+  if (discoverable !== before.discoverable) await completeWrite(context, changePrivacySettings(context, choices));
   if (defaults.privacy && defaults.privacy !== before.source.privacy) {
     const visibility = defaults.privacy === 'private' ? 'followers' : (defaults.privacy as DefaultVisibility);
-    await commit(context, chooseDefaultVisibility(context, { visibility, whileLocked: locked }));
+    await completeWrite(context, chooseDefaultVisibility(context, { visibility, whileLocked: locked }));
   }
   for (const name of ['sensitive', 'language'] as const) {
     const value = defaults[name];

@@ -5,7 +5,7 @@ import { assertCanAddToList, redactStatus } from '../redaction.ts';
 import { route } from '../route.ts';
 import type { Call, Scope } from '../route.ts';
 import { orNotFound, unsupported } from '../transport/errors.ts';
-import { commit } from '../commit.ts';
+import { completeWrite } from '../complete-write.ts';
 import { pinPost, unpinPost } from '../../../network/content/pins/service.ts';
 import type { PostActionInput } from '../../../network/content/posts/input.ts';
 import type { PostResult } from '../../../network/content/posts/result.ts';
@@ -57,7 +57,7 @@ async function revoke(call: Call) {
   // Followers-only posts cannot be quoted, and a write scope must not reveal them.
   const status = await originalOf(orNotFound(quoted?.followersOnly ? null : quoted), context);
   const position = orNotFound(parseNumericId(context.services.logId, params.required('id')));
-  await commit(context, revokeQuoteAt(context, position));
+  await completeWrite(context, revokeQuoteAt(context, position));
   return status;
 }
 
@@ -74,6 +74,6 @@ async function reblog(call: Call) {
 async function change(action: PostAction, call: Call, listScope?: Scope) {
   const before = await requirePost(call);
   if (listScope) assertCanAddToList(before, listScope, call.context);
-  const written = await commit(call.context, action(call.context, { id: before.id }));
+  const written = await completeWrite(call.context, action(call.context, { id: before.id }));
   return { ...written, post: (await call.context.loaders.posts.load(before.id)) ?? before };
 }

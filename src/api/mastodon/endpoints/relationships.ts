@@ -9,7 +9,7 @@ import { anyUserAt, requireUser } from '../ids.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { orNotFound, unsupported } from '../transport/errors.ts';
-import { commit } from '../commit.ts';
+import { completeWrite } from '../complete-write.ts';
 
 const notFollowing = { following: false, requested: false };
 const notFollowed = { followed_by: false, requested_by: false };
@@ -31,7 +31,7 @@ export const relationshipRoutes = [
 function change(useCase: ChangeRelationship, outcome: object) {
   return async (call: Call) => {
     const user = orNotFound(await anyUserAt(call.params.required('id'), call.context));
-    const { isLate } = await commit(call.context, useCase(call.context, { handle: user.handle }));
+    const { isLate } = await completeWrite(call.context, useCase(call.context, { handle: user.handle }));
     return { ...(await relationshipOf(user, call.context)), ...(isLate && outcome) };
   };
 }
@@ -48,7 +48,7 @@ async function follow(call: Call) {
 
 async function setNote({ params, context }: Call) {
   const user = orNotFound(await anyUserAt(params.required('id'), context));
-  const { text } = await commit(context, setPrivateNote(context, { handle: user.handle, text: params.text('comment') ?? '' }));
+  const { text } = await completeWrite(context, setPrivateNote(context, { handle: user.handle, text: params.text('comment') ?? '' }));
   return { ...(await relationshipOf(user, context)), note: text };
 }
 

@@ -8,7 +8,7 @@ import { anyUserAt, postAt } from '../ids.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
-import { commit } from '../commit.ts';
+import { completeWrite } from '../complete-write.ts';
 import { parseIds } from './accounts.ts';
 
 /** Each status becomes a separate report, and counts against the reporter's rate limit. */
@@ -28,7 +28,7 @@ async function report(call: Call) {
     category: [category, ...rules.map((rule) => `rule ${rule}`)].join(', '),
     comment,
   });
-  const { position, reported } = await commit(context, filing);
+  const { position, reported } = await completeWrite(context, filing);
   return {
     id: toNumericId(position!),
     action_taken: false,

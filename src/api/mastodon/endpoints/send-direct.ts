@@ -12,7 +12,7 @@ import { directStatusOf } from '../entities/direct.ts';
 import { awaitNonNull } from '../pagination.ts';
 import type { Call } from '../route.ts';
 import { orNotFound, invalid, unsupported } from '../transport/errors.ts';
-import { commandIdOf, commit } from '../commit.ts';
+import { deriveCommandId, completeWrite } from '../complete-write.ts';
 import { resolveMedia } from './media.ts';
 import { loadOwnUser } from './profile.ts';
 import { postUrl } from '../../../network/content/posts/presentation.ts';
@@ -34,9 +34,9 @@ export async function sendDirect(call: Call, input: string, parent: PostRow | Me
     contentWarning: params.text('spoiler_text')?.trim() || null,
     sensitive: media.length > 0 && params.flag('sensitive') === true,
     inReplyTo: parent,
-    commandId: commandIdOf(call),
+    commandId: deriveCommandId(call),
   });
-  const { position, isLate, messageId } = await commit(context, sending);
+  const { position, isLate, messageId } = await completeWrite(context, sending);
   return isLate ? statusInLog(position!, context) : directStatusOf(orNotFound(await loadMessage(context, messageId)), context);
 }
 

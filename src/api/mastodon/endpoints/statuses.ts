@@ -16,7 +16,7 @@ import { redactStatus } from '../redaction.ts';
 import { publicRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { orNotFound, notFound } from '../transport/errors.ts';
-import { commit } from '../commit.ts';
+import { completeWrite } from '../complete-write.ts';
 import { parseIds } from './accounts.ts';
 import { respondWithStatuses } from './timelines.ts';
 import { listPostVersions } from '../../../network/content/edits/service/read.ts';
@@ -98,10 +98,10 @@ async function remove({ params, context }: Call) {
   if ((post.entry?.repostedBy ?? post.author.id) !== context.viewerId) throw notFound();
   const status = await statusOf(post, context);
   if (post.entry) {
-    await commit(context, undoRepost(context, { id: post.id }));
+    await completeWrite(context, undoRepost(context, { id: post.id }));
     return { ...status, text: '' };
   }
-  await commit(context, deletePost(context, { id: post.id }));
+  await completeWrite(context, deletePost(context, { id: post.id }));
   const { text, media = [] } = post;
   return redactStatus({ ...status, text, media_attachments: await attachmentsForRedraft(media, context) }, post, context);
 }

@@ -4,7 +4,7 @@ import { tagOf } from '../entities/tag.ts';
 import { publicRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
-import { commit } from '../commit.ts';
+import { completeWrite } from '../complete-write.ts';
 
 export const tagRoutes = [
   publicRoute('GET tags/:name', 'read:follows', (call) => tagOf(requireTag(call), call.context)),
@@ -21,6 +21,6 @@ const requireTag = ({ params }: Call) => orNotFound(parseHashtag(params.required
 
 async function change(following: boolean, call: Call) {
   const tag = requireTag(call);
-  await commit(call.context, (following ? followTag : unfollowTag)(call.context, { tag }));
+  await completeWrite(call.context, (following ? followTag : unfollowTag)(call.context, { tag }));
   return { ...(await tagOf(tag, call.context)), following };
 }

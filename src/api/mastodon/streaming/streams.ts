@@ -1,5 +1,5 @@
 import { parseHashtag } from '../../../text/entities.ts';
-import { listAt } from '../endpoints/lists.ts';
+import { findListByNumericId } from '../endpoints/lists.ts';
 import { hasScope } from '../transport/access.ts';
 import type { Params } from '../transport/params.ts';
 import { orNotFound, MastodonError } from '../transport/errors.ts';
@@ -44,7 +44,7 @@ const streams: Readonly<Record<string, Open>> = {
   direct: (listener) => relayMessages(listener, ['conversation', 'delete']),
   async list(listener, number) {
     const { context } = listener;
-    const { id } = orNotFound(await listAt(number, context));
+    const { id } = orNotFound(await findListByNumericId(number, context));
     relayPosts(listener, 'listTimeline', await watchListTimeline(context, { id }, true));
   },
   hashtag,

@@ -5,13 +5,13 @@ import { openFolder, parentFolder } from '../folders/open-folder.ts';
 import type { PostsArchive } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import { readBeginning } from '../text/lines.ts';
-import { readRecords, recordPathOf } from '../text/records.ts';
+import { readRecords, detectRecordPath } from '../text/records.ts';
 import { type FileUser, handleOf, type Naming, parseUser, quote } from '../users.ts';
 import type { Archive } from './archived-post.ts';
 import { mergeArchives, type OwnedArchive } from './merge.ts';
 import { readOutboxArchive } from './outbox.ts';
-import type { Reading } from './reading.ts';
-import { isStatusOrNote, readStatuses, usernameIn } from './statuses.ts';
+import type { ReadContext } from './reading.ts';
+import { isStatusOrNote, readStatuses, findUsername } from './statuses.ts';
 import { hasTweets, readTwitterArchive } from './twitter.ts';
 
 export interface ArchiveOptions {
@@ -27,16 +27,16 @@ export interface ArchiveOptions {
 const noPosts = 'has no posts: a Twitter/X archive has them in data/tweets.js, and a Mastodon or Starling archive in outbox.json';
 
 /**
- * Reads a personal archive: its ZIP, its unpacked folder, its main file, or a directory of several archives. Undefined for any other file.
- * It changes nothing, and needs neither a node nor a terminal. @throws {ImportFileError}
+ * Reads a personal archive: its ZIP, its unpacked folder, its main file, or a directory of several archives. Returns undefined for any
+ * other file. This function has no side effects and does not need a running node. @throws {ImportFileError}
  */
-export async function openArchive(path: string, options: ArchiveOptions, reading: Reading): Promise<PostsArchive | undefined> {
+export async function openArchive(path: string, options: ArchiveOptions, reading: ReadContext): Promise<PostsArchive | undefined> {
   const root = await openFolder(path, reading.signal);
   const archives = root ? await readFolder(root, options, reading) : await readFile(path, options, reading);
   return archives && mergeArchives(path, archives, options.followersOnly ?? false);
 }
 
-async function readFolder(root: Folder, options: ArchiveOptions, reading: Reading): Promise<OwnedArchive[]> {
+async function readFolder(root: Folder, options: ArchiveOptions, reading: ReadContext): Promise<OwnedArchive[]> {
   if (root.names.some((name) => ['[Content_Types].xml', 'content.xml', 'Index'].includes(name)))
     throw new ImportFileError(root.path, undefined, 'is a workbook: save the sheet as "CSV UTF-8", and import that file');
   const found = await findArchives(root, reading.signal);
@@ -56,10 +56,10 @@ async function readFolder(root: Folder, options: ArchiveOptions, reading: Readin
   return archives;
 }
 
-async function readFile(path: string, options: ArchiveOptions, reading: Reading): Promise<OwnedArchive[] | undefined> {
+async function readFile(path: string, options: ArchiveOptions, reading: ReadContext): Promise<OwnedArchive[] | undefined> {
   const beginning = await readBeginning(path);
   if (beginning === '' && /\.js(?:on)?$/i.test(path)) throw new ImportFileError(path, undefined, 'is empty: download it again');
-  const recordPath = recordPathOf(beginning);
+  const recordPath = detectRecordPath(beginning);
   if (recordPath === undefined) return undefined;
   const folder = await parentFolder(path);
   const isTwitter = /^\s*window\.YTD\./.test(beginning);
@@ -73,8 +73,8 @@ async function readFile(path: string, options: ArchiveOptions, reading: Reading)
     return [withOwner(archive, path, options)];
   }
   for await (const { records } of readRecords(path, recordPath)) {
-    // Statuses are read as a table if their authors are to be numbered or drawn at random.
-    const hasOwner = options.writer !== undefined || (options.naming !== 'numbers' && usernameIn(records[0]!) !== undefined);
+    // Statuses are read as a table instead if users are identified by number, or if authors have to be chosen at random.
+    const hasOwner = options.writer !== undefined || (options.naming !== 'numbers' && findUsername(records[0]!) !== undefined);
     if (!hasOwner || !isStatusOrNote(records[0]!)) return undefined;
     const archives = await readStatuses(folder, path, recordPath, reading, options.server);
     if (archives.length > 1 && options.writer !== undefined)
@@ -89,6 +89,6 @@ function withOwner(archive: Archive, path: string, { writer }: ArchiveOptions): 
   const owner = writer ?? parseUser(username && `@${username}`, 'handles');
   if (owner !== undefined) return { ...archive, owner };
   const advice = network === 'api' ? '' : `put ${network === 'twitter' ? 'account.js' : 'actor.json'} next to it, or `;
-  const why = username ? `${quote(username)} is not a valid handle here: ` : `does not identify the author of its posts: ${advice}`;
-  throw new ImportFileError(path, undefined, `${why}pass --author HANDLE`);
+  const reason = username ? `${quote(username)} is not a valid handle here: ` : `does not identify the author of its posts: ${advice}`;
+  throw new ImportFileError(path, undefined, `${reason}pass --author HANDLE`);
 }

@@ -3,7 +3,7 @@ import { limits } from '../../../config/limits.ts';
 import { parseCaption } from '../../../network/instance/media/caption.ts';
 import { type Caption, isFocus } from '../../../network/model/image.ts';
 import { isValidPoll, type Poll } from '../../../network/model/poll.ts';
-import type { LeftOut } from '../left-out.ts';
+import type { Skipped } from '../skipped.ts';
 import type { AccountData, Origin } from '../personal/archived-account.ts';
 import type { PostImages } from '../images/columns.ts';
 import type { ArchivePost } from '../posts-file.ts';
@@ -20,14 +20,14 @@ export interface ArchivedPost extends Omit<ArchivePost, 'author' | 'key'> {
 /** The parsed archive of one user. */
 export interface Archive extends Origin {
   readonly username: string | undefined;
-  /** Includes the posts that are left out, because threads pass through them. */
+  /** Includes skipped posts, which are needed to reattach the replies to them. */
   readonly posts: readonly ArchivedPost[];
   readonly account: AccountData;
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly Skipped[];
 }
 
 /** Reasons for skipping a post. Operators cannot correct another network's export, so none of these stops the import. */
-export const reasons = {
+export const skipReasons = {
   repost: 'reposts',
   direct: 'direct posts and posts with an unsupported audience',
   circle: 'Twitter Circle tweets and replies to them',
@@ -50,7 +50,7 @@ export function withPoll(post: ArchivedPost, poll: Poll | undefined): ArchivedPo
       details: { ...post.details, poll },
       ...(poll.hidesTotals && { lost: ['votes in polls whose totals were still hidden'] }),
     };
-  const options = poll.options.map((option, at) => `- ${option}${poll.imported ? ` (${poll.imported.votes[at]})` : ''}`);
+  const options = poll.options.map((option, index) => `- ${option}${poll.imported ? ` (${poll.imported.votes[index]})` : ''}`);
   return {
     ...post,
     text: `${post.text}\n\n${options.join('\n')}`.trim(),
@@ -65,15 +65,15 @@ interface Attachment {
   readonly focus?: unknown;
 }
 
-export function imagesOf(attachments: readonly Attachment[]): PostImages {
-  const images = attachments.flatMap((each) => (each.name ? { name: each.name, ...captionOf(each) } : [])).slice(0, limits.mediaPerPostMax);
+export function toPostImages(attachments: readonly Attachment[]): PostImages {
+  const images = attachments.flatMap((each) => (each.name ? { name: each.name, ...toCaption(each) } : [])).slice(0, limits.mediaPerPostMax);
   const otherMedia = attachments.length - images.length;
   return { ...(images.length > 0 && { images }), ...(otherMedia > 0 && { otherMedia }) };
 }
 
 /** Truncates the alt text, because other networks allow longer ones. */
-function captionOf({ description, focus }: Attachment): Caption {
-  const truncated = Array.from(stringOf(description) ?? '')
+function toCaption({ description, focus }: Attachment): Caption {
+  const truncated = Array.from(asString(description) ?? '')
     .slice(0, limits.mediaDescriptionGraphemesMax)
     .join('');
   try {
@@ -84,24 +84,24 @@ function captionOf({ description, focus }: Attachment): Caption {
   }
 }
 
-export function stringOf(value: unknown): string | undefined {
+export function asString(value: unknown): string | undefined {
   return typeof value === 'string' ? value : undefined;
 }
 
 /** Milliseconds since the epoch. Undefined for a time that does not fit the 48 bits of a post id. */
-export function timeOf(value: unknown): number | undefined {
-  const time = Date.parse(stringOf(value) ?? '');
+export function parseTimestamp(value: unknown): number | undefined {
+  const time = Date.parse(asString(value) ?? '');
   return time >= 0 && time < 2 ** 48 ? time : undefined;
 }
 
-/** The object at a path of field names, or an empty one. */
-export function recordIn(value: unknown, ...path: readonly string[]): JsonRecord {
+/** Returns the nested object at `path`, or an empty object if there is none. */
+export function getRecord(value: unknown, ...path: readonly string[]): JsonRecord {
   const found = path.reduce((outer, name) => (isRecord(outer) ? outer[name] : undefined), value);
   return isRecord(found) ? found : {};
 }
 
-export function listIn(value: unknown, name: string): readonly JsonRecord[] {
-  const list = recordIn(value)[name];
+export function getRecords(value: unknown, name: string): readonly JsonRecord[] {
+  const list = getRecord(value)[name];
   return Array.isArray(list) ? list.filter(isRecord) : [];
 }
 

@@ -1,7 +1,7 @@
-import { type LeftOut, leftOutItem } from '../left-out.ts';
-import { unescaped } from '../text/markup.ts';
+import { type Skipped, skippedItem } from '../skipped.ts';
+import { unescapeHtml } from '../text/markup.ts';
 import type { JsonRecord } from '../text/records.ts';
-import { listIn, recordIn, stringOf, timeOf } from './archived-post.ts';
+import { getRecords, getRecord, asString, parseTimestamp } from './archived-post.ts';
 
 // `tweets.js` has only the first 280 characters of a long tweet. The full text is a "note" in `note-tweet.js`. Their ids differ, so they
 // are matched by timestamp and text prefix.
@@ -13,22 +13,22 @@ export interface Note {
   readonly links: readonly (readonly [short: unknown, expanded: unknown])[];
 }
 
-/** A note and its tweet are not always stored in the same second. The nearest comes first. */
+/** The timestamps of a note and its tweet can differ by a few seconds. The smallest offsets are tried first. */
 const secondOffsets = [0, -1, 1, -2, 2, -3, 3];
 /** A tweet of this length may be truncated even without an ellipsis. */
-const cutLengthMin = 100;
+const truncatedLengthMin = 100;
 const comparedLengthMax = 4_000;
 /** Truncation may corrupt the last characters. */
-const cutMargin = 5;
+const truncationMargin = 5;
 const leadingMentions = /^(?:@\w+\s+)*/;
 
 export function parseNote(record: JsonRecord): Note {
-  const note = recordIn(record, 'noteTweet');
+  const note = getRecord(record, 'noteTweet');
   return {
-    id: stringOf(note['noteTweetId']) ?? '',
-    time: timeOf(note['createdAt']) ?? 0,
-    text: unescaped(stringOf(recordIn(note, 'core')['text']) ?? ''),
-    links: listIn(note['core'], 'urls').map(({ shortUrl, expandedUrl }) => [shortUrl, expandedUrl]),
+    id: asString(note['noteTweetId']) ?? '',
+    time: parseTimestamp(note['createdAt']) ?? 0,
+    text: unescapeHtml(asString(getRecord(note, 'core')['text']) ?? ''),
+    links: getRecords(note['core'], 'urls').map(({ shortUrl, expandedUrl }) => [shortUrl, expandedUrl]),
   };
 }
 
@@ -46,9 +46,11 @@ export class LongTweets {
   find(tweet: string, time: number): Note | undefined {
     const near = secondOffsets.flatMap((offset) => this.#bySecond.get(Math.floor(time / 1000) + offset) ?? []);
     if (near.length === 0) return undefined;
-    const shown = comparable(tweet);
-    const prefix = shown.length >= cutLengthMin ? shown.slice(0, -cutMargin) : shown.replace(/…$/, '');
-    const matching = near.filter(({ text }) => (prefix === shown ? comparable(text) === shown : comparable(text).startsWith(prefix)));
+    const shown = normalizeForMatching(tweet);
+    const prefix = shown.length >= truncatedLengthMin ? shown.slice(0, -truncationMargin) : shown.replace(/…$/, '');
+    const matching = near.filter(({ text }) =>
+      prefix === shown ? normalizeForMatching(text) === shown : normalizeForMatching(text).startsWith(prefix),
+    );
     const note = matching.find((each) => !this.#matched.has(each)) ?? matching[0];
     if (note === undefined || prefix === '') return undefined;
     this.#matched.add(note);
@@ -56,16 +58,16 @@ export class LongTweets {
   }
 
   /** Unmatched notes may belong to deleted tweets, so they are never imported. */
-  unmatched(): LeftOut[] {
+  unmatched(): Skipped[] {
     return [...this.#bySecond.values()]
       .flat()
       .filter((note) => !this.#matched.has(note))
-      .map(({ id }) => leftOutItem('texts in note-tweet.js that match no tweet', id));
+      .map(({ id }) => skippedItem('texts in note-tweet.js that match no tweet', id));
   }
 }
 
-/** The two files shorten the same link differently. */
-function comparable(text: string): string {
+/** Removes leading mentions, whitespace and links. The two files use different short URLs for the same link. */
+function normalizeForMatching(text: string): string {
   return text
     .slice(0, comparedLengthMax)
     .replace(leadingMentions, '')

@@ -4,12 +4,12 @@ import type { Handle } from '../../../platform/handle.ts';
 import { importedTextRejection, postTextRejection } from '../../../network/content/posts/text-rules.ts';
 import { isPublicOrUnlisted } from '../../../network/content/posts/details.ts';
 import { textParts } from '../../../text/text-parts.ts';
-import { type LeftOut, leftOutItem } from '../left-out.ts';
+import { type Skipped, skippedItem } from '../skipped.ts';
 import { hasValidWarning } from '../post-details.ts';
 import type { ArchivePost, PostsArchive } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import { type FileUser, handleOf, quote } from '../users.ts';
-import { type Archive, type ArchivedPost, compareIds, asFollowersOnly, reasons } from './archived-post.ts';
+import { type Archive, type ArchivedPost, compareIds, asFollowersOnly, skipReasons } from './archived-post.ts';
 
 export interface OwnedArchive extends Archive {
   /** The local user that the archive is imported for. */
@@ -32,18 +32,19 @@ export async function mergeArchives(path: string, archives: readonly OwnedArchiv
   const owners = new Map(
     archives.map(({ username = '', server = unknownServer, owner }) => [`${username.toLowerCase()}@${server}`, handleOf(owner)]),
   );
-  const sources = sourcesOf(archives);
+  const sources = indexPostsById(archives);
   const [posts, omitted]: [ArchivePost[], ArchivePost[]] = [[], []];
-  const leftOut: LeftOut[] = [];
+  const leftOut: Skipped[] = [];
   for (const archive of archives) {
     const { owner: author, folder, server } = archive;
-    for (const [at, original] of archive.posts.entries()) {
-      if (at % postsPerTurn === 0) await nextTurn();
+    for (const [index, original] of archive.posts.entries()) {
+      if (index % postsPerTurn === 0) await nextTurn();
       // Pages that were saved from an API may overlap.
       if (original.id !== '' && sources.get(original.id)!.post !== original) continue;
       const { lost = [], ...linked } = withCheckedLinks(followersOnly ? asFollowersOnly(original) : original, archive, sources);
       const { details, images, ...rest } = linked;
-      // A community that moves between Starling servers keeps its handles. But a mention also grants access to a followers-only post.
+      // Users who move between Starling servers keep their handles, so their mentions stay local. Followers-only posts are excluded,
+      // because a mention grants access to them.
       const keepsMentions = archive.network === 'starling' && isPublicOrUnlisted(details);
       const post: ArchivePost = {
         ...rest,
@@ -53,8 +54,8 @@ export async function mergeArchives(path: string, archives: readonly OwnedArchiv
         ...(details && Object.keys(details).length > 0 && { details }),
         ...(images && { images: images.map((image) => ({ ...image, folder })) }),
       };
-      const reason = post.leftOut ?? whyInvalid(post, isHistory);
-      for (const what of reason === undefined ? lost : [reason]) leftOut.push(leftOutItem(what, post.url ?? post.id));
+      const reason = post.leftOut ?? findSkipReason(post, isHistory);
+      for (const what of reason === undefined ? lost : [reason]) leftOut.push(skippedItem(what, post.url ?? post.id));
       (reason === undefined ? posts : omitted).push(post);
     }
   }
@@ -78,7 +79,7 @@ export async function mergeArchives(path: string, archives: readonly OwnedArchiv
   };
 }
 
-function sourcesOf(archives: readonly OwnedArchive[]): Sources {
+function indexPostsById(archives: readonly OwnedArchive[]): Sources {
   const sources = new Map<string, { post: ArchivedPost; archive: OwnedArchive }>();
   for (const archive of archives) {
     for (const post of archive.posts) {
@@ -97,7 +98,8 @@ function sourcesOf(archives: readonly OwnedArchive[]): Sources {
 
 function withCheckedLinks(post: ArchivedPost, { folder }: OwnedArchive, sources: Sources): ArchivedPost {
   const { replyTo = '', quotes = '', quoteUrl, text, lost = [] } = post;
-  // The author of the parent can read a followers-only reply. An archive can claim any id, so the id itself has to name that author.
+  // The parent's author can read a followers-only reply. Any archive can claim any post id, so the link is kept only if the parent's id
+  // contains that archive's username.
   const parent = sources.get(replyTo)?.archive;
   const isUnproven =
     parent &&
@@ -127,9 +129,9 @@ function qualifyMentions(text: string, server: string | undefined, owners: Owner
     .join('');
 }
 
-function whyInvalid({ text, details, images }: ArchivePost, isHistory: boolean): string | undefined {
+function findSkipReason({ text, details, images }: ArchivePost, isHistory: boolean): string | undefined {
   const rejection = isHistory ? importedTextRejection(text) : postTextRejection(text);
-  if (rejection === 'post-too-long') return reasons.tooLong;
-  if (!isStorable(text) || !hasValidWarning(details)) return reasons.unreadable;
-  return rejection === 'post-empty' && !images ? reasons.mediaOnly : undefined;
+  if (rejection === 'post-too-long') return skipReasons.tooLong;
+  if (!isStorable(text) || !hasValidWarning(details)) return skipReasons.unreadable;
+  return rejection === 'post-empty' && !images ? skipReasons.mediaOnly : undefined;
 }

@@ -1,12 +1,12 @@
 import { getHeapStatistics } from 'node:v8';
 import { limits } from '../../../config/limits.ts';
-import type { CheckContext } from '../population.ts';
+import type { CheckContext } from '../user-index.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
 import { type JsonRecord, type RecordPath, readRecords } from '../text/records.ts';
 
-/** Files are streamed, but their posts are kept in memory to be sorted and linked. This limits how much one import keeps. */
-export interface Reading extends CheckContext {
+/** Files are streamed, but their posts stay in memory to be sorted and linked. This context enforces a memory budget for them. */
+export interface ReadContext extends CheckContext {
   /** Charges a value to the memory budget, and returns a copy of it. @throws {ImportFileError} */
   retain<Value extends object | string>(file: InputFile, value: Value): Value;
 }
@@ -14,12 +14,15 @@ export interface Reading extends CheckContext {
 /** An estimate for the objects and map entries around a value. */
 const overheadBytes = 512;
 
-/** In bytes. The import may run in a node that is serving requests, and must not exhaust its heap. */
+/** Returns the budget in bytes. The import may run in a node that is serving requests, and must not exhaust its heap. */
 export function memoryBudget(heapBytesMax: number): number {
   return Math.min(limits.importArchiveMemoryBytesMax, heapBytesMax * limits.importArchiveHeapShareMax);
 }
 
-export function startReading(context: CheckContext, bytesMax: number = memoryBudget(getHeapStatistics().heap_size_limit)): Reading {
+export function createReadContext(
+  context: CheckContext,
+  bytesMax: number = memoryBudget(getHeapStatistics().heap_size_limit),
+): ReadContext {
   let bytes = 0;
   return {
     ...context,
@@ -39,7 +42,7 @@ export function startReading(context: CheckContext, bytesMax: number = memoryBud
 }
 
 /** @throws {ImportFileError} */
-export async function* recordsOf(files: readonly InputFile[], path: RecordPath, context: CheckContext): AsyncGenerator<JsonRecord> {
+export async function* readAllRecords(files: readonly InputFile[], path: RecordPath, context: CheckContext): AsyncGenerator<JsonRecord> {
   for (const file of files) {
     for await (const { records } of readRecords(file, path)) {
       context.signal.throwIfAborted();
@@ -63,7 +66,7 @@ export async function readObject(file: InputFile | undefined): Promise<JsonRecor
 export async function countRecords(files: readonly InputFile[], path: RecordPath, context: CheckContext): Promise<number> {
   let count = 0;
   try {
-    for await (const _ of recordsOf(files, path, context)) count++;
+    for await (const _ of readAllRecords(files, path, context)) count++;
   } catch (error) {
     if (!(error instanceof ImportFileError)) throw error;
   }

@@ -4,10 +4,19 @@ import { htmlToText } from '../../../network/reporting/trackers/sources/html-tex
 import { parseUrl } from '../../../text/parse-url.ts';
 import type { Folder } from '../folders/folder.ts';
 import { emptyAccount } from '../personal/archived-account.ts';
-import { detailsOf, parseAudience } from '../post-details.ts';
+import { toPostDetails, parseAudience } from '../post-details.ts';
 import type { JsonRecord, RecordPath } from '../text/records.ts';
-import { type Archive, type ArchivedPost, listIn, reasons, recordIn, stringOf, timeOf, withPoll } from './archived-post.ts';
-import { type Reading, recordsOf } from './reading.ts';
+import {
+  type Archive,
+  type ArchivedPost,
+  getRecords,
+  skipReasons,
+  getRecord,
+  asString,
+  parseTimestamp,
+  withPoll,
+} from './archived-post.ts';
+import { type ReadContext, readAllRecords } from './reading.ts';
 
 // Statuses saved from Mastodon's API, and notes from Misskey's export or API. These files contain no media, and may have several authors.
 
@@ -18,20 +27,26 @@ export function isStatusOrNote(record: JsonRecord): boolean {
   return 'id' in record && 'visibility' in record && (isStatus || isNote(record));
 }
 
-export function usernameIn(record: JsonRecord): string | undefined {
-  const { username, acct } = recordIn(record, isNote(record) ? 'user' : 'account');
-  return stringOf(username ?? acct);
+export function findUsername(record: JsonRecord): string | undefined {
+  const { username, acct } = getRecord(record, isNote(record) ? 'user' : 'account');
+  return asString(username ?? acct);
 }
 
 /** Returns one archive for each author. @throws {ImportFileError} */
-export async function readStatuses(folder: Folder, file: string, path: RecordPath, reading: Reading, server?: string): Promise<Archive[]> {
+export async function readStatuses(
+  folder: Folder,
+  file: string,
+  path: RecordPath,
+  reading: ReadContext,
+  server?: string,
+): Promise<Archive[]> {
   const archives = new Map<string | undefined, Archive & { posts: ArchivedPost[] }>();
-  for await (const record of recordsOf([file], path, reading)) {
-    const username = usernameIn(record)?.toLowerCase();
-    const status = isNote(record) ? statusOfNote(record) : record;
+  for await (const record of readAllRecords([file], path, reading)) {
+    const username = findUsername(record)?.toLowerCase();
+    const status = isNote(record) ? noteToStatus(record) : record;
     if (!archives.has(username)) {
-      const { url, locked } = recordIn(status, 'account');
-      const host = server ?? parseUrl(stringOf(url ?? status['url'] ?? status['uri']) ?? '')?.host;
+      const { url, locked } = getRecord(status, 'account');
+      const host = server ?? parseUrl(asString(url ?? status['url'] ?? status['uri']) ?? '')?.host;
       const account = { ...emptyAccount, ...(typeof locked === 'boolean' && { locked }) };
       archives.set(username, { folder, network: 'api', server: host, username, posts: [], account, leftOut: [] });
     }
@@ -42,52 +57,52 @@ export async function readStatuses(folder: Folder, file: string, path: RecordPat
 
 function parseStatus(status: JsonRecord): ArchivedPost {
   const [id = '', replyTo] = [status['id'], status['in_reply_to_id']].map((each) =>
-    typeof each === 'number' ? String(each) : stringOf(each),
+    typeof each === 'number' ? String(each) : asString(each),
   );
-  const [time, editedAt] = [timeOf(status['created_at']), timeOf(status['edited_at'])];
-  const [html, plain] = [stringOf(status['content']), stringOf(status['text'])];
-  const url = stringOf(status['url']);
+  const [time, editedAt] = [parseTimestamp(status['created_at']), parseTimestamp(status['edited_at'])];
+  const [html, plain] = [asString(status['content']), asString(status['text'])];
+  const url = asString(status['url']);
   const base = { id, text: '', tableKey: (plain ?? html ?? '').trim(), ...(url && { url }), ...(replyTo && { replyTo }) };
-  if (id === '' || time === undefined) return { ...base, leftOut: reasons.unreadable };
-  if (isRecord(status['reblog'])) return { ...base, leftOut: reasons.repost };
-  const audience = parseAudience(stringOf(status['visibility'])?.trim() ?? '');
-  if (audience === undefined) return { ...base, time, leftOut: reasons.direct };
-  const quoted = recordIn(status, 'quote', 'quoted_status');
-  const [quotes, quoteUrl] = [stringOf(quoted['id']), stringOf(quoted['url'])];
+  if (id === '' || time === undefined) return { ...base, leftOut: skipReasons.unreadable };
+  if (isRecord(status['reblog'])) return { ...base, leftOut: skipReasons.repost };
+  const audience = parseAudience(asString(status['visibility'])?.trim() ?? '');
+  if (audience === undefined) return { ...base, time, leftOut: skipReasons.direct };
+  const quoted = getRecord(status, 'quote', 'quoted_status');
+  const [quotes, quoteUrl] = [asString(quoted['id']), asString(quoted['url'])];
   const post: ArchivedPost = {
     ...base,
     time,
     text: html === undefined ? (plain ?? '').trim() : htmlToText(html, { qualifyMentions: true }),
-    details: detailsOf(audience, status['spoiler_text'], status['sensitive'], status['language']),
-    otherMedia: listIn(status, 'media_attachments').length,
+    details: toPostDetails(audience, status['spoiler_text'], status['sensitive'], status['language']),
+    otherMedia: getRecords(status, 'media_attachments').length,
     ...(editedAt && { editedAt }),
     ...(quotes && { quotes, quoteUrl: quoteUrl ?? null }),
   };
-  return withPoll(post, pollOf(recordIn(status, 'poll'), time));
+  return withPoll(post, parsePoll(getRecord(status, 'poll'), time));
 }
 
-function pollOf(poll: JsonRecord, createdAt: number): Poll | undefined {
-  const options = listIn(poll, 'options');
+function parsePoll(poll: JsonRecord, createdAt: number): Poll | undefined {
+  const options = getRecords(poll, 'options');
   if (options.length === 0) return undefined;
   const votes = options.map(({ votes_count: count }) => Number(count ?? 0));
   const voters = Number(poll['voters_count'] ?? votes.reduce((sum, count) => sum + count, 0));
   return {
-    options: options.map(({ title }) => stringOf(title)?.trim() ?? ''),
-    endsAt: timeOf(poll['expires_at']) ?? createdAt,
+    options: options.map(({ title }) => asString(title)?.trim() ?? ''),
+    endsAt: parseTimestamp(poll['expires_at']) ?? createdAt,
     ...(poll['multiple'] === true && { multiple: true }),
     ...(options.some(({ votes_count: count }) => count === null) ? { hidesTotals: true } : { imported: { votes, voters } }),
   };
 }
 
 /** Renames the fields of a Misskey note to those of a Mastodon status. */
-function statusOfNote(note: JsonRecord): JsonRecord {
+function noteToStatus(note: JsonRecord): JsonRecord {
   const { id, text, url, uri, visibility, renoteId, fileIds } = note;
-  const { choices, votes, multiple, expiresAt } = recordIn(note, 'poll');
+  const { choices, votes, multiple, expiresAt } = getRecord(note, 'poll');
   // The export has two parallel lists, whereas the API has one object for each choice.
   const options = [choices ?? []]
     .flat()
-    .map((choice: unknown, at) =>
-      isRecord(choice) ? { title: choice['text'], votes_count: choice['votes'] } : { title: choice, votes_count: [votes].flat()[at] },
+    .map((choice: unknown, index) =>
+      isRecord(choice) ? { title: choice['text'], votes_count: choice['votes'] } : { title: choice, votes_count: [votes].flat()[index] },
     );
   const files = [fileIds ?? []].flat().map((fileId) => ({ id: fileId }));
   const addsNothing = !text && files.length === 0 && options.length === 0;
@@ -100,7 +115,7 @@ function statusOfNote(note: JsonRecord): JsonRecord {
     edited_at: note['updatedAt'],
     in_reply_to_id: note['replyId'],
     spoiler_text: note['cw'],
-    sensitive: listIn(note, 'files').some(({ isSensitive }) => isSensitive === true),
+    sensitive: getRecords(note, 'files').some(({ isSensitive }) => isSensitive === true),
     media_attachments: files,
     poll: { options, multiple, expires_at: expiresAt },
     ...(typeof renoteId === 'string' && (addsNothing ? { reblog: { id: renoteId } } : { quote: { quoted_status: { id: renoteId } } })),

@@ -1,7 +1,7 @@
 import { isPublicOrUnlisted } from '../../../network/content/posts/details.ts';
 import type { ArchivePost, PostsArchive } from '../posts-file.ts';
 
-/** Also ends the search in a damaged archive whose replies form a cycle. */
+/** The maximum number of skipped ancestors to walk past. It also ends the search if a damaged archive has a reply cycle. */
 const gapLengthMax = 1_000;
 
 /** Reattaches replies whose parent is skipped, and sorts the posts so that each follows its parent and the post it quotes. */
@@ -16,11 +16,14 @@ export function repairThreads(archive: PostsArchive): PostsArchive {
     if (ancestor && (isPublicOrUnlisted(post.details) || ancestor.author === post.author))
       kept.set(post.id, { ...post, replyTo: ancestor.id });
   }
-  return { ...archive, posts: parentsFirst(kept) };
+  return { ...archive, posts: sortParentsFirst(kept) };
 }
 
-/** The last version of an edited tweet can be newer than its replies. Threads can be too long for recursion. */
-function parentsFirst(posts: ReadonlyMap<string, ArchivePost>): ArchivePost[] {
+/**
+ * Sorts topologically, because the last version of an edited tweet can be newer than its replies. The sort is iterative, because threads
+ * can be too long for recursion.
+ */
+function sortParentsFirst(posts: ReadonlyMap<string, ArchivePost>): ArchivePost[] {
   const ordered: ArchivePost[] = [];
   const unvisited = new Map(posts);
   for (const first of unvisited.values()) {

@@ -1,13 +1,13 @@
 import type { Folder } from '../folders/folder.ts';
 import type { PostImages } from '../images/columns.ts';
-import { unescaped } from '../text/markup.ts';
+import { unescapeHtml } from '../text/markup.ts';
 import type { JsonRecord } from '../text/records.ts';
-import { type ArchivedPost, listIn, imagesOf, reasons, recordIn, stringOf, timeOf } from './archived-post.ts';
+import { type ArchivedPost, getRecords, toPostImages, skipReasons, getRecord, asString, parseTimestamp } from './archived-post.ts';
 import type { LongTweets } from './long-tweets.ts';
 
 const shortLink = /https?:\/\/t\.co\/\w+/g;
 const linkedTweet = /https:\/\/(?:mobile\.)?(?:twitter|x)\.com\/\w+\/status\/(\d+)(?:\?\S{0,200})?$/;
-/** X allows five edits. */
+/** A safety limit, far above the five edits that X allows. */
 const versionsMax = 100;
 
 export const tweetUrl = (id: string): string => `https://twitter.com/i/status/${id}`;
@@ -15,25 +15,25 @@ export const tweetUrl = (id: string): string => `https://twitter.com/i/status/${
 /** Undefined for a record that is not a tweet. */
 export function parseTweet(tweet: JsonRecord, folder: Folder, longTweets: LongTweets): ArchivedPost | undefined {
   const { entities, extended_entities: extended } = tweet;
-  const [id, raw] = [stringOf(tweet['id_str'] ?? tweet['id']), stringOf(tweet['full_text'] ?? tweet['text'])];
-  const time = timeOf(tweet['created_at']);
+  const [id, raw] = [asString(tweet['id_str'] ?? tweet['id']), asString(tweet['full_text'] ?? tweet['text'])];
+  const time = parseTimestamp(tweet['created_at']);
   if (id === undefined && raw === undefined) return undefined;
-  if (id === undefined || raw === undefined || time === undefined) return { id: id ?? '', text: '', leftOut: reasons.unreadable };
-  if (/^RT @\w+:/.test(raw)) return { id, text: '', leftOut: reasons.repost };
+  if (id === undefined || raw === undefined || time === undefined) return { id: id ?? '', text: '', leftOut: skipReasons.unreadable };
+  if (/^RT @\w+:/.test(raw)) return { id, text: '', leftOut: skipReasons.repost };
 
-  const short = unescaped(raw);
+  const short = unescapeHtml(raw);
   const note = longTweets.find(short, time);
   const links = new Map<unknown, unknown>([
     ...(note?.links ?? []),
-    ...listIn(entities, 'urls').map(({ url, expanded_url: expanded }) => [url, expanded] as const),
-    ...[entities, extended].flatMap((each) => listIn(each, 'media')).map(({ url }) => [url, ''] as const),
+    ...getRecords(entities, 'urls').map(({ url, expanded_url: expanded }) => [url, expanded] as const),
+    ...[entities, extended].flatMap((each) => getRecords(each, 'media')).map(({ url }) => [url, ''] as const),
   ]);
-  const expand = (text: string) => text.replaceAll(shortLink, (url) => stringOf(links.get(url)) ?? url).trim();
+  const expand = (text: string) => text.replaceAll(shortLink, (url) => asString(links.get(url)) ?? url).trim();
   const [text, visible] = [expand(note?.text ?? short), expand(short)];
   // A quote is a tweet that ends with the URL of another. A note may lack that URL.
   const quote = [text, visible].map((each) => linkedTweet.exec(each)).find((found) => found && found[1] !== id);
-  const media = mediaOf(id, extended ?? entities, folder);
-  const replyTo = stringOf(tweet['in_reply_to_status_id_str'] ?? tweet['in_reply_to_status_id']);
+  const media = parseMedia(id, extended ?? entities, folder);
+  const replyTo = asString(tweet['in_reply_to_status_id_str'] ?? tweet['in_reply_to_status_id']);
   return {
     id,
     text: quote && !text.includes(quote[0]) ? `${text} ${quote[0]}` : text,
@@ -49,16 +49,16 @@ export function parseTweet(tweet: JsonRecord, folder: Folder, longTweets: LongTw
 
 /** The ids of all versions of a tweet, oldest first. */
 export function versionsOf({ edit_info: info }: JsonRecord): string[] {
-  const ids = recordIn(info, 'edit', 'editControlInitial')['editTweetIds'] ?? recordIn(info, 'initial')['editTweetIds'];
+  const ids = getRecord(info, 'edit', 'editControlInitial')['editTweetIds'] ?? getRecord(info, 'initial')['editTweetIds'];
   return Array.isArray(ids) ? ids.slice(-versionsMax).filter((id) => typeof id === 'string') : [];
 }
 
 /** A file is named after its tweet and the end of its URL. For a video, that URL is only a thumbnail. */
-function mediaOf(id: string, entities: unknown, { names }: Folder): PostImages {
+function parseMedia(id: string, entities: unknown, { names }: Folder): PostImages {
   const folder = names.includes('tweet_media') ? 'tweet_media' : 'tweets_media';
-  return imagesOf(
-    listIn(entities, 'media').flatMap(({ type, media_url_https: secure, media_url: plain, ext_alt_text: description }) => {
-      const file = stringOf(secure ?? plain)
+  return toPostImages(
+    getRecords(entities, 'media').flatMap(({ type, media_url_https: secure, media_url: plain, ext_alt_text: description }) => {
+      const file = asString(secure ?? plain)
         ?.split('/')
         .at(-1);
       return file === undefined ? [] : { name: type === 'photo' ? `${folder}/${id}-${file}` : undefined, description };

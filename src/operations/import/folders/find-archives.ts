@@ -16,12 +16,12 @@ const depthMax = 4;
 
 /** Finds the archive in a ZIP or directory, or every archive in a directory of them. @throws {ImportFileError} */
 export async function findArchives(root: Folder, signal: AbortSignal): Promise<FoundArchive[]> {
-  const own = await dataFolderOf(root);
+  const own = await findDataFolder(root);
   if (own !== undefined) return [{ folder: own }];
   const found: FoundArchive[] = [];
   for (const name of root.names) {
     const entry = join(root.path, name);
-    // An archive is often unpacked next to its ZIP, and files are then added to the folder.
+    // Prefer an unpacked folder to the ZIP next to it, because files may have been added to the folder.
     if (/\.zip$/i.test(name) && root.names.includes(name.slice(0, -4))) continue;
     const folder = await unwrap(await openFolder(entry, signal));
     if (folder !== undefined) found.push({ folder, entry });
@@ -42,11 +42,11 @@ export function checkOwner({ entry }: FoundArchive, owner: string): void {
 
 async function unwrap(folder: Folder | undefined, depth = 0): Promise<Folder | undefined> {
   if (folder === undefined || depth > depthMax) return undefined;
-  const own = await dataFolderOf(folder);
+  const own = await findDataFolder(folder);
   return own !== undefined || folder.names.length !== 1 ? own : unwrap(await folder.subfolder(folder.names[0]!), depth + 1);
 }
 
-async function dataFolderOf(folder: Folder): Promise<Folder | undefined> {
+async function findDataFolder(folder: Folder): Promise<Folder | undefined> {
   if (folder.names.some((name) => dataFile.test(name))) return folder;
   const data = await folder.subfolder('data');
   return data?.names.some((name) => name.startsWith('tweet') && dataFile.test(name)) ? data : undefined;

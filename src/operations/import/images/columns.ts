@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
 import { limits } from '../../../config/limits.ts';
 import { parseCaption } from '../../../network/instance/media/caption.ts';
-import { type Layout, readRows, wholeName } from '../text/layout.ts';
+import { type Layout, readRows, normalizeName } from '../text/layout.ts';
 import { isMissing } from '../text/missing.ts';
 import type { Row } from '../text/rows.ts';
 import { findImage, type ImageReference } from './files.ts';
@@ -28,7 +28,7 @@ const descriptionNames = /^(?:(?:picture|media|image|photo) )?(?:descriptions?|a
 export async function findImageColumns(path: string, table: Layout): Promise<ImageColumns | undefined> {
   const given = table.header ?? [];
   const header = table.records === undefined ? given : [...given, 'pictures', 'descriptions'];
-  const all = header.map(wholeName);
+  const all = header.map(normalizeName);
   const found = { layout: { ...table, header }, descriptions: all.findIndex((name) => descriptionNames.test(name)), hasFiles: true };
   const own = all.indexOf('pictures');
   const others = own >= 0 && own < given.length ? [] : all.flatMap((name, column) => (ambiguousNames.test(name) ? column : []));

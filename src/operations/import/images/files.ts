@@ -19,21 +19,23 @@ export interface ImageReference extends Caption {
  */
 export async function findImage(folder: string, name: string): Promise<string> {
   const named = requireInside(folder, resolve(folder, name.replaceAll('\\', '/')));
-  const real = await realpath(named).catch(() => refuse('There is no such file next to the table. Separate several file names with "|".'));
+  const real = await realpath(named).catch(() =>
+    throwNotFound('There is no such file next to the table. Separate several file names with "|".'),
+  );
   const found = await stat(requireInside(await realpath(folder), real));
-  if (!found.isFile()) refuse('This is not a regular file. Give the path of the image itself.');
+  if (!found.isFile()) throwNotFound('This is not a regular file. Give the path of the image itself.');
   if (found.size > limits.mediaBytesMax) throw new MediaError('media-file-too-large');
-  await access(real, constants.R_OK).catch(() => refuse('Starling has no permission to read this file. Change its permissions.'));
+  await access(real, constants.R_OK).catch(() => throwNotFound('Starling has no permission to read this file. Change its permissions.'));
   return real;
 }
 
 function requireInside(folder: string, path: string): string {
   const relativePath = relative(folder, path);
   return relativePath.split(sep)[0] === '..' || isAbsolute(relativePath)
-    ? refuse('This path is outside the folder of the table. Copy the image into that folder.')
+    ? throwNotFound('This path is outside the folder of the table. Copy the image into that folder.')
     : path;
 }
 
-function refuse(reason: string): never {
+function throwNotFound(reason: string): never {
   throw new MediaError('media-not-found', reason);
 }

@@ -5,15 +5,15 @@ import type { Image } from '../../../network/model/image.ts';
 import type { PostId } from '../../../network/model/post-id.ts';
 import { isVisible } from '../../../text/visible-text.ts';
 import type { Progress } from '../../jobs/context.ts';
-import { reasons } from '../archive/archived-post.ts';
-import { type LeftOut, leftOutItem } from '../left-out.ts';
+import { skipReasons } from '../archive/archived-post.ts';
+import { type Skipped, skippedItem } from '../skipped.ts';
 import type { LinkedPost } from '../linked-posts.ts';
 import type { PostsFile } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
 import type { FileUser } from '../users.ts';
 import { findImage, type ImageReference } from './files.ts';
-import type { Intake } from './intake.ts';
+import type { ImageUploader } from './intake.ts';
 
 // Each image is decoded twice: once for validation before anything is written, and again just before its post is sent. The import therefore
 // needs no temporary space for all images, and an interruption orphans only the images of posts in flight.
@@ -21,7 +21,7 @@ import type { Intake } from './intake.ts';
 type Posts = AsyncIterable<readonly LinkedPost[]>;
 
 interface Context {
-  readonly intake: Intake | undefined;
+  readonly uploader: ImageUploader | undefined;
   readonly signal: AbortSignal;
   report(progress: Progress): void;
 }
@@ -36,7 +36,7 @@ const noStoreAdvice =
 
 /** Imports the images of one posts file. */
 export class ImageImport {
-  readonly leftOut: LeftOut[] = [];
+  readonly leftOut: Skipped[] = [];
   /** Posts with images that an earlier import already created. Their files are not read. */
   readonly written = new Set<PostId>();
   stored = 0;
@@ -54,29 +54,29 @@ export class ImageImport {
    */
   async check(posts: Posts): Promise<PostsFile> {
     const file = this.#file;
-    const { intake, signal, report } = this.#context;
-    if (intake === undefined && file.format !== 'archive')
+    const { uploader, signal, report } = this.#context;
+    if (uploader === undefined && file.format !== 'archive')
       throw new ImportFileError(file.path, undefined, `refers to images, but this node has no media store: ${noStoreAdvice}`);
     const images = await this.#findNew(posts);
-    if (intake === undefined)
-      return this.#without(new Set(images.keys()), 'images, because this node has no STARLING_MEDIA or no database');
+    if (uploader === undefined)
+      return this.#dropImages(new Set(images.keys()), 'images, because this node has no STARLING_MEDIA or no database');
 
     const rejected = new Set<string>();
     const attempt = (image: LocatedImage, work: Promise<unknown>) =>
       work.catch((error: unknown) => {
         const isFileError = error instanceof MediaError && error.code !== 'media-unavailable';
-        if (!isFileError || file.format !== 'archive') throw this.#failure(error, image.name, image.line);
+        if (!isFileError || file.format !== 'archive') throw this.#toImportError(error, image.name, image.line);
         rejected.add(keyOf(image));
       });
     // Check all names first, so that a wrong one is not reported only after minutes of decoding.
     for (const image of images.values()) if (!signal.aborted) await attempt(image, this.#find(image));
     const found = [...images.values()].filter((image) => !rejected.has(keyOf(image)));
-    for (const [at, image] of found.entries()) {
+    for (const [index, image] of found.entries()) {
       signal.throwIfAborted();
-      await attempt(image, this.#find(image).then(intake.check));
-      report({ phase: 'checking the images', done: at + 1, total: found.length, unit: 'images' });
+      await attempt(image, this.#find(image).then(uploader.check));
+      report({ phase: 'checking the images', done: index + 1, total: found.length, unit: 'images' });
     }
-    return this.#without(rejected, 'images that are missing from the archive, damaged or too large');
+    return this.#dropImages(rejected, 'images that are missing from the archive, damaged or too large');
   }
 
   /** Stores the images of each post and attaches them. `ownerOf` returns undefined for an inactive user. */
@@ -101,9 +101,9 @@ export class ImageImport {
       const { name, folder: _, ...caption } = image;
       this.#context.signal.throwIfAborted();
       try {
-        media.push(await this.#context.intake!.take(owner, await this.#find(image), caption));
+        media.push(await this.#context.uploader!.upload(owner, await this.#find(image), caption));
       } catch (error) {
-        throw this.#failure(error, name, line);
+        throw this.#toImportError(error, name, line);
       }
     }
     this.stored += media.length;
@@ -113,19 +113,19 @@ export class ImageImport {
   /** Returns the images of posts that do not exist yet, each with the first line that refers to it. */
   async #findNew(posts: Posts): Promise<ReadonlyMap<string, LocatedImage>> {
     const found = new Map<string, LocatedImage>();
-    let tooLate = 0;
+    let unattachableCount = 0;
     for await (const batch of posts) {
       this.#context.signal.throwIfAborted();
       const unwritten = new Map(batch.filter(({ images }) => images?.length).map((post) => [post.postId, post]));
-      for (const { id, hasImages } of (await this.#context.intake?.findWritten([...unwritten.keys()])) ?? []) {
-        if (!hasImages) tooLate += unwritten.get(id)!.images!.length;
+      for (const { id, hasImages } of (await this.#context.uploader?.findExistingPosts([...unwritten.keys()])) ?? []) {
+        if (!hasImages) unattachableCount += unwritten.get(id)!.images!.length;
         this.written.add(id);
         unwritten.delete(id);
       }
       for (const { images = [], line } of unwritten.values())
         for (const image of images) if (!found.has(keyOf(image))) found.set(keyOf(image), { ...image, line });
     }
-    this.leftOut.push({ what: 'images of posts that were previously imported without them', count: tooLate });
+    this.leftOut.push({ what: 'images of posts that were previously imported without them', count: unattachableCount });
     return found;
   }
 
@@ -133,17 +133,17 @@ export class ImageImport {
     return folder ? folder.findImage(name) : findImage(dirname(this.#file.path), name);
   }
 
-  #without(keys: ReadonlySet<string>, what: string): PostsFile {
+  #dropImages(keys: ReadonlySet<string>, what: string): PostsFile {
     const file = this.#file;
     if (file.format !== 'archive' || keys.size === 0) return file;
     const posts = file.posts.map((post) => ({ ...post, images: post.images?.filter((image) => !keys.has(keyOf(image))) ?? [] }));
     const empty = new Set(posts.filter(({ text, images }) => !isVisible(text) && images.length === 0));
-    for (const key of keys) this.leftOut.push(leftOutItem(what, key));
-    for (const { url, id } of empty) this.leftOut.push(leftOutItem(reasons.mediaOnly, url ?? id));
+    for (const key of keys) this.leftOut.push(skippedItem(what, key));
+    for (const { url, id } of empty) this.leftOut.push(skippedItem(skipReasons.mediaOnly, url ?? id));
     return { ...file, posts: posts.filter((post) => !empty.has(post)), omitted: [...file.omitted, ...empty] };
   }
 
-  #failure(cause: unknown, name: string, line: number | undefined): unknown {
+  #toImportError(cause: unknown, name: string, line: number | undefined): unknown {
     if (!(cause instanceof MediaError)) return cause;
     return new ImportFileError(this.#file.path, line, `${JSON.stringify(name)}: ${cause.message}`, { cause });
   }

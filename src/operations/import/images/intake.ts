@@ -10,33 +10,36 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import type { InputFile } from '../text/input-file.ts';
 
 /** The node services that an import uses to validate and store images. */
-export interface Intake {
+export interface ImageUploader {
   /** Returns which of these posts were ever created, and whether they had images. */
-  findWritten(ids: readonly PostId[]): Promise<readonly { readonly id: PostId; readonly hasImages: boolean }[]>;
+  findExistingPosts(ids: readonly PostId[]): Promise<readonly { readonly id: PostId; readonly hasImages: boolean }[]>;
   /** Validates an image without storing it. @throws {MediaError} */
   check(file: InputFile): Promise<void>;
   /** Stores an image, so that a command can attach it. @throws {MediaError} @throws {MediaStoreUnavailable} */
-  take(owner: UserId, file: InputFile, caption: Caption, purpose?: Purpose): Promise<Image>;
+  upload(owner: UserId, file: InputFile, caption: Caption, purpose?: Purpose): Promise<Image>;
   close(): Promise<void>;
 }
 
-/** Returns undefined if the node has no media store. The intake has its own decoder process, so that it does not delay uploads. */
-export async function openIntake(node: Node): Promise<Intake | undefined> {
+/**
+ * Returns undefined if the node has no media store or database. The uploader has its own decoder process, so that it does not delay users'
+ * uploads.
+ */
+export async function openUploader(node: Node): Promise<ImageUploader | undefined> {
   const { media } = node;
   if (media === undefined || node.readSide === undefined) return undefined;
   const { database } = node.readSide;
   // Use a separate registry, because the node's metrics describe the gateway's decoder.
   const images = await startImages({ ...node, database, metrics: createMetrics() }, { media }, {});
   return {
-    findWritten: (ids) =>
+    findExistingPosts: (ids) =>
       database.query({
         text: `select post_id as id, exists (select from ${live}.picture_uses where shown_by = post_id) as "hasImages"
           from ${live}.entries where post_id = any($1::uuid[]) and not reposted`,
         values: [plainArray(ids)],
       }),
-    check: (file) => images.check(senderOf(file, {})),
-    async take(owner, file, caption, purpose) {
-      const image = await images.uploadAsOperator(owner, senderOf(file, caption, purpose));
+    check: (file) => images.check(toUploadSource(file, {})),
+    async upload(owner, file, caption, purpose) {
+      const image = await images.uploadAsOperator(owner, toUploadSource(file, caption, purpose));
       await images.uploads.claim(owner, image.id);
       return image;
     },
@@ -44,7 +47,7 @@ export async function openIntake(node: Node): Promise<Intake | undefined> {
   };
 }
 
-function senderOf(file: InputFile, caption: Caption, purpose: Purpose = 'post'): UploadSource {
+function toUploadSource(file: InputFile, caption: Caption, purpose: Purpose = 'post'): UploadSource {
   return {
     async send(to) {
       await (typeof file === 'string' ? copyFile(file, to) : writeFile(to, file.read()));

@@ -4,14 +4,14 @@ import { parseFilter } from '../../../network/graph/filters/parse-filter.ts';
 import { parseReplyPolicy } from '../../../network/feeds/lists/events.ts';
 import { htmlToText } from '../../../network/reporting/trackers/sources/html-text.ts';
 import { parseHashtag } from '../../../text/entities.ts';
-import { listIn, recordIn, stringOf, timeOf } from '../archive/archived-post.ts';
-import { type Reading, readObject } from '../archive/reading.ts';
+import { getRecords, getRecord, asString, parseTimestamp } from '../archive/archived-post.ts';
+import { type ReadContext, readObject } from '../archive/reading.ts';
 import type { Folder } from '../folders/folder.ts';
-import type { LeftOut } from '../left-out.ts';
+import type { Skipped } from '../skipped.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import type { JsonRecord } from '../text/records.ts';
 import { quote } from '../users.ts';
-import { handleAt, leftOutAddress, readAddresses } from './addresses-file.ts';
+import { toLocalHandle, skippedAddress, readAddresses } from './addresses-file.ts';
 import type { AccountData, Profile } from './archived-account.ts';
 import { readLists, requireListTitle } from './lists-file.ts';
 
@@ -20,8 +20,8 @@ export async function readAccount(
   folder: Folder,
   actor: JsonRecord,
   server: string | undefined,
-  reading: Reading,
-): Promise<{ account: AccountData; leftOut: LeftOut[] }> {
+  reading: ReadContext,
+): Promise<{ account: AccountData; leftOut: Skipped[] }> {
   const privateFile = folder.file('private.json');
   const privateData = await readObject(privateFile);
   function stringList(name: string): string[] {
@@ -40,12 +40,12 @@ export async function readAccount(
   const lists = new Map(stringList('lists').map((title) => [requireListTitle(privateFile!, undefined, title), new Set<Handle>()]));
   const originalTitles = new Map([...lists.keys()].map((title) => [escapeFormulas(title), title]));
   const listsFile = folder.file('lists.csv');
-  const leftOut: LeftOut[] = [];
+  const leftOut: Skipped[] = [];
   for (const { title, address } of listsFile ? await readLists(listsFile, originalTitles, reading) : []) {
     if (!lists.has(title)) lists.set(title, new Set());
-    const member = handleAt(server, address);
+    const member = toLocalHandle(server, address);
     if (member !== undefined) lists.get(title)!.add(member);
-    else leftOut.push(leftOutAddress('list members', server, address));
+    else leftOut.push(skippedAddress('list members', server, address));
   }
 
   const read = (name: string, kind: string) => readAddresses(folder.file(name), kind, server, reading);
@@ -58,33 +58,33 @@ export async function readAccount(
   const account: AccountData = {
     ...(typeof locked === 'boolean' && { locked }),
     ...(folder.names.includes('followers.csv') && { followers: new Set(followers.handles) }),
-    profile: profileOf(actor),
+    profile: parseProfile(actor),
     lists,
     listReplyPolicies: new Map(
-      [...lists.keys()].map((title) => [title, parseReplyPolicy(recordIn(privateData, 'listReplyPolicies')[title])]),
+      [...lists.keys()].map((title) => [title, parseReplyPolicy(getRecord(privateData, 'listReplyPolicies')[title])]),
     ),
-    filters: listIn(privateData, 'filters').flatMap((filter) => parseFilter(filter) ?? []),
+    filters: getRecords(privateData, 'filters').flatMap((filter) => parseFilter(filter) ?? []),
     tags,
     following: following.handles,
     blocked: blocked.handles,
-    muted: muted.handles.map((handle) => ({ handle, until: timeOf(recordIn(privateData, 'mutedAccountsUntil')[handle]) })),
-    mutedWords: stringList('mutedWords').map((word) => ({ word, until: timeOf(recordIn(privateData, 'mutedWordsUntil')[word]) })),
+    muted: muted.handles.map((handle) => ({ handle, until: parseTimestamp(getRecord(privateData, 'mutedAccountsUntil')[handle]) })),
+    mutedWords: stringList('mutedWords').map((word) => ({ word, until: parseTimestamp(getRecord(privateData, 'mutedWordsUntil')[word]) })),
     // An export has the newest pin first.
     pins: [pins]
       .flat()
-      .flatMap((pin) => stringOf(pin) ?? stringOf(recordIn(pin)['id']) ?? [])
+      .flatMap((pin) => asString(pin) ?? asString(getRecord(pin)['id']) ?? [])
       .toReversed(),
     hiddenReplies: stringList('hiddenReplies'),
   };
-  leftOut.push({ what: 'filters that are not valid here', count: listIn(privateData, 'filters').length - account.filters.length });
+  leftOut.push({ what: 'filters that are not valid here', count: getRecords(privateData, 'filters').length - account.filters.length });
   return { account, leftOut: [leftOut, following.leftOut, blocked.leftOut, muted.leftOut].flat() };
 }
 
-function profileOf(actor: JsonRecord): Profile {
+function parseProfile(actor: JsonRecord): Profile {
   return {
-    name: stringOf(actor['name']) ?? '',
-    bio: htmlToText(stringOf(actor['summary']) ?? '', { qualifyMentions: true }),
-    avatar: stringOf(recordIn(actor, 'icon')['url']),
-    header: stringOf(recordIn(actor, 'image')['url']),
+    name: asString(actor['name']) ?? '',
+    bio: htmlToText(asString(actor['summary']) ?? '', { qualifyMentions: true }),
+    avatar: asString(getRecord(actor, 'icon')['url']),
+    header: asString(getRecord(actor, 'image')['url']),
   };
 }

@@ -12,7 +12,7 @@ export interface Profile {
   readonly header?: string | undefined;
 }
 
-/** What an archive contains besides posts. All handles are those of the archive's own server. */
+/** The contents of an archive other than posts. All handles refer to the archive's original server. */
 export interface AccountData {
   /** Absent if the archive does not say whether the account was private. */
   readonly locked?: boolean;

@@ -1,12 +1,12 @@
 import { basename } from 'node:path';
 import type { Handle } from '../../../platform/handle.ts';
 import { parseUrl } from '../../../text/parse-url.ts';
-import { stringOf } from '../archive/archived-post.ts';
-import { type Reading, readObject } from '../archive/reading.ts';
+import { asString } from '../archive/archived-post.ts';
+import { type ReadContext, readObject } from '../archive/reading.ts';
 import { findArchives } from '../folders/find-archives.ts';
 import type { Folder } from '../folders/folder.ts';
 import { openFolder, parentFolder } from '../folders/open-folder.ts';
-import type { LeftOut } from '../left-out.ts';
+import type { Skipped } from '../skipped.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
 import { columnName } from '../text/layout.ts';
@@ -22,10 +22,13 @@ export interface FollowingFile {
 export interface Following {
   readonly owner: FileUser;
   readonly handles: readonly Handle[];
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly Skipped[];
 }
 
-/** Finds `following_accounts.csv`, named directly or by its archive. Undefined for a table of followers and followees. @throws {ImportFileError} */
+/**
+ * Finds `following_accounts.csv` from its own path or its archive's. Returns undefined for a table of followers and followees. @throws
+ * {ImportFileError}
+ */
 export async function findFollowingFile(path: string, signal: AbortSignal): Promise<FollowingFile | undefined> {
   const root = await openFolder(path, signal);
   if (root === undefined) {
@@ -43,14 +46,17 @@ export async function findFollowingFile(path: string, signal: AbortSignal): Prom
   throw new ImportFileError(path, undefined, `contains no following_accounts.csv: ${advice}`);
 }
 
-/** The file names neither its owner nor their server. Unless they are `given`, they come from `actor.json` next to it. @throws {ImportFileError} */
+/**
+ * The file identifies neither its owner nor their server. Both come from `overrides`, or else from the adjacent `actor.json`. @throws
+ * {ImportFileError}
+ */
 export async function readFollowing(
   { file, folder }: FollowingFile,
-  given: { readonly owner: FileUser | undefined; readonly server: string | undefined },
-  reading: Reading,
+  overrides: { readonly owner: FileUser | undefined; readonly server: string | undefined },
+  reading: ReadContext,
 ): Promise<Following> {
   const { id, preferredUsername } = await readObject(folder.file('actor.json'));
-  const owner = given.owner ?? parseUser(stringOf(preferredUsername), 'handles');
+  const owner = overrides.owner ?? parseUser(asString(preferredUsername), 'handles');
   if (owner === undefined) throw new ImportFileError(file, undefined, 'does not say who follows these accounts: add --author HANDLE');
-  return { owner, ...(await readAddresses(file, 'followed accounts', given.server ?? parseUrl(stringOf(id) ?? '')?.host, reading)) };
+  return { owner, ...(await readAddresses(file, 'followed accounts', overrides.server ?? parseUrl(asString(id) ?? '')?.host, reading)) };
 }

@@ -4,7 +4,7 @@ import type { Image } from '../../../network/model/image.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import type { ImportContext } from '../context.ts';
 import type { PostsArchive } from '../posts-file.ts';
-import type { Tally } from './tally.ts';
+import type { ItemImporter } from './item-importer.ts';
 
 interface StoredPost {
   readonly author: UserId;
@@ -23,9 +23,9 @@ const select = `select author_id as author, text, content_warning as warning, se
   from ${live}.posts where id = $1`;
 
 /** Updates previously imported posts whose archived version is newer, and completes long tweets that were truncated. */
-export async function importEdits({ posts }: PostsArchive, tally: Tally, context: ImportContext): Promise<void> {
+export async function importEdits({ posts }: PostsArchive, importer: ItemImporter, context: ImportContext): Promise<void> {
   for (const { id, url, time, editedAt = 0 } of posts)
-    if (editedAt > time!) tally.leaveOutItem('histories of edited posts, since the archive has only the last version', url ?? id);
+    if (editedAt > time!) importer.skipItem('histories of edited posts, since the archive has only the last version', url ?? id);
   const edited = posts.filter(({ existingId, editedAt, isLongTweet }) => existingId && (editedAt ?? isLongTweet));
   if (edited.length === 0) return;
   const database = await context.readModels?.();
@@ -44,7 +44,7 @@ export async function importEdits({ posts }: PostsArchive, tally: Tally, context
     const [stored] = await database.query<StoredPost>({ text: select, values: [postId] });
     if (stored === undefined || (stored.text === text && stored.warning === (contentWarning ?? null))) continue;
     if (editedAt <= stored.changedAt && !(isLongTweet && stored.edits === 0)) {
-      tally.leaveOutItem('edits from before the post was imported or last edited here', url ?? id);
+      importer.skipItem('edits from before the post was imported or last edited here', url ?? id);
       continue;
     }
     const details = {
@@ -56,7 +56,7 @@ export async function importEdits({ posts }: PostsArchive, tally: Tally, context
     };
     const asked = String(editedAt);
     const edit = { postId, number: stored.edits + 1, text, details, formerHandles: entitiesOf(stored.text).handles };
-    await tally.send(
+    await importer.send(
       'edit',
       stored.author,
       `${postId}:${asked}`,

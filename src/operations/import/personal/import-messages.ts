@@ -8,17 +8,17 @@ import { canWrite } from '../../../network/messaging/direct-messages/policy.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { ImportContext } from '../context.ts';
-import type { Intake } from '../images/intake.ts';
+import type { ImageUploader } from '../images/intake.ts';
 import type { ArchivedMessage } from './messages-file.ts';
-import type { Tally } from './tally.ts';
+import type { ItemImporter } from './item-importer.ts';
 
 const messagesPerReport = 64;
 
 /** Imports direct messages sequentially to preserve their order. It never registers a missing participant. */
-export async function importMessages(messages: readonly ArchivedMessage[], tally: Tally, context: ImportContext): Promise<void> {
+export async function importMessages(messages: readonly ArchivedMessage[], importer: ItemImporter, context: ImportContext): Promise<void> {
   const database = await context.readModels?.();
-  if (database === undefined) return tally.leaveOut('messages, since this node has no database', messages.length);
-  const intake = messages.some(({ images }) => images.length > 0) ? await context.openIntake?.() : undefined;
+  if (database === undefined) return importer.skip('messages, since this node has no database', messages.length);
+  const uploader = messages.some(({ images }) => images.length > 0) ? await context.openUploader?.() : undefined;
   const reportProgress = (done: number) => context.report({ phase: 'messages', done, total: messages.length, unit: 'commands' });
   for (const [at, message] of messages.entries()) {
     context.signal.throwIfAborted();
@@ -30,12 +30,12 @@ export async function importMessages(messages: readonly ArchivedMessage[], tally
     const to = message.to.map((handle) => userIdOf(handle, context.namespace));
     const skipReason = await findSkipReason(database, from, to);
     if (skipReason !== undefined) {
-      tally.leaveOut(skipReason);
+      importer.skip(skipReason);
       continue;
     }
-    const media = await storeImages(message, from, intake, tally);
+    const media = await storeImages(message, from, uploader, importer);
     const content = { messageId, to, text, ...message.details, ...(media.length > 0 && { media }) };
-    await tally.send('message', from, messageId, { type: 'SendMessage', ...content, standing: 'answered' });
+    await importer.send('message', from, messageId, { type: 'SendMessage', ...content, standing: 'answered' });
   }
   reportProgress(messages.length);
 }
@@ -50,15 +50,20 @@ async function findSkipReason(database: Queryable, from: UserId, to: readonly Us
   return canWrite(await findConversationWith(database, from, to)) ? undefined : 'messages prevented by a block';
 }
 
-async function storeImages({ folder, images }: ArchivedMessage, owner: UserId, intake: Intake | undefined, tally: Tally) {
+async function storeImages(
+  { folder, images }: ArchivedMessage,
+  owner: UserId,
+  uploader: ImageUploader | undefined,
+  importer: ItemImporter,
+) {
   const media: Image[] = [];
   for (const { name, ...caption } of images) {
     try {
-      if (intake) media.push(await intake.take(owner, await folder.findImage(name), caption));
-      else tally.leaveOut('images in messages, because this node has no STARLING_MEDIA');
+      if (uploader) media.push(await uploader.upload(owner, await folder.findImage(name), caption));
+      else importer.skip('images in messages, because this node has no STARLING_MEDIA');
     } catch (error) {
       if (!(error instanceof MediaError) || error.code === 'media-unavailable') throw error;
-      tally.leaveOut('images in messages that are missing, damaged or too large');
+      importer.skip('images in messages that are missing, damaged or too large');
     }
   }
   return media;

@@ -8,15 +8,17 @@ import type { ImportContext } from '../context.ts';
 import { handleOf } from '../users.ts';
 import type { ArchivedAccount } from './archived-account.ts';
 import type { Following } from './following-file.ts';
-import type { Tally } from './tally.ts';
+import type { ItemImporter } from './item-importer.ts';
 
 // Follows, blocks and mutes from personal files never register anybody: that would take the handles of people who may want to join later.
 
-/** Restores the follows among people whose archives are imported together. With `listsOthers`, their other follows are listed as left out. */
-export async function importMutualFollows(
+/**
+ * Restores the follows among users whose archives are imported together. With `reportOthers`, their other follows are reported as skipped.
+ */
+export async function importFollowsAmongArchives(
   accounts: readonly ArchivedAccount[],
-  listsOthers: boolean,
-  tally: Tally,
+  reportOthers: boolean,
+  importer: ItemImporter,
   context: ImportContext,
 ): Promise<void> {
   if (accounts.every(({ following }) => following.length === 0)) return;
@@ -28,21 +30,21 @@ export async function importMutualFollows(
       const followee = byAddress.get(`${handle}@${server}`);
       const item = `${formerName} follows ${handle}`;
       if (followee === undefined || followee.owner === owner) {
-        if (listsOthers) tally.leaveOutItem('follows of people outside this import: name the archive with --follows to add them', item);
+        if (reportOthers) importer.skipItem('follows of people outside this import: name the archive with --follows to add them', item);
         continue;
       }
       // Anybody can add a line to their own export, so only the followee's export proves an approval.
       const isConfirmed = followee.followers?.has(formerName as Handle);
       if (followee.locked && isConfirmed === false) {
-        tally.leaveOutItem('follows of private accounts whose own export does not list that follower', item);
+        importer.skipItem('follows of private accounts whose own export does not list that follower', item);
         continue;
       }
       const followeeId = userIdOf(handleOf(followee.owner), context.namespace);
       // An approval that was given before is not repeated: the followee may have removed the follower since.
       const needsApproval = isConfirmed && (await database?.query({ text: selectUnapproved, values: [followeeId, followerId] }))?.length;
-      const isNew = await tally.send('follow', followerId, followeeId, { type: 'FollowUser', followeeId }, item);
+      const isNew = await importer.send('follow', followerId, followeeId, { type: 'FollowUser', followeeId }, item);
       if (isNew && needsApproval)
-        await tally.send('approved follower', followeeId, followerId, { type: 'AcceptFollower', followerId }, item);
+        await importer.send('approved follower', followeeId, followerId, { type: 'AcceptFollower', followerId }, item);
     }
   }
 }
@@ -51,20 +53,20 @@ const selectUnapproved = `select from ${live}.locks where user_id = $1 and ended
   and not exists (select from ${live}.notifications where (recipient, kind, actor) = ($1, 'FOLLOW', $2))`;
 
 /** Follows the local users who have the same handles. */
-export async function importFollowing({ owner, handles }: Following, tally: Tally, context: ImportContext): Promise<void> {
+export async function importFollowing({ owner, handles }: Following, importer: ItemImporter, context: ImportContext): Promise<void> {
   const followerId = userIdOf(handleOf(owner), context.namespace);
   const present = await findUsers(await context.readModels?.(), handles, `not ${isInactive('users.id')}`);
   for (const handle of handles) {
     const followeeId = userIdOf(handle, context.namespace);
-    if (present.has(handle)) await tally.send('follow', followerId, followeeId, { type: 'FollowUser', followeeId }, handle);
-    else tally.leaveOutItem('follows of people who have no active account here', handle);
+    if (present.has(handle)) await importer.send('follow', followerId, followeeId, { type: 'FollowUser', followeeId }, handle);
+    else importer.skipItem('follows of people who have no active account here', handle);
   }
 }
 
 /** Suspended users are blocked and muted too, because they may be restored. */
 export async function importBlocksAndMutes(
   { owner, blocked, muted }: ArchivedAccount,
-  tally: Tally,
+  importer: ItemImporter,
   context: ImportContext,
 ): Promise<void> {
   if (blocked.length + muted.length === 0) return;
@@ -72,18 +74,18 @@ export async function importBlocksAndMutes(
   const present = await findUsers(await context.readModels?.(), [...blocked, ...muted.map(({ handle }) => handle)]);
   for (const handle of blocked) {
     const otherId = userIdOf(handle, context.namespace);
-    if (present.has(handle)) await tally.send('block', ownerId, otherId, { type: 'BlockUser', otherId }, handle);
-    else tally.leaveOutItem('blocks of people who have no account here', handle);
+    if (present.has(handle)) await importer.send('block', ownerId, otherId, { type: 'BlockUser', otherId }, handle);
+    else importer.skipItem('blocks of people who have no account here', handle);
   }
   for (const { handle, until } of muted) {
-    const [otherId, timed] = [userIdOf(handle, context.namespace), remainingTerm(until, context)];
-    if (!present.has(handle)) tally.leaveOutItem('mutes of people who have no account here', handle);
-    else if (timed) await tally.send('mute', ownerId, otherId, { type: 'MuteUser', otherId, ...timed }, handle);
+    const [otherId, timing] = [userIdOf(handle, context.namespace), remainingMuteTiming(until, context)];
+    if (!present.has(handle)) importer.skipItem('mutes of people who have no account here', handle);
+    else if (timing) await importer.send('mute', ownerId, otherId, { type: 'MuteUser', otherId, ...timing }, handle);
   }
 }
 
 /** Undefined if the mute has expired. */
-export function remainingTerm(until: number | undefined, { clock }: ImportContext): MuteTiming | undefined {
+export function remainingMuteTiming(until: number | undefined, { clock }: ImportContext): MuteTiming | undefined {
   if (until === undefined) return {};
   return until > clock.now() ? { term: { until, seconds: Math.ceil((until - clock.now()) / 1000) } } : undefined;
 }

@@ -1,7 +1,7 @@
 import { isStorable } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { parseListTitle } from '../../../network/feeds/lists/events.ts';
-import type { Reading } from '../archive/reading.ts';
+import type { ReadContext } from '../archive/reading.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
 import { separators } from '../text/layout.ts';
@@ -18,7 +18,7 @@ interface ListMember {
 }
 
 /** `originalTitles` maps titles whose formulas were escaped to what their owner wrote. @throws {ImportFileError} */
-export async function readLists(file: InputFile, originalTitles: ReadonlyMap<string, string>, reading: Reading): Promise<ListMember[]> {
+export async function readLists(file: InputFile, originalTitles: ReadonlyMap<string, string>, reading: ReadContext): Promise<ListMember[]> {
   const beginning = (await readBeginning(file)).replaceAll(/\r\n?/g, '\n');
   const separator = separators.find((each) => firstRows(beginning, each).some(addressIn)) ?? ',';
   const members: ListMember[] = [];

@@ -4,13 +4,13 @@ import { type Handle } from '../../../platform/handle.ts';
 import { parseHandle } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import type { MessageDetails, MessageId } from '../../../network/messaging/direct-messages/events.ts';
-import { mediaOf } from '../archive/outbox.ts';
-import { type Reading, readObject } from '../archive/reading.ts';
-import { createFingerprints, importedPostId } from '../authors.ts';
+import { parseAttachments } from '../archive/outbox.ts';
+import { type ReadContext, readObject } from '../archive/reading.ts';
+import { createFingerprinter, importedPostId } from '../authors.ts';
 import { checkOwner, findArchives } from '../folders/find-archives.ts';
 import type { Folder } from '../folders/folder.ts';
 import { openFolder } from '../folders/open-folder.ts';
-import type { LeftOut } from '../left-out.ts';
+import type { Skipped } from '../skipped.ts';
 import type { ImageReference } from '../images/files.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
@@ -35,7 +35,7 @@ export interface ArchivedMessage {
 export interface ArchivedMessages {
   /** Oldest first. */
   readonly sent: readonly ArchivedMessage[];
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly Skipped[];
 }
 
 const fileName = 'messages.ndjson';
@@ -52,7 +52,7 @@ export function looksLikeMessages(beginning: string): boolean {
 export async function readMessages(
   source: string,
   { author: writer, posts }: { readonly author?: FileUser | undefined; readonly posts?: string | undefined },
-  context: Reading,
+  context: ReadContext,
 ): Promise<ArchivedMessages> {
   const path = basename(source) === fileName ? dirname(source) : source;
   if (writer !== undefined && posts !== undefined && posts !== path && dirname(posts) !== path)
@@ -65,7 +65,7 @@ export async function readMessages(
   const [own, received] = [new Set<string>(), new Set<string>()];
   for (const { folder, file, owner } of await findExports(path, writer, context.signal)) {
     const from = writer === undefined ? owner : handleOf(writer);
-    const fingerprintOf = createFingerprints();
+    const fingerprintOf = createFingerprinter();
     for await (const { records, lineOf } of readRecords(file, '$')) {
       context.signal.throwIfAborted();
       context.count(records.length);
@@ -131,7 +131,7 @@ function parseMessage({
   if (typeof contentWarning !== 'string' || !isStorable(contentWarning) || contentWarning.length > limits.postBytesMax)
     return '"contentWarning" is damaged or too long';
   const details: MessageDetails = { ...(contentWarning && { contentWarning }), ...(sensitive === true && { sensitive }) };
-  return { time, from, to, text, details, images: mediaOf({ attachment: pictures }, []).images ?? [] };
+  return { time, from, to, text, details, images: parseAttachments({ attachment: pictures }, []).images ?? [] };
 }
 
 const handleIn = (value: unknown): Handle | undefined => (typeof value === 'string' ? parseHandle(value) : undefined);

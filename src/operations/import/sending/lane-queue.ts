@@ -4,7 +4,7 @@ import type { NonEmpty } from '../../../events/event-log.ts';
 interface Lane<T> {
   items: T[];
   /** The index of the next item. Earlier items are finished and are removed in bulk. */
-  next: number;
+  nextIndex: number;
   /** The lane has no batch in flight. */
   free: boolean;
   /** Links in the doubly linked list of free lanes of the same length. */
@@ -19,7 +19,7 @@ export interface LaneBatch<T> {
 }
 
 /** A lane is compacted when its finished items exceed this number and outnumber the queued ones. */
-const doneMax = 64;
+const compactionThreshold = 64;
 
 /** A queue with one FIFO lane per key. Each lane has at most one batch in flight. */
 export function createLaneQueue<T>(keyOf: (item: T) => unknown) {
@@ -34,7 +34,7 @@ export function createLaneQueue<T>(keyOf: (item: T) => unknown) {
     add(item: T): void {
       const key = keyOf(item);
       let lane = lanes.get(key);
-      if (lane === undefined) lanes.set(key, (lane = { items: [], next: 0, free: true, before: undefined, after: undefined }));
+      if (lane === undefined) lanes.set(key, (lane = { items: [], nextIndex: 0, free: true, before: undefined, after: undefined }));
       else if (lane.free) free.remove(lane);
       lane.items.push(item);
       if (lane.free) free.add(lane);
@@ -51,19 +51,19 @@ export function createLaneQueue<T>(keyOf: (item: T) => unknown) {
     },
     end({ lane }: LaneBatch<T>): void {
       lane.free = true;
-      if (lane.next < lane.items.length) return free.add(lane);
+      if (lane.nextIndex < lane.items.length) return free.add(lane);
       lane.items = [];
-      lane.next = 0;
+      lane.nextIndex = 0;
     },
   };
 }
 
 function nextItems<T>(lane: Lane<T>, max: number): NonEmpty<T> {
-  const items = lane.items.slice(lane.next, lane.next + max) as unknown as NonEmpty<T>;
-  lane.next += items.length;
-  if (lane.next > doneMax && lane.next * 2 > lane.items.length) {
-    lane.items = lane.items.slice(lane.next);
-    lane.next = 0;
+  const items = lane.items.slice(lane.nextIndex, lane.nextIndex + max) as unknown as NonEmpty<T>;
+  lane.nextIndex += items.length;
+  if (lane.nextIndex > compactionThreshold && lane.nextIndex * 2 > lane.items.length) {
+    lane.items = lane.items.slice(lane.nextIndex);
+    lane.nextIndex = 0;
   }
   return items;
 }
@@ -73,13 +73,13 @@ function nextItems<T>(lane: Lane<T>, max: number): NonEmpty<T> {
  * of the same length form a linked list, so removal takes constant time.
  */
 function createLongestFirst<T>() {
-  const firstOfLength: (Lane<T> | undefined)[] = [];
+  const listsByLength: (Lane<T> | undefined)[] = [];
   let longest = 0;
-  const lengthOf = (lane: Lane<T>) => lane.items.length - lane.next;
+  const lengthOf = (lane: Lane<T>) => lane.items.length - lane.nextIndex;
 
   const remove = (lane: Lane<T>): void => {
     const { before, after } = lane;
-    if (before === undefined) firstOfLength[lengthOf(lane)] = after;
+    if (before === undefined) listsByLength[lengthOf(lane)] = after;
     else before.after = after;
     if (after !== undefined) after.before = before;
     lane.before = undefined;
@@ -90,16 +90,16 @@ function createLongestFirst<T>() {
     remove,
     add(lane: Lane<T>): void {
       const length = lengthOf(lane);
-      while (firstOfLength.length <= length) firstOfLength.push(undefined);
-      const after = firstOfLength[length];
+      while (listsByLength.length <= length) listsByLength.push(undefined);
+      const after = listsByLength[length];
       if (after !== undefined) after.before = lane;
       lane.after = after;
-      firstOfLength[length] = lane;
+      listsByLength[length] = lane;
       longest = Math.max(longest, length);
     },
     take(): Lane<T> | undefined {
-      while (longest > 0 && firstOfLength[longest] === undefined) longest--;
-      const lane = firstOfLength[longest];
+      while (longest > 0 && listsByLength[longest] === undefined) longest--;
+      const lane = listsByLength[longest];
       if (lane !== undefined) remove(lane);
       return lane;
     },

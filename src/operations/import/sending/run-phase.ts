@@ -22,8 +22,8 @@ export interface Phase<T> {
   readonly items: AsyncIterable<readonly T[]>;
   readonly userOf: (item: T) => FileUser;
   /** The other user involved, if any. */
-  readonly otherOf?: (item: T) => FileUser | undefined;
-  readonly commandOf: (item: T) => CommandRequest;
+  readonly otherUserOf?: (item: T) => FileUser | undefined;
+  readonly toCommand: (item: T) => CommandRequest;
   /** True for an item that is known to be imported already. It is counted but not sent. */
   readonly isDone?: (item: T) => boolean;
   /** True for an item that is slow enough to get its own progress update. */
@@ -39,7 +39,7 @@ export interface Phase<T> {
 
 export interface PhaseContext extends Sender {
   readonly idOf: (user: FileUser) => UserId;
-  readonly absent: InactiveUsers;
+  readonly inactiveUsers: InactiveUsers;
   readonly inFlightMax: number;
   readonly throttle?: Throttle;
   report(progress: Progress): void;
@@ -49,25 +49,25 @@ export interface PhaseResult {
   /** Excludes items that involve an inactive user. */
   readonly done: number;
   /** How many of these were already imported. */
-  readonly known: number;
+  readonly repeated: number;
 }
 
 export async function runPhase<T>(phase: Phase<T>, context: PhaseContext): Promise<PhaseResult> {
-  const { name, total, userOf, otherOf = () => undefined, commandOf, aheadMax = importAheadMax, statusProbe } = phase;
+  const { name, total, userOf, otherUserOf = () => undefined, toCommand, aheadMax = importAheadMax, statusProbe } = phase;
   const { afterDependencies = (_, work) => work(), isDone, isSlow } = phase;
-  const { idOf, absent, inFlightMax, throttle = fullSpeed, signal } = context;
+  const { idOf, inactiveUsers, inFlightMax, throttle = fullSpeed, signal } = context;
   let seen = 0;
   let reported = 0;
   let skipped = 0;
-  let known = 0;
+  let repeated = 0;
   const reportProgress = (): void => context.report({ phase: name, done: (reported = seen), total, unit: 'commands' });
 
   async function* pendingItems(): AsyncGenerator<readonly T[]> {
     for await (const batch of phase.items) {
-      const active = batch.filter((item) => !absent.has(userOf(item)) && !absent.has(otherOf(item)));
+      const active = batch.filter((item) => !inactiveUsers.has(userOf(item)) && !inactiveUsers.has(otherUserOf(item)));
       skipped += batch.length - active.length;
       const pending = isDone ? active.filter((item) => !isDone(item)) : active;
-      known += active.length - pending.length;
+      repeated += active.length - pending.length;
       seen += batch.length - pending.length;
       yield pending;
     }
@@ -75,11 +75,11 @@ export async function runPhase<T>(phase: Phase<T>, context: PhaseContext): Promi
 
   const sendAll = async ([first, ...others]: NonEmpty<T>): Promise<void> => {
     const user = userOf(first);
-    const sent = await sendCommands(context, idOf(user), [commandOf(first), ...others.map(commandOf)]);
-    const { absence }: SendResult = sent.known > 0 && statusProbe ? await sendCommands(context, idOf(user), [statusProbe(first)]) : sent;
-    if (absence !== undefined) absent.add(user, absence);
-    known += sent.known;
-    skipped += sent.refused;
+    const sent = await sendCommands(context, idOf(user), [toCommand(first), ...others.map(toCommand)]);
+    const { absence }: SendResult = sent.repeated > 0 && statusProbe ? await sendCommands(context, idOf(user), [statusProbe(first)]) : sent;
+    if (absence !== undefined) inactiveUsers.add(user, absence);
+    repeated += sent.repeated;
+    skipped += sent.rejected;
     seen += 1 + others.length;
     if (seen - reported >= commandsPerReport || (isSlow && [first, ...others].some(isSlow))) reportProgress();
   };
@@ -95,5 +95,5 @@ export async function runPhase<T>(phase: Phase<T>, context: PhaseContext): Promi
     work: (laneBatch) => afterDependencies(laneBatch, () => sendAll(laneBatch)),
   });
   reportProgress();
-  return { done: seen - skipped, known };
+  return { done: seen - skipped, repeated };
 }

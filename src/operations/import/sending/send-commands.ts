@@ -22,9 +22,9 @@ export interface Sender {
 
 export interface SendResult {
   /** Commands that had already been executed. */
-  readonly known: number;
+  readonly repeated: number;
   /** Commands skipped because the user is inactive or `shouldSkip` returned true. */
-  readonly refused: number;
+  readonly rejected: number;
   readonly absence: InactiveReason | undefined;
 }
 
@@ -35,34 +35,35 @@ export interface SendResult {
 export async function sendCommands(sender: Sender, userId: UserId, all: NonEmpty<CommandRequest>): Promise<SendResult> {
   const { commands, clock, signal, shouldSkip } = sender;
   let pending: readonly CommandRequest[] = all;
-  let known = 0;
-  let refused = 0;
+  let repeated = 0;
+  let rejected = 0;
   let absence: InactiveReason | undefined;
-  let last: CommandReply | undefined;
+  let lastFailure: CommandReply | undefined;
   for (let attempt = 0; attempt < importAttemptsMax; attempt++) {
     const [first, ...others] = pending;
     if (first === undefined) break;
-    if (last !== undefined) {
-      if (last.outcome === 'unavailable' && last.reason === 'upgrade-in-progress' && first.command.type === 'ImportPost') break;
+    if (lastFailure !== undefined) {
+      if (lastFailure.outcome === 'unavailable' && lastFailure.reason === 'upgrade-in-progress' && first.command.type === 'ImportPost')
+        break;
       // A replicated log is unavailable for a few seconds after a server fails.
-      await clock.sleep(last.outcome === 'overloaded' ? last.retryAfterMs : importRetryMs, signal);
+      await clock.sleep(lastFailure.outcome === 'overloaded' ? lastFailure.retryAfterMs : importRetryMs, signal);
       signal.throwIfAborted();
     }
     const replies = await commands.sendAll(userId, [first, ...others]);
-    pending = pending.filter((each, at) => {
-      const reply = replies[at]!;
-      if (reply.outcome !== 'accepted' && reply.outcome !== 'rejected') return (last = reply);
+    pending = pending.filter((each, index) => {
+      const reply = replies[index]!;
+      if (reply.outcome !== 'accepted' && reply.outcome !== 'rejected') return (lastFailure = reply);
       const inactiveReason = reply.outcome === 'rejected' ? inactiveReasons[reply.rejection] : undefined;
       if (inactiveReason !== undefined) {
-        refused++;
+        rejected++;
         absence = inactiveReason;
-      } else if (reply.outcome === 'rejected' && shouldSkip?.(reply.rejection)) refused++;
-      else if (wasRepeated(each, reply)) known++;
+      } else if (reply.outcome === 'rejected' && shouldSkip?.(reply.rejection)) rejected++;
+      else if (wasRepeated(each, reply)) repeated++;
       return false;
     });
   }
-  if (pending.length > 0) throw retriesExhausted(last);
-  return { known, refused, absence };
+  if (pending.length > 0) throw retriesExhausted(lastFailure);
+  return { repeated, rejected, absence };
 }
 
 /** All users are registered first, so a user who is not found has been deleted. */
@@ -90,10 +91,10 @@ function wasRepeated({ command }: CommandRequest, reply: CommandReply & { outcom
   throw new JobFailed('REFUSED', `an import command (${command.type}) was rejected: ${reply.rejection}`);
 }
 
-function retriesExhausted(last: CommandReply | undefined): JobFailed {
-  if (last?.outcome === 'unavailable' && last.reason === 'upgrade-in-progress')
+function retriesExhausted(lastFailure: CommandReply | undefined): JobFailed {
+  if (lastFailure?.outcome === 'unavailable' && lastFailure.reason === 'upgrade-in-progress')
     return new JobFailed('NO_ANSWER', 'some nodes still run an older release: finish the upgrade, then run the import again');
-  if (last?.outcome === 'unavailable' && last.reason === 'log-unavailable') {
+  if (lastFailure?.outcome === 'unavailable' && lastFailure.reason === 'log-unavailable') {
     return new JobFailed(
       'LOG_UNAVAILABLE',
       'the event log is unavailable: check that its disk has free space and that a majority of its servers are running, then run the import again to resume',
@@ -101,7 +102,7 @@ function retriesExhausted(last: CommandReply | undefined): JobFailed {
   }
   return new JobFailed(
     'NO_ANSWER',
-    `a command still failed (${last?.outcome}) after ${importAttemptsMax} attempts: run the import again to resume`,
+    `a command still failed (${lastFailure?.outcome}) after ${importAttemptsMax} attempts: run the import again to resume`,
   );
 }
 

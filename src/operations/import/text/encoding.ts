@@ -8,7 +8,7 @@ export async function* toUtf8(blocks: AsyncIterable<Buffer>): AsyncGenerator<Buf
   let decoder: TextDecoder | undefined;
   let isFirst = true;
   for await (const block of blocks) {
-    const encoding = isFirst ? utf16Of(block) : undefined;
+    const encoding = isFirst ? detectUtf16(block) : undefined;
     if (encoding !== undefined) decoder = new TextDecoder(encoding, { fatal: true, ignoreBOM: true });
     isFirst = false;
     yield decoder === undefined ? block : Buffer.from(decoder.decode(block, { stream: true }));
@@ -17,7 +17,7 @@ export async function* toUtf8(blocks: AsyncIterable<Buffer>): AsyncGenerator<Buf
 }
 
 /** Detects UTF-16 from the byte order mark or, without one, from the zero byte in an initial Latin character. */
-function utf16Of([first, second]: Buffer): 'utf-16le' | 'utf-16be' | undefined {
+function detectUtf16([first, second]: Buffer): 'utf-16le' | 'utf-16be' | undefined {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0 && second !== undefined)) return 'utf-16be';
   return undefined;

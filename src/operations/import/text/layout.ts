@@ -1,6 +1,6 @@
 import { readBeginning } from './lines.ts';
 import { readRecordHeader, readRecordRows } from './record-rows.ts';
-import { type RecordPath, recordPathOf } from './records.ts';
+import { type RecordPath, detectRecordPath } from './records.ts';
 import { firstRows, isBlank, oneColumn, readCells, type Row, type RowBatch } from './rows.ts';
 
 /** The position and format of a table within its file. */
@@ -46,7 +46,7 @@ export function findHeader(
 
 /** Returns the layout of a JSON file, or undefined for any other format. @throws {ImportFileError} */
 export async function findRecords(file: string): Promise<Layout | undefined> {
-  const records = recordPathOf(await readBeginning(file));
+  const records = detectRecordPath(await readBeginning(file));
   if (records === undefined) return undefined;
   const { header, rows } = await readRecordHeader(file, records);
   return { separator: '', records, rowsAbove: 0, header, first: rows[0] };
@@ -100,11 +100,11 @@ function isSameName(one: string, other: string): boolean {
 
 /** Normalizes "Follower ID", "follower_id" and "followerId" to "follower". */
 export function columnName(cell: string): string {
-  return wholeName(cell).replace(/ (?:id|handle|name|number)$/, '');
+  return normalizeName(cell).replace(/ (?:id|handle|name|number)$/, '');
 }
 
 /** Normalizes a name to lowercase words separated by spaces. */
-export function wholeName(cell: string): string {
+export function normalizeName(cell: string): string {
   return cell
     .trim()
     .replace(/([a-z])([A-Z])/g, '$1 $2')

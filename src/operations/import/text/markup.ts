@@ -20,11 +20,11 @@ export async function areEscaped(batches: AsyncIterable<readonly string[]>): Pro
   return found;
 }
 
-export function unescaped(text: string): string {
+export function unescapeHtml(text: string): string {
   return text.replace(entity, (_, name: string) => characters[name]!);
 }
 
 /** Converts a post made of HTML paragraphs to plain text. Other posts are returned unchanged. */
-export function withoutParagraphs(text: string): string {
+export function paragraphsToText(text: string): string {
   return paragraphs.test(text) ? htmlToText(text, { qualifyMentions: true }) : text;
 }

@@ -12,7 +12,7 @@ const listNames = /^(?:pictures|media|images|photos|descriptions|alt)$/;
 
 export async function readRecordHeader(file: string, path: RecordPath): Promise<{ header: Row; rows: readonly Row[] }> {
   for await (const { records } of readRecords(file, path)) {
-    const cells = records.slice(0, previewMax).map(cellsOf);
+    const cells = records.slice(0, previewMax).map(flattenRecord);
     const header = [...new Set(cells.flatMap((each) => [...each.keys()]))];
     return { header, rows: cells.map((each) => header.map((name) => each.get(name) ?? '')) };
   }
@@ -23,7 +23,7 @@ export async function readRecordHeader(file: string, path: RecordPath): Promise<
 export async function* readRecordRows(file: string, path: RecordPath, header: Row): AsyncGenerator<RowBatch> {
   for await (const { records, lineOf } of readRecords(file, path)) {
     const rows = records.map((record) => {
-      const cells = cellsOf(record);
+      const cells = flattenRecord(record);
       return header.map((name) => cells.get(name) ?? '');
     });
     yield { rows, lineOf };
@@ -31,7 +31,7 @@ export async function* readRecordRows(file: string, path: RecordPath, header: Ro
 }
 
 /** Flattens a record. Nested fields get dotted names, such as `user.screen_name`. */
-function cellsOf(record: JsonRecord): Map<string, string> {
+function flattenRecord(record: JsonRecord): Map<string, string> {
   const cells = new Map<string, string>();
   const add = (name: string, value: unknown, depth: number): void => {
     if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') cells.set(name, String(value));

@@ -22,7 +22,7 @@ export type RecordPath = '$' | '$.*' | '$.orderedItems.*';
 const assignment = /^(?:(?:var|let|const)\s+)?[\w$.]+\s*=\s*(?=[[{])/;
 
 /** Detects the record path from the start of a file. Returns undefined if the file is not JSON. */
-export function recordPathOf(beginning: string): RecordPath | undefined {
+export function detectRecordPath(beginning: string): RecordPath | undefined {
   const json = beginning.trimStart().replace(assignment, '');
   if (/^\[\s*(?:[[{\]"]|$)/.test(json)) return '$.*';
   if (!/^\{\s*["}]/.test(json)) return undefined;
@@ -45,11 +45,11 @@ export async function* readRecords(file: InputFile, path: RecordPath): AsyncGene
   try {
     for await (const block of toUtf8(readBytes(file))) {
       json = withoutBoms(read === 0 ? withoutAssignment(block) : block);
-      line += linesIn(block.subarray(0, block.length - json.length));
+      line += countLines(block.subarray(0, block.length - json.length));
       const { records, ends } = parser.parse(json, read);
       const [firstLine, before, text] = [line, read, json];
-      if (records.length > 0) yield { records, lineOf: (record) => firstLine + linesIn(text.subarray(0, ends[record]! - before)) };
-      line += linesIn(json);
+      if (records.length > 0) yield { records, lineOf: (record) => firstLine + countLines(text.subarray(0, ends[record]! - before)) };
+      line += countLines(json);
       read += json.length;
       if (read - parser.lastEnd > limits.importRecordBytesMax) {
         const message = `this JSON is not a list of posts or users: no record ends within ${limits.importRecordBytesMax} bytes`;
@@ -60,7 +60,7 @@ export async function* readRecords(file: InputFile, path: RecordPath): AsyncGene
   } catch (cause) {
     // Parser errors have no code.
     if ((cause as NodeJS.ErrnoException).code !== undefined) throw toImportError(file, line, cause);
-    const damagedLine = line + linesIn(json.subarray(0, Math.max(0, parser.at - read)));
+    const damagedLine = line + countLines(json.subarray(0, Math.max(0, parser.at - read)));
     throw new ImportFileError(
       file,
       damagedLine,
@@ -133,7 +133,7 @@ function withoutBoms(json: Buffer): Buffer {
   return json;
 }
 
-function linesIn(bytes: Buffer): number {
+function countLines(bytes: Buffer): number {
   let lines = 0;
   for (let at = bytes.indexOf(10); at >= 0; at = bytes.indexOf(10, at + 1)) lines++;
   return lines;

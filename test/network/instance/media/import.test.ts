@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { importJob } from '../../../../src/operations/import/job.ts';
 import type { Progress, JobContext } from '../../../../src/operations/jobs/context.ts';
-import { createFingerprints, importedPostId } from '../../../../src/operations/import/authors.ts';
+import { createFingerprinter, importedPostId } from '../../../../src/operations/import/authors.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { download, sample } from '../../../support/images.ts';
@@ -51,7 +51,7 @@ test('imports the images of a CSV file, and does not duplicate them in a second 
   expect(progress).toEqual(expect.arrayContaining(['checking the images 1/2', 'posts 2/3']));
   const posts = await postsOf('ada');
   expect(posts).toMatchObject([
-    { id: importedPostId('ada', createFingerprints()('ada\nplain')), media: [] },
+    { id: importedPostId('ada', createFingerprinter()('ada\nplain')), media: [] },
     { text: 'two', media: [{ description: null }, { description: 'Second' }] },
     { text: '', media: [{ description: 'This | that' }] },
   ]);

@@ -7,7 +7,7 @@ import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 import { createUploads } from '../../../../src/network/instance/media/uploads.ts';
 import type { MessageId } from '../../../../src/network/messaging/direct-messages/events.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
-import { forgetDeleted } from '../../../../src/operations/log-copy/forget.ts';
+import { redactDeleted } from '../../../../src/operations/log-copy/forget.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { tokenOf } from '../../../support/lived-in/log-in.ts';
 import { userClient, signUp } from '../../../support/user-client.ts';
@@ -50,7 +50,7 @@ const relate = async (user: UserClient, mutation: string, other: UserClient) => 
   await user.act(mutation, `handle: "${other.handle}"`),
   system.caughtUp()
 );
-const logAfterErasure = async () => JSON.stringify(await readAll(await forgetDeleted(system.node.log, quiet)));
+const logAfterErasure = async () => JSON.stringify(await readAll(await redactDeleted(system.node.log, quiet)));
 
 /** Returns the message with its `conversationId`, or the error code. */
 async function send(from: UserClient, to: readonly { handle: string }[] | string, text: string, more: object = {}) {

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { userIdOf } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
-import { forgetDeleted } from '../../../../src/operations/log-copy/forget.ts';
+import { redactDeleted } from '../../../../src/operations/log-copy/forget.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
 import { userClient, signUp } from '../../../support/user-client.ts';
@@ -98,7 +98,7 @@ test('a direct reply keeps its content warning, which is erased with the message
   expect(await query(ann, `message(id: "${id}") { contentWarning }`)).toEqual({ contentWarning: 're: film' });
   expect(await exportMessages(ben)).toMatchObject([{ contentWarning: 're: film' }]);
   await app(ben).delete(`statuses/${id}`);
-  expect(JSON.stringify(await readAll(await forgetDeleted(system.node.log, job)))).not.toContain('re: film');
+  expect(JSON.stringify(await readAll(await redactDeleted(system.node.log, job)))).not.toContain('re: film');
 });
 
 test('a direct reply reveals its parent only to readers who may see the parent', async () => {

@@ -6,7 +6,7 @@ import type { Clock } from '../../platform/clock.ts';
 const retryMs = 1_000;
 
 /** Reconnects and resumes after a failure, until the signal aborts. Repeats of a failure are not reported. @throws {StreamRefused} */
-export async function* followSource(
+export async function* consumeSource(
   source: Source,
   onFailure: (message: string) => void,
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },

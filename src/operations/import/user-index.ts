@@ -10,7 +10,7 @@ export interface CheckContext {
 }
 
 /** The users in the follows file, collected in one pass that also validates every row. */
-export interface Population {
+export interface UserIndex {
   /** In order of first appearance. */
   readonly users: readonly FileUser[];
   readonly follows: number;
@@ -19,10 +19,10 @@ export interface Population {
   has(user: FileUser): boolean;
 }
 
-export const emptyPopulation: Population = { users: [], follows: 0, followers: new Uint32Array(), has: () => false };
+export const emptyUserIndex: UserIndex = { users: [], follows: 0, followers: new Uint32Array(), has: () => false };
 
 /** @throws {ImportFileError} */
-export async function readPopulation(file: FollowsFile, { signal, count }: CheckContext): Promise<Population> {
+export async function buildUserIndex(file: FollowsFile, { signal, count }: CheckContext): Promise<UserIndex> {
   const indexes = new Map<FileUser, number>();
   const users: FileUser[] = [];
   const followers: number[] = [];

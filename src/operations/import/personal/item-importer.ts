@@ -3,7 +3,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import { createCommandIds } from '../authors.ts';
 import type { ImportContext } from '../context.ts';
-import { type LeftOut, leftOutItem } from '../left-out.ts';
+import { type Skipped, skippedItem } from '../skipped.ts';
 import { sendCommands } from '../sending/send-commands.ts';
 
 export type PersonalKind =
@@ -47,10 +47,10 @@ const reasons: { readonly [Reason in Rejection]?: string } = {
 };
 
 /** Sends commands one at a time and counts the outcomes. An expected rejection skips only that command. */
-export class Tally {
+export class ItemImporter {
   /** Excludes items that already existed. */
   readonly added: { [Kind in PersonalKind]?: number } = {};
-  readonly leftOut: LeftOut[] = [];
+  readonly leftOut: Skipped[] = [];
   readonly #context: ImportContext;
   readonly #commandIdOf: ReturnType<typeof createCommandIds>;
 
@@ -68,18 +68,18 @@ export class Tally {
     let reason: string | undefined;
     const shouldSkip = (rejection: Rejection) => (reason = reasons[rejection]) !== undefined;
     const commandId = this.#commandIdOf(command.type, key);
-    const { known, refused } = await sendCommands({ ...this.#context, shouldSkip }, user, [{ commandId, clientChose: false, command }]);
-    if (refused > 0)
+    const { repeated, rejected } = await sendCommands({ ...this.#context, shouldSkip }, user, [{ commandId, clientChose: false, command }]);
+    if (rejected > 0)
       this.leftOut.push({ what: `${kind}s ${reason ?? 'of people who are suspended or deleted'}`, count: 1, ...(item && { item }) });
-    else if (known === 0) this.added[kind] = (this.added[kind] ?? 0) + 1;
-    return refused + known === 0;
+    else if (repeated === 0) this.added[kind] = (this.added[kind] ?? 0) + 1;
+    return rejected + repeated === 0;
   }
 
-  leaveOutItem(what: string, item: string): void {
-    this.leftOut.push(leftOutItem(what, item));
+  skipItem(what: string, item: string): void {
+    this.leftOut.push(skippedItem(what, item));
   }
 
-  leaveOut(what: string, count = 1): void {
+  skip(what: string, count = 1): void {
     this.leftOut.push({ what, count });
   }
 }

@@ -18,14 +18,14 @@ const statuses: Partial<Record<UserErrorCode, number>> = {
 };
 
 /**
- * Awaits a use case and then the read model, because apps cannot send `atLeast`. If `isLate` is set, the change is durable but cannot be read yet,
- * so build the response from the request. @throws {MastodonError} if the use case fails.
+ * Awaits a use case, and then waits for the read model to catch up, because apps cannot send `atLeast`. If `isLate` is set, that wait timed
+ * out: the change is durable but not yet readable, so build the response from the request. @throws {MastodonError} if the use case fails.
  */
-export async function commit<Value extends Success>(
+export async function completeWrite<Value extends Success>(
   context: Context,
   pending: Promise<Value | Failure>,
 ): Promise<Value & { isLate: boolean }> {
-  const result = await validating(() => pending);
+  const result = await withValidationErrors(() => pending);
   if (!result.ok) throw fromUserError(result.error);
   const { position } = result;
   const isLate = position !== undefined && !(await context.services.caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs));
@@ -34,7 +34,7 @@ export async function commit<Value extends Success>(
 }
 
 /** Converts BAD_USER_INPUT to Mastodon's 422 validation error. */
-export async function validating<Result>(run: () => Result | Promise<Result>): Promise<Result> {
+export async function withValidationErrors<Result>(run: () => Result | Promise<Result>): Promise<Result> {
   try {
     return await run();
   } catch (error) {
@@ -60,7 +60,7 @@ function fromUserError(error: UserError): MastodonError {
  * Derives a command id from `Idempotency-Key` and the parameters, because Phanpy reuses its key when the user edits the text after a
  * failure.
  */
-export function commandIdOf({ request, params }: Call): string | null {
+export function deriveCommandId({ request, params }: Call): string | null {
   const key = request.headers['idempotency-key'];
   // Sorted, because Swift serializes object keys in a different order each time.
   const fields = params.fields.toSorted(([a], [b]) => Number(a > b) - Number(a < b));

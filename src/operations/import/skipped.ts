@@ -1,5 +1,5 @@
 /** Something in the files that was not imported. */
-export interface LeftOut {
+export interface Skipped {
   /** A plural description, such as "posts that are too long". */
   readonly what: string;
   readonly count: number;
@@ -7,12 +7,12 @@ export interface LeftOut {
   readonly item?: string;
 }
 
-export function leftOutItem(what: string, item: string): LeftOut {
+export function skippedItem(what: string, item: string): Skipped {
   return { what, count: 1, item };
 }
 
 /** One entry for each reason. */
-export function sumByReason(leftOut: readonly LeftOut[]): LeftOut[] {
+export function sumByReason(leftOut: readonly Skipped[]): Skipped[] {
   const counts = new Map<string, number>();
   for (const { what, count } of leftOut) if (count > 0) counts.set(what, (counts.get(what) ?? 0) + count);
   return [...counts].map(([what, count]) => ({ what, count }));
@@ -22,7 +22,7 @@ const examplesMax = 3;
 const exampleLengthMax = 200;
 
 /** Returns the first items for each reason. They are untrusted input, so control characters are removed. */
-export function examplesByReason(leftOut: readonly LeftOut[]): Record<string, string[]> {
+export function examplesByReason(leftOut: readonly Skipped[]): Record<string, string[]> {
   const examples: Record<string, string[]> = {};
   for (const { what, item } of leftOut)
     if (item !== undefined && (examples[what] ??= []).length < examplesMax)
