@@ -423,8 +423,8 @@ describe('a comparison of two logs', () => {
     const [first, second, third] = await readAll(source);
     const target = await forgeLog(source, [first!, change(second!), third!]);
     const found = await compareLogs(source, target, (await source.tail())?.position, quiet);
-    expect(found).toMatchObject({ commits: 3, different: 1, missing: 0, first: expect.stringMatching(message) });
-    expect(found.first).not.toContain('secret');
+    expect(found).toMatchObject({ commits: 3, different: 1, missing: 0, firstDifference: expect.stringMatching(message) });
+    expect(found.firstDifference).not.toContain('secret');
   });
 
   test('counts the commits that are missing at the end', async () => {
@@ -436,7 +436,7 @@ describe('a comparison of two logs', () => {
       commits: 2,
       different: 0,
       missing: 3,
-      first: expect.stringMatching(/^commit 3 \(user-.*, version 0\): missing in TO$/),
+      firstDifference: expect.stringMatching(/^commit 3 \(user-.*, version 0\): missing in TO$/),
     });
   });
 });

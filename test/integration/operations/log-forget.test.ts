@@ -163,5 +163,5 @@ test('--forget keeps alt text only for visible or reported images, and produces 
     digests.push(await digestTable(database, live, 'picture_uses'));
   }
   expect(digests[1]).toEqual(digests[0]);
-  expect(all.filter((n) => !redacted.forgotten.hasImage(image(n).id, undefined))).toEqual([1, 3, 5]);
+  expect(all.filter((n) => !redacted.redactions.hasImage(image(n).id, undefined))).toEqual([1, 3, 5]);
 });
