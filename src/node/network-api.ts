@@ -62,9 +62,9 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
   const dashboard = startDashboard(ports, stack);
   const mutedWords = new MutedWords(database, ports.clock);
   const rateLimiter = startRateLimiter({ ...ports, decider }, config);
-  stack.push('rate limiter', () => rateLimiter.stop());
+  stack.push('rates', () => rateLimiter.stop());
   const messageWatchers = new MessageWatchers(ports);
-  stack.push('message watchers', () => messageWatchers.close());
+  stack.push(' watchers of messages', () => messageWatchers.close());
   const bytesPerGateway = (megabytes: number) => Math.floor((megabytes * 1024 ** 2) / siblings.count);
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
@@ -83,7 +83,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
   const webPush = startWebPush({ ...ports, about, health, siteKey, readMarkers }, config.pushServices);
   stack.push('Web Push', () => webPush.close());
   const images = await startImages({ ...ports, health }, config);
-  stack.push('images', () => images.close());
+  stack.push('pictures', () => images.close());
   const services: NetworkServices = {
     ...engineServices,
     about,
@@ -120,13 +120,13 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
   if (siblings.isFirst) {
     await applyOperatorChanges(services);
     const sweeper = startSweeper({ ...ports, images }, config);
-    stack.push('image sweeper', () => sweeper.stop());
-    if (images.storage) stack.push('upload rebuild', startRebuildingUploads(ports, images.storage.store));
+    stack.push('sweeper of pictures', () => sweeper.stop());
+    if (images.storage) stack.push('rebuild of uploads', startRebuildingUploads(ports, images.storage.store));
     stack.push('registration mode', await startRegistrationSync(services.registrationMode, ports));
-    stack.push('default visibility migration', startVisibilityMigration(services));
-    stack.push('mute expiry', startMuteExpiry(services));
-    stack.push('poll expiry', startPollExpiry(services));
-    stack.push('moderation action expiry', startMeasureExpiry(services));
+    stack.push('migration ofdefault visibilities', startVisibilityMigration(services));
+    stack.push('ends of mutes', startMuteExpiry(services));
+    stack.push('ends of polls', startPollExpiry(services));
+    stack.push('ends of measures', startMeasureExpiry(services));
   }
   // Initialize the series to 0, because a Prometheus rate would otherwise miss the first increment.
   for (const field of ['homeTimeline', 'userTimeline', 'publicTimeline', 'hashtagTimeline', 'throughput']) {
@@ -154,7 +154,7 @@ function startDashboard(ports: GatewayPorts, stack: ShutdownStack): Dashboard {
   reports.catch((error: unknown) =>
     ports.logger.warn({ err: error }, 'cannot subscribe to node reports; the operations dashboard will be incomplete'),
   );
-  stack.push('operations dashboard', async () => {
+  stack.push('machine room', async () => {
     stopping.abort();
     await watching;
     await reports.then((stop) => stop()).catch(() => undefined);

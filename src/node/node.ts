@@ -119,9 +119,9 @@ export async function startNode(application: Application, config: Config, option
   const meters = startMeters({ transport, space, nodeId: id, clock });
   stack.push('meters', () => meters.stop());
   const activity = startActivityReports({ transport, space, nodeId: id, clock, metrics });
-  stack.push('activity reports', () => activity.stop());
+  stack.push('reports of activity', () => activity.stop());
   const throttle = await watchThrottle({ transport, space, clock });
-  stack.push('job throttle', () => throttle.stop());
+  stack.push('throttle of jobs', () => throttle.stop());
   let actors: ActorHost | undefined;
   const getActorStats = () => actors ?? { activeActors: 0, commandsCompleted: 0 };
   const membership = await joinCluster(

@@ -100,7 +100,7 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   await ports.beforeServing?.(database, log);
   const positions = createPositions(database, log.id, projections);
   const caughtUp = createCaughtUp({ readModel: positions, clock });
-  stack.push('read model waiters', () => caughtUp.close());
+  stack.push('waiting for read models', () => caughtUp.close());
   // In a cluster, assume that a request on another node is always waiting.
   const hasWaiters = ports.isSingleNode ? (ports.hasWaiters ?? caughtUp.hasWaiters) : () => true;
   const running = roles.includes('projections')
@@ -108,7 +108,7 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
     : [];
   const restore = async () => roles.length > 0 && recreateMissingTables(database, { projections, stateMigrations, logId: log.id, logger });
   const watch = await watchDatabase({ database, clock, logger, caughtUp, projections: running, restore });
-  stack.push('database monitor', () => watch.stop());
+  stack.push('watch of the database', () => watch.stop());
   return { database, positions, caughtUp, projections, running };
 }
 
@@ -139,7 +139,7 @@ async function startProjections(
     idleInTransactionMs: leaseIdleInTransactionMs,
     responseTimeoutMs: batchTimeoutMs,
   });
-  stack.push('projection database pool', () => own.close());
+  stack.push('database of the projections', () => own.close());
   return Promise.all(
     projections.map(async (projection) => {
       const started = await startProjection({ ...ports, projection, log, database: own });

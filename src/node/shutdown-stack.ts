@@ -2,6 +2,7 @@ import type { Logger } from '../platform/logger.ts';
 
 /** Records components as they start, so that they can be stopped in reverse order. */
 export interface ShutdownStack {
+  /** `name` is logged as `part`, which log queries may depend on. */
   push(name: string, stop: () => Promise<unknown> | void): void;
   /** Stops all components, newest first. A failure is logged and does not affect the others. Repeated calls return the same promise. */
   stop(): Promise<void>;

@@ -1,7 +1,8 @@
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { buildClientSchema, buildSchema, findBreakingChanges, getIntrospectionQuery } from 'graphql';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { outbox } from '../support/archives.ts';
 import { gql, gqlResponse } from '../support/graphql-client.ts';
 import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
@@ -117,5 +118,36 @@ describe('the gateway', () => {
     const type = `${mutation[0]!.toUpperCase()}${mutation.slice(1)}Input`;
     const document = `mutation ($input: ${type}!) { ${mutation}(input: $input) { userErrors { code } } }`;
     expect(await gql(node.url, document, { input }, token)).toEqual({ [mutation]: { userErrors: [{ code }] } });
+  });
+});
+
+describe('output for scripts', () => {
+  const run = async (...args: string[]) => (await runStarling([...args, '--data', join(folder.path, 'data')])).output;
+  /** Ignores the progress lines around the JSON. */
+  const json = async (command: string) => JSON.parse(/^\{$.*^\}$/ms.exec(await run(command, '--json'))![0]);
+
+  test('status --json keeps its keys', async () => {
+    const status = await json('status');
+    const paths = ['running', 'healthy', 'problems', 'log.copies', 'pictures.stored.bytes', 'pictures.away', 'nodes.0.phase'];
+    for (const path of paths) expect(status).toHaveProperty(path);
+    for (const key of ['lagEvents', 'stoppedBy', 'waitsFor', 'heldBy']) expect(status.projections[0]).toHaveProperty(key);
+  });
+
+  test('verify --json keeps the names of its sections, counts and faults', async () => {
+    const { looked, faults } = await json('verify');
+    const counts = ['pictures.in use', 'home timelines.of users', 'read models.network at commit', 'read models.kinds of events in runs'];
+    for (const path of counts) expect(looked).toHaveProperty(path.split('.'));
+    const sections = { doubledCommands: 'log', marks: 'read models', entriesDoubled: 'home timelines', mediaUnknown: 'pictures' };
+    for (const [kind, section] of Object.entries(sections))
+      expect(faults).toContainEqual({ kind, section, says: expect.any(String), count: 0, examples: [] });
+  });
+
+  test('import --report keeps its columns and reasons, although the terminal words them differently', async () => {
+    const [posts, report] = [join(folder.path, 'outbox.json'), join(folder.path, 'report.csv')];
+    await writeFile(posts, outbox('importer', { content: 'Public' }, { content: 'Direct', to: [] }));
+    expect(await run('import', '--posts', posts, '--report', report)).toContain('posts with an unsupported audience (1)');
+    expect(await readFile(report, 'utf8')).toMatch(
+      /^\uFEFFreason,count,item\s+direct posts and posts for an audience that Starling does not have,1,/,
+    );
   });
 });

@@ -2,6 +2,7 @@ import { counted } from '../../text/counted.ts';
 import { duration } from '../terminal/progress.ts';
 import type { ImportSummary } from '../../operations/import/import-network.ts';
 import type { Skipped } from '../../operations/import/skipped.ts';
+import { describeSkipReason } from './skip-reasons.ts';
 
 type ImportFlags = Readonly<Partial<Record<'reactions' | 'messages' | 'password' | 'report', string>>>;
 
@@ -21,7 +22,7 @@ export function* summaryLines(summary: ImportSummary, args: ImportFlags): Genera
 
   function* itemized(label: string, entries: readonly Skipped[]): Generator<string> {
     for (const { what, count } of entries) {
-      yield `${label}: ${what} (${count.toLocaleString('en-US')}).`;
+      yield `${label}: ${describeSkipReason(what)} (${count.toLocaleString('en-US')}).`;
       for (const item of examples[what] ?? []) yield `  ${item}`;
     }
   }

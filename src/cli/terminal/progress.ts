@@ -6,6 +6,20 @@ import type { Terminal } from './terminal.ts';
 /** The interval between progress lines when no progress bar can be shown. */
 const progressLineIntervalMs = 5_000;
 
+/** Display names for phases and units. The keys are sent over the control socket, so they cannot be renamed. */
+const labels: Readonly<Record<string, string>> = {
+  'listing pictures': 'listing images',
+  'packing pictures': 'packing images',
+  'checking the pictures': 'checking the images',
+  pictures: 'images',
+  'pictures of users': 'images in use',
+  'pictures of reports': 'images in reports',
+  'events of users': 'user events',
+  'events of posts': 'post events',
+  'what is deleted': 'finding deleted content',
+};
+const labelOf = (name: string): string => labels[name] ?? name;
+
 /** Shows a job's progress as a bar on a terminal, and otherwise as periodic lines. */
 export interface ProgressDisplay {
   show(progress: Progress): void;
@@ -21,7 +35,8 @@ export function createProgressDisplay(terminal: Terminal, clock: Clock): Progres
     current = undefined;
   };
   return {
-    show(progress) {
+    show(reported) {
+      const progress = { ...reported, phase: labelOf(reported.phase), unit: labelOf(reported.unit) };
       if (current?.phase !== progress.phase) {
         finish();
         current = { phase: progress.phase, startedAt: clock.monotonicMs(), doneAtStart: progress.done, last: progress };

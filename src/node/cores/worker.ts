@@ -106,9 +106,9 @@ async function openPorts(
   stack.push('meters', () => meters.stop());
   // Reports contain cumulative totals per sender, so each process needs its own id.
   const activity = startActivityReports({ ...ports, nodeId: `${nodeId}/${number}` });
-  stack.push('activity reports', () => activity.stop());
+  stack.push('reports of activity', () => activity.stop());
   const throttle = await watchThrottle(ports);
-  stack.push('cleanup throttle', () => throttle.stop());
+  stack.push('throttle of cleaning up', () => throttle.stop());
   const readSide = await openReadSide(
     target,
     {

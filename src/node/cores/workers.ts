@@ -73,7 +73,7 @@ export function forkWorkers(program: URL, plan: Plan, config: Config, clock: Clo
     /** Resolves when any worker exits, unless the node is shutting down. */
     failed: new Promise<Error>((resolve) => {
       let isStopping = false;
-      stack.push('worker monitor', () => void (isStopping = true));
+      stack.push('watch of the worker processes', () => void (isStopping = true));
       for (const { ended } of all) void ended.then((error) => isStopping || resolve(error));
     }),
 

@@ -61,7 +61,7 @@ export const backupJob = defineJob('backup', parameters, async (node, { file, fo
     step('copying the log');
     const background = await backUpInBackground(node, context.signal);
     await write(join(folder, logFileName), log.backup(join(folder, logFileName), background?.copy));
-    step('listing images');
+    step('listing pictures');
     const { rows, pictures, lacking, more } = await collectImages(node, withoutMedia ? undefined : node.media, folder, context);
     const siteKey = await readSiteKey(node.siteKeySource);
     if (siteKey !== undefined) await writeSiteKey(folder, siteKey);

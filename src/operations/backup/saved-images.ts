@@ -63,7 +63,7 @@ export async function* imageEntries(
   await writeFile(digests, '');
   let done = 0;
   for await (const { key, found } of readFiles(store, ids, signal)) {
-    report({ phase: 'packing images', done: ++done, total: 2 * ids.size, unit: 'files' });
+    report({ phase: 'packing pictures', done: ++done, total: 2 * ids.size, unit: 'files' });
     if (found === undefined) continue;
     await appendFile(digests, `${found.sha256}  ${toEntryName(key)}\n`);
     yield { name: toEntryName(key), ...found };

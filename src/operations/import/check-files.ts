@@ -103,7 +103,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     ...(archive?.posts.map(({ otherMedia: count = 0, url, id }) => ({ what: otherMedia, count, item: url ?? id })) ?? [
       { what: otherMedia, count: media.others },
     ]),
-    ...(unknown > 0 ? [{ what: 'likes and reposts of posts that are not in the posts file', count: unknown }] : []),
+    ...(unknown > 0 ? [{ what: 'likes and reposts of posts that the posts file does not have', count: unknown }] : []),
   ];
   return {
     follows,

@@ -1,6 +1,6 @@
 /** Something in the files that was not imported. */
 export interface Skipped {
-  /** A plural description, such as "posts that are too long". */
+  /** A plural description, such as "posts that are too long". It is also the `reason` in the report file, so do not reword it. */
   readonly what: string;
   readonly count: number;
   /** The URL, id or name of a single item. */

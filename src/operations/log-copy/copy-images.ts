@@ -81,7 +81,7 @@ async function copyFiles(ids: readonly string[], from: StoreAddress, to: StoreAd
       await writeFile(join(folder, key), found.content);
       await target.store.put(key, join(folder, key));
     }
-    job.report({ phase: 'images', done: ++done * variants.length, total: missing.length * variants.length, unit: 'files' });
+    job.report({ phase: 'pictures', done: ++done * variants.length, total: missing.length * variants.length, unit: 'files' });
   }
   await Readable.from(missing).forEach((id: string) => target.withFolder((folder) => copy(id, folder)), {
     concurrency,

@@ -70,7 +70,7 @@ export async function redactDeleted(
           if (event[kind]) currentProfileImages.set(`${stream} ${kind}`, `${commit} ${index} ${kind}`);
         }
       }
-    report({ phase: 'finding deleted content', done: batch.at(-1)!.commit, total: last, unit: 'commits' });
+    report({ phase: 'what is deleted', done: batch.at(-1)!.commit, total: last, unit: 'commits' });
   }
   for (const decisionId of openAppeals) {
     const postId = decidedPosts.get(decisionId);

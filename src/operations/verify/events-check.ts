@@ -83,8 +83,8 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
       }
     },
     async finish() {
-      await users.drain('user events', (id) => userGroup(id as UserId));
-      await entities.drain('post events', entityGroup);
+      await users.drain('events of users', (id) => userGroup(id as UserId));
+      await entities.drain('events of posts', entityGroup);
     },
   };
 }

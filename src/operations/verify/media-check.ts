@@ -58,7 +58,7 @@ export function createMediaCheck(address: StoreAddress, database: Database | und
   }
 
   async function collectUsedImages(): Promise<void> {
-    await uses.drain('images in use', () => {
+    await uses.drain('pictures of users', () => {
       const attached = new Map<string, readonly string[]>();
       return {
         take(use, place) {
@@ -74,7 +74,7 @@ export function createMediaCheck(address: StoreAddress, database: Database | und
         },
       };
     });
-    await evidence.drain('images in reports', (report) => {
+    await evidence.drain('pictures of reports', (report) => {
       let protectedIds: readonly string[] = [];
       return {
         take: (ids) => void (protectedIds = ids),
@@ -127,7 +127,7 @@ async function compareStore(
     batch.clear();
   }
 
-  await images.drain('images', (id) => {
+  await images.drain('pictures', (id) => {
     const known: ImageRecord = {};
     return {
       take: (more) => void Object.assign(known, more),

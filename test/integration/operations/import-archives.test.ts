@@ -136,7 +136,7 @@ describe('Twitter/X', () => {
         'window.__THAR_CONFIG = {"dataTypes":{"tweet":{"files":[{"fileName":"data/tweet.js"},{"fileName":"data/tweet-part1.js"}]}}}',
     });
     expect(await textsOf('older')).toEqual(['old']);
-    expect(leftOut).toEqual([reason('damaged'), reason('missing from')]);
+    expect(leftOut).toEqual([reason('damaged'), reason('lacks')]);
   });
 });
 

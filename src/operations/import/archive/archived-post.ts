@@ -29,10 +29,10 @@ export interface Archive extends Origin {
 /** Reasons for skipping a post. Operators cannot correct another network's export, so none of these stops the import. */
 export const skipReasons = {
   repost: 'reposts',
-  direct: 'direct posts and posts with an unsupported audience',
+  direct: 'direct posts and posts for an audience that Starling does not have',
   circle: 'Twitter Circle tweets and replies to them',
   outdated: 'earlier versions of edited tweets',
-  mediaOnly: 'posts that contain only an image or video that could not be imported',
+  mediaOnly: 'posts that are only a picture or video that could not be imported',
   tooLong: 'posts that are too long',
   unreadable: 'posts with a damaged id, date or text',
 } as const;
@@ -54,7 +54,7 @@ export function withPoll(post: ArchivedPost, poll: Poll | undefined): ArchivedPo
   return {
     ...post,
     text: `${post.text}\n\n${options.join('\n')}`.trim(),
-    lost: ['unsupported polls, whose options were kept as text'],
+    lost: ['polls that do not fit here, whose options were kept as text'],
   };
 }
 

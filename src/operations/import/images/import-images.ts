@@ -59,7 +59,7 @@ export class ImageImport {
       throw new ImportFileError(file.path, undefined, `refers to images, but this node has no media store: ${noStoreAdvice}`);
     const images = await this.#findNew(posts);
     if (uploader === undefined)
-      return this.#dropImages(new Set(images.keys()), 'images, because this node has no STARLING_MEDIA or no database');
+      return this.#dropImages(new Set(images.keys()), 'pictures, since this node has no STARLING_MEDIA or no database');
 
     const rejected = new Set<string>();
     const attempt = (image: LocatedImage, work: Promise<unknown>) =>
@@ -74,9 +74,9 @@ export class ImageImport {
     for (const [index, image] of found.entries()) {
       signal.throwIfAborted();
       await attempt(image, this.#find(image).then(uploader.check));
-      report({ phase: 'checking the images', done: index + 1, total: found.length, unit: 'images' });
+      report({ phase: 'checking the pictures', done: index + 1, total: found.length, unit: 'pictures' });
     }
-    return this.#dropImages(rejected, 'images that are missing from the archive, damaged or too large');
+    return this.#dropImages(rejected, 'pictures that the archive lacks, or that are damaged or too large');
   }
 
   /** Stores the images of each post and attaches them. `ownerOf` returns undefined for an inactive user. */
@@ -125,7 +125,7 @@ export class ImageImport {
       for (const { images = [], line } of unwritten.values())
         for (const image of images) if (!found.has(keyOf(image))) found.set(keyOf(image), { ...image, line });
     }
-    this.leftOut.push({ what: 'images of posts that were previously imported without them', count: unattachableCount });
+    this.leftOut.push({ what: 'pictures of posts that were imported without them before', count: unattachableCount });
     return found;
   }
 

@@ -46,8 +46,8 @@ async function findSkipReason(database: Queryable, from: UserId, to: readonly Us
     text: `select from ${live}.users where id = any($1::uuid[]) and not ${isInactive('users.id')}`,
     values: [plainArray([from, ...to])],
   });
-  if (to.length === 0 || present.length <= to.length) return 'messages from or to a user who has no account here or is suspended';
-  return canWrite(await findConversationWith(database, from, to)) ? undefined : 'messages prevented by a block';
+  if (to.length === 0 || present.length <= to.length) return 'messages from or to somebody who has no account here, or is suspended';
+  return canWrite(await findConversationWith(database, from, to)) ? undefined : 'messages that a block stands against';
 }
 
 async function storeImages(
@@ -60,10 +60,10 @@ async function storeImages(
   for (const { name, ...caption } of images) {
     try {
       if (uploader) media.push(await uploader.upload(owner, await folder.findImage(name), caption));
-      else importer.skip('images in messages, because this node has no STARLING_MEDIA');
+      else importer.skip('pictures of messages, since this node has no STARLING_MEDIA');
     } catch (error) {
       if (!(error instanceof MediaError) || error.code === 'media-unavailable') throw error;
-      importer.skip('images in messages that are missing, damaged or too large');
+      importer.skip('pictures of messages that the export lacks, or that are damaged or too large');
     }
   }
   return media;

@@ -53,10 +53,10 @@ async function storeImages(
     const uploader = await context.openUploader?.();
     try {
       if (uploader) images[purpose] = await uploader.upload(owner, await folder.findImage(name), {}, purpose);
-      else importer.skipItem('avatars and header images, because this node has no STARLING_MEDIA', name);
+      else importer.skipItem('profile pictures, because this node has no STARLING_MEDIA', name);
     } catch (error) {
       if (!(error instanceof MediaError) || error.code === 'media-unavailable') throw error;
-      importer.skipItem('avatars and header images that are missing, damaged or too large', name);
+      importer.skipItem('profile pictures that are missing, damaged or too large', name);
     }
   }
   return images;

@@ -84,7 +84,7 @@ export async function readMessages(
   return {
     // An export lists the newest message first.
     sent: sent.toReversed().toSorted((one, other) => one.time - other.time),
-    leftOut: [{ what: 'received messages, which can only be imported from the export of their sender', count: missing.length }],
+    leftOut: [{ what: 'messages that others wrote, which only their own exports can bring', count: missing.length }],
   };
 }
 

@@ -48,7 +48,7 @@ test('imports the images of a CSV file, and does not duplicate them in a second 
   const progress: string[] = [];
   const report = ({ phase, done, total }: Progress) => progress.push(`${phase} ${done}/${total}`);
   expect(await run(file, 'ada', { ...quiet, report })).toMatchObject({ posts: 3, pictures: 3, leftOut: [] });
-  expect(progress).toEqual(expect.arrayContaining(['checking the images 1/2', 'posts 2/3']));
+  expect(progress).toEqual(expect.arrayContaining(['checking the pictures 1/2', 'posts 2/3']));
   const posts = await postsOf('ada');
   expect(posts).toMatchObject([
     { id: importedPostId('ada', createFingerprinter()('ada\nplain')), media: [] },
@@ -118,7 +118,7 @@ test('reports a media column whose files are missing, and does not reimport its 
   expect(await run(await write(table, {}), 'dan')).toMatchObject({ posts: 4, leftOut: [leftOut('remote media', 3)] });
   expect(await run(await write(table), 'dan')).toMatchObject({
     repeated: 4,
-    leftOut: [leftOut('remote media', 2), leftOut('previously imported', 1)],
+    leftOut: [leftOut('remote media', 2), leftOut('without them before', 1)],
   });
 });
 
@@ -141,7 +141,7 @@ const tweetFiles = { 'tweets_media/1-Ab.jpg': photo, 'tweets_media/2-Ab.jpg': ph
 
 test('imports the available images of a Twitter archive', async () => {
   const file = await write(tweets, tweetFiles);
-  const skipped = [leftOut('videos', 1), leftOut('damaged', 1), leftOut('only an image', 1)];
+  const skipped = [leftOut('videos', 1), leftOut('damaged', 1), leftOut('only a picture', 1)];
   expect(await run(file, 'fay')).toMatchObject({ pictures: 2, leftOut: skipped });
   expect(await run(file, 'fay')).toMatchObject({ pictures: 0, repeated: 3 });
   expect(await postsOf('fay')).toMatchObject([{ text: 'look', media: [{}] }, { text: '', sensitive: true, media: [{}] }, { media: [] }]);

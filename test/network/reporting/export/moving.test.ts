@@ -147,11 +147,7 @@ test('imports Mastodon lists saved by a spreadsheet into existing lists, adding 
     'private.json': JSON.stringify({ followedTags: Array.from({ length: limits.followedTagsMax + 1 }, (_, at) => `tag${at}`) }),
     'follows.csv': 'follower,followee\ngus,hal\ngus,ivy\n',
   });
-  expect((await run({ posts })).leftOut).toEqual([
-    leftOut('other servers', 1),
-    leftOut('hashtags over the limit', 1),
-    leftOut('--follows', 1),
-  ]);
+  expect((await run({ posts })).leftOut).toEqual([leftOut('other servers', 1), leftOut('hashtags beyond', 1), leftOut('--follows', 1)]);
   await run(filesIn(folder));
   expect((await listsOf(gus)).lists).toEqual([{ title: '#1', members: { edges: [{ node: { handle: 'hal' } }] } }]);
 });
