@@ -54,7 +54,7 @@ test('logs contain no handle, name, text, password, token, command id or IP addr
   expect((await request(post('refused'))).data).toMatchObject({ createPost: { post: null, userErrors: [] } });
   const postgres = (await postgresPidOf(data))!;
   process.kill(postgres, 'SIGKILL');
-  await eventually(() => node.output().includes('PostgreSQL started again'), 'PostgreSQL is back', 30_000);
+  await eventually(() => node.output().includes('PostgreSQL restarted'), 'PostgreSQL is back', 30_000);
   expect(await node.stop()).toBe(0);
 
   const output = node.output();
