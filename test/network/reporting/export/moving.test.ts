@@ -130,7 +130,7 @@ test('an import takes only the owner’s own messages, keeps their dates, and se
       line('cem_before', ['dee', 'nobody'], 'you two') +
       line('cem_before', ['foe'], 'you'),
   });
-  const reasons = ['received messages', 'a block', 'no account here', 'are missing'];
+  const reasons = ['others wrote', 'a block', 'no account here', 'export lacks'];
   expect((await run({ ...files, author: 'cem' })).leftOut).toEqual(reasons.map((reason) => leftOut(reason, 1)));
   expect(await messagesWith(dee, 'cem', 'text createdAt')).toEqual([{ text: 'hello', createdAt: longAgo }]);
   expect(await readFile(join(await exportOf('cem', undefined, target), 'messages.ndjson'), 'utf8')).toContain(longAgo);

@@ -31,7 +31,7 @@ export function isValidPoll(poll: PollInput): boolean {
   );
 }
 
-export function PollToggle({ draftKey: draftKey }: { readonly draftKey: string }) {
+export function PollToggle({ draftKey }: { readonly draftKey: string }) {
   const { poll } = draftOf(draftKey);
   const toggle = () => saveDraft(draftKey, { poll: poll ? undefined : { options: ['', ''], seconds: secondsOf.day } });
   return (
@@ -49,7 +49,7 @@ export function PollToggle({ draftKey: draftKey }: { readonly draftKey: string }
 }
 
 /** The composer's poll fields. Another option field appears when all are filled. */
-export function PollOfDraft({ draftKey: draftKey }: { readonly draftKey: string }) {
+export function PollOfDraft({ draftKey }: { readonly draftKey: string }) {
   const { poll } = draftOf(draftKey);
   if (!poll) return null;
   const change = (part: Partial<PollInput>) => saveDraft(draftKey, { poll: { ...poll, ...part } });
