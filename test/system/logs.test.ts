@@ -58,8 +58,8 @@ test('logs contain no handle, name, text, password, token, command id or IP addr
   expect(await node.stop()).toBe(0);
 
   const output = node.output();
-  expect(output).toContain(' operation failed with an unexpected error');
-  expect(output).toContain(' projection stopped');
+  expect(output).toContain('operation failed with an unexpected error');
+  expect(output).toContain('projection stopped');
   const entries = output.split('\n').filter((line) => line.startsWith('{'));
   for (const entry of entries) expect(() => JSON.parse(entry) as unknown).not.toThrow();
   expect(output.split('\n').filter((line) => line.includes(marker))).toEqual([]);

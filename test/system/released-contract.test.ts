@@ -124,7 +124,7 @@ describe('the gateway', () => {
 describe('output for scripts', () => {
   const run = async (...args: string[]) => (await runStarling([...args, '--data', join(folder.path, 'data')])).output;
   /** Ignores the progress lines around the JSON. */
-  const json = async (command: string) => JSON.parse(/^\{$.*^\}$/ms.exec(await run(command, '--json'))![0]);
+  const json = async (...args: string[]) => JSON.parse(/^\{$.*^\}$/ms.exec(await run(...args, '--json'))![0]);
 
   test('status --json keeps its keys', async () => {
     const status = await json('status');
@@ -134,7 +134,7 @@ describe('output for scripts', () => {
   });
 
   test('verify --json keeps the names of its sections, counts and faults', async () => {
-    const { looked, faults } = await json('verify');
+    const { looked, faults } = await json('verify', '--media');
     const counts = ['pictures.in use', 'home timelines.of users', 'read models.network at commit', 'read models.kinds of events in runs'];
     for (const path of counts) expect(looked).toHaveProperty(path.split('.'));
     const sections = { doubledCommands: 'log', marks: 'read models', entriesDoubled: 'home timelines', mediaUnknown: 'pictures' };
@@ -147,7 +147,7 @@ describe('output for scripts', () => {
     await writeFile(posts, outbox('importer', { content: 'Public' }, { content: 'Direct', to: [] }));
     expect(await run('import', '--posts', posts, '--report', report)).toContain('posts with an unsupported audience (1)');
     expect(await readFile(report, 'utf8')).toMatch(
-      /^\uFEFFreason,count,item\s+direct posts and posts for an audience that Starling does not have,1,/,
+      /^\uFEFF"reason","count","item"\r\n"direct posts and posts for an audience that Starling does not have","1",/,
     );
   });
 });
