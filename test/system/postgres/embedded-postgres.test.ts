@@ -136,7 +136,7 @@ describe('the embedded PostgreSQL', () => {
     await mkdir(join(directory, 'cluster'), { recursive: true });
     await writeFile(join(directory, 'cluster', 'PG_VERSION'), '9.6\n');
     await expect(start(directory)).rejects.toThrow(
-      /made by PostgreSQL 9\.6, .* Install PostgreSQL 9\.6, .* Or move .* away and start again/,
+      /created by PostgreSQL 9\.6, .* Install PostgreSQL 9\.6, .* Or move .* away and start again/,
     );
     expect(await readdir(directory)).toEqual(['cluster']);
   });
