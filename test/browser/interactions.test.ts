@@ -221,19 +221,19 @@ describe.skipIf((await findBrowser()) === undefined)('replies, edits, messages a
     await keepScreenshots(window, 'quotes');
   });
 
-  test('"Leave thread" is offered only to participants', async () => {
+  test('"Mute thread" is offered only to participants', async () => {
     const { id, url } = await ann.post('Hello', { whoMayAnswer: 'FOLLOWED' });
     await ann.post('Anyone?', { inReplyTo: id });
     await ann.act('follow', `handle: "${ben.handle}"`);
     const window = await open(ben, `/@${ann.handle}`);
     await button(window.getByRole('article').first(), 'More').click();
-    expect(await window.getByRole('menu').textContent()).not.toContain('Leave thread');
+    expect(await window.getByRole('menu').textContent()).not.toContain('Mute thread');
     await window.follow(url);
     await window.locator('.thread-bar').getByText('Only people').waitFor();
-    expect(await window.locator('.thread-bar').textContent()).not.toContain('Leave thread');
+    expect(await window.locator('.thread-bar').textContent()).not.toContain('Mute thread');
     await window.getByLabel(/^Reply to/).fill('Me');
     await window.keyboard.press('Control+Enter');
-    await button(window, 'Leave thread').waitFor();
+    await button(window, 'Mute thread').waitFor();
   });
 
   test('a missing post suggests logging in, which leads back to it', async () => {

@@ -108,9 +108,9 @@ describe.skipIf((await findBrowser()) === undefined)('moderation and self-protec
     const window = await open(ada, new URL(own.url).pathname);
     await window.locator('main').getByRole('button', { name: /^More/ }).first().click();
     await window.getByRole('menuitem', { name: 'Quotes' }).click();
-    await button(window, 'Remove from hidden quotes').waitFor();
+    await button(window, 'Detach from hidden quotes').waitFor();
     await inspect(window, 'hidden-quotes', 'dialog');
-    await button(window, 'Remove from hidden quotes').click();
+    await button(window, 'Detach from hidden quotes').click();
     await expect.poll(async () => (await ben.ask(`{ post(id: "${id}") { quote { state } } }`)).post.quote.state).toBe('REVOKED');
   });
 

@@ -87,7 +87,7 @@ describe.skipIf(chromium === undefined)('setting up a site for a school class (s
     await pupil.goto(`${proxy.url}/`);
     await pupil.getByRole('heading', { name }).waitFor();
     await pupil.getByRole('link', { name: 'Sign up', exact: true }).click();
-    await pupil.getByText('You need an invitation to join.').waitFor();
+    await pupil.getByText('Signing up requires an invitation.').waitFor();
     expect(await pupil.locator('main form').count()).toBe(0);
     await pupil.goto(link);
     await pupil.getByText('Be kind.').waitFor();

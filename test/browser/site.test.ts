@@ -49,7 +49,7 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     const window = await windows.open();
     await window.goto(`${proxy.url}/join`);
     await window.getByLabel('Username').fill(` @${handle.toUpperCase()} `);
-    await window.getByLabel('Name', { exact: true }).fill(name);
+    await window.getByLabel('Display name', { exact: true }).fill(name);
     await window.getByLabel('Password', { exact: true }).fill('correct horse');
     await window.locator('form').getByRole('button', { name: 'Sign up' }).click();
     await window.getByRole('heading', { name: 'Home' }).waitFor();

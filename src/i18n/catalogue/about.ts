@@ -77,7 +77,22 @@ export const aboutTexts = {
     ar: 'اذكر من المسؤول، وأين يوجد الخادم، ومدة حفظ النسخ الاحتياطية.',
   },
 
-  'privacy.title': { en: 'Privacy', de: 'Datenschutz', es: 'Privacidad', fr: 'Confidentialité', ja: 'プライバシー', ar: 'الخصوصية' },
+  'privacy.title': {
+    en: 'Privacy policy',
+    de: 'Datenschutzerklärung',
+    es: 'Política de privacidad',
+    fr: 'Politique de confidentialité',
+    ja: 'プライバシーポリシー',
+    ar: 'سياسة الخصوصية',
+  },
+  'about.defaultLanguage': {
+    en: 'Default language',
+    de: 'Standardsprache',
+    es: 'Idioma predeterminado',
+    fr: 'Langue par défaut',
+    ja: '既定の言語',
+    ar: 'اللغة الافتراضية',
+  },
   'privacy.heading': {
     en: 'How this site handles your data',
     de: 'So geht diese Website mit deinen Daten um',
@@ -87,12 +102,12 @@ export const aboutTexts = {
     ar: 'كيف يتعامل هذا الموقع مع بياناتك',
   },
   'privacy.public': {
-    en: 'Your profile, posts, likes and follows are public. Your email address, bookmarks, and lists of muted and blocked accounts are private.',
-    de: 'Öffentlich sind dein Profil, deine Beiträge, was dir gefällt und wem du folgst. Deine E-Mail-Adresse, Lesezeichen, Stummschaltungen und Blockierliste sind es nicht.',
-    es: 'Tu perfil, tus publicaciones, tus me gusta y a quién sigues son públicos. Tu correo, tus marcadores y tus listas de silenciados y bloqueados no lo son.',
-    fr: 'Ton profil, tes publications, tes j’aime et tes abonnements sont publics. Ton adresse e-mail, tes signets et tes listes de masquage et de blocage ne le sont pas.',
-    ja: 'プロフィール、投稿、いいね、フォローは公開されます。メールアドレス、ブックマーク、ミュート、ブロックの一覧は公開されません。',
-    ar: 'ملفك الشخصي ومنشوراتك وإعجاباتك ومتابعاتك علنية. أما بريدك الإلكتروني ومحفوظاتك وقائمتا الكتم والحظر فليست علنية.',
+    en: 'Anyone can see your profile, your public and unlisted posts, your likes and your follows. Your email address, bookmarks, and lists of muted and blocked accounts are private.',
+    de: 'Alle können dein Profil, deine öffentlichen und ungelisteten Beiträge sehen, und auch, was dir gefällt und wem du folgst. Deine E-Mail-Adresse, Lesezeichen, Stummschaltungen und Blockierliste sind privat.',
+    es: 'Cualquiera puede ver tu perfil, tus publicaciones públicas y sin listar, tus me gusta y a quién sigues. Tu correo, tus marcadores y tus listas de silenciados y bloqueados son privados.',
+    fr: 'Tout le monde peut voir ton profil, tes publications publiques et non listées, tes j’aime et tes abonnements. Ton adresse e-mail, tes signets et tes listes de masquage et de blocage sont privés.',
+    ja: 'プロフィール、公開・未収載の投稿、いいね、フォローは誰でも見られます。メールアドレス、ブックマーク、ミュート、ブロックの一覧は公開されません。',
+    ar: 'يمكن لأي شخص رؤية ملفك الشخصي ومنشوراتك العامة وغير المدرجة وإعجاباتك ومتابعاتك. أما بريدك الإلكتروني وعلاماتك المرجعية وقائمتا الكتم والحظر فهي خاصة.',
   },
   'privacy.followersOnly': {
     en: 'A followers-only post is visible to your followers and to the people you reply to or mention in it. Moderators can see it if it is reported. The site’s operators can access all stored data.',
@@ -119,7 +134,7 @@ export const aboutTexts = {
     ar: 'يحتفظ متصفحك بجلستك وإعداداتك. لا تحمّل هذه الصفحات إعلانات ولا برامج نصية من جهات أخرى.',
   },
   'privacy.deletion': {
-    en: 'You can export your data or delete your account in Settings. Deleted content disappears from the site, but remains in the server’s event log and backups until the operators remove it.',
+    en: 'You can export your data or delete your account in Settings. Deleted content disappears from the site, but remains on the server and in its backups until the operators remove it.',
     de: 'In den Einstellungen kannst du deine Daten exportieren und dein Konto löschen. Was du löschst, verschwindet von der Website, bleibt aber in ihrem Protokoll und in Sicherungen, bis die Betreiber es entfernen.',
     es: 'En los ajustes puedes exportar tus datos y eliminar tu cuenta. Lo que eliminas desaparece del sitio, pero queda en su registro y sus copias de seguridad hasta que los administradores lo borren.',
     fr: 'Dans les paramètres, tu peux exporter tes données et supprimer ton compte. Ce que tu supprimes disparaît du site, mais reste dans son journal et ses sauvegardes jusqu’à ce que les administrateurs l’effacent.',

@@ -103,7 +103,14 @@ export const dashboardTexts = {
     ar: 'كل العُقد على حالها.',
   },
   'dashboard.runs.title': { en: 'Runs', de: 'Läufe', es: 'Ejecuciones', fr: 'Exécutions', ja: '実行履歴', ar: 'مرات التشغيل' },
-  'dashboard.runs.defaultLabel': { en: 'run', de: 'Lauf', es: 'ejecución', fr: 'exécution', ja: '実行', ar: 'تشغيل' },
+  'dashboard.runs.defaultLabel': {
+    en: 'Unnamed run',
+    de: 'Unbenannter Lauf',
+    es: 'Ejecución sin nombre',
+    fr: 'Exécution sans nom',
+    ja: '名前のない実行',
+    ar: 'تشغيل بلا اسم',
+  },
   'dashboard.runs.events': {
     en: '{number} events',
     de: '{number} Ereignisse',

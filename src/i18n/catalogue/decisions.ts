@@ -92,6 +92,22 @@ export const decisionsTexts = {
     ja: '通報を却下',
     ar: 'رفض البلاغ',
   },
+  'decisions.chooseAction': {
+    en: 'Choose at least one action.',
+    de: 'Wähle mindestens eine Maßnahme.',
+    es: 'Elige al menos una medida.',
+    fr: 'Choisis au moins une mesure.',
+    ja: '措置を1つ以上選んでください。',
+    ar: 'اختر إجراءً واحدًا على الأقل.',
+  },
+  'decisions.apply': {
+    en: 'Take action',
+    de: 'Maßnahme ergreifen',
+    es: 'Aplicar medida',
+    fr: 'Appliquer la mesure',
+    ja: '措置を適用',
+    ar: 'اتخاذ إجراء',
+  },
   'decisions.suspendedByOperator': {
     en: 'An operator suspended this account, so only an operator can change that.',
     de: 'Ein Betreiber hat dieses Konto gesperrt, daher kann nur ein Betreiber das ändern.',
@@ -142,7 +158,7 @@ export const decisionsTexts = {
     ar: 'القاعدة: {rule}',
   },
   'moderationLog.people': {
-    en: 'People: {count}',
+    en: { one: '{count} person', other: '{count} people' },
     de: 'Personen: {count}',
     es: 'Personas: {count}',
     fr: 'Personnes : {count}',

@@ -123,6 +123,14 @@ export const followsTexts = {
     ja: '保留中のリクエストはありません',
     ar: 'لا طلبات معلّقة',
   },
+  'follows.canFollowAgain': {
+    en: 'They can follow you again unless you block them or make your account private.',
+    de: 'Die Person kann dir wieder folgen, solange du sie nicht blockierst oder dein Konto privat machst.',
+    es: 'Puede volver a seguirte, salvo que la bloquees o hagas privada tu cuenta.',
+    fr: 'Cette personne peut te suivre à nouveau, sauf si tu la bloques ou rends ton compte privé.',
+    ja: 'ブロックするかアカウントを非公開にしない限り、再びフォローされることがあります。',
+    ar: 'يمكنه متابعتك مجددًا ما لم تحظره أو تجعل حسابك خاصًا.',
+  },
   'follows.accept': { en: 'Accept', de: 'Annehmen', es: 'Aceptar', fr: 'Accepter', ja: '承認', ar: 'قبول' },
   'follows.requested': { en: 'Requested', de: 'Angefragt', es: 'Solicitado', fr: 'Demandé', ja: '申請中', ar: 'تم الطلب' },
   'follows.request': {

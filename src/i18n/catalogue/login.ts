@@ -132,12 +132,12 @@ export const loginTexts = {
     ar: 'حفظت الرمز',
   },
   'recoveryCode.none': {
-    en: 'You do not have a recovery code. It lets you log in if you lose your password and passkeys.',
-    de: 'Du hast keinen Wiederherstellungscode. Damit kannst du dich anmelden, wenn du Passwort und Passkeys verlierst.',
-    es: 'No tienes código de recuperación. Te deja entrar si pierdes la contraseña y las llaves de acceso.',
-    fr: 'Tu n’as pas de code de récupération. Il te permet d’entrer si tu perds ton mot de passe et tes clés d’accès.',
+    en: 'You have not created one yet. A recovery code lets you log in if you lose your password and passkeys.',
+    de: 'Du hast noch keinen erstellt. Mit einem Wiederherstellungscode kannst du dich anmelden, wenn du Passwort und Passkeys verlierst.',
+    es: 'Aún no has creado ninguno. Un código de recuperación te permite iniciar sesión si pierdes la contraseña y las llaves de acceso.',
+    fr: 'Tu n’en as pas encore créé. Un code de récupération te permet de te connecter si tu perds ton mot de passe et tes clés d’accès.',
     ja: 'まだありません。パスワードとパスキーをなくしたときに使えます。',
-    ar: 'ليس لديك رمز. يتيح لك الدخول إذا فقدت كلمة المرور ومفاتيح المرور.',
+    ar: 'ليس لديك رمز استرداد بعد. يتيح لك هذا الرمز الدخول إذا فقدت كلمة المرور ومفاتيح المرور.',
   },
   'recoveryCode.created': {
     en: 'Your code was created on {date}. Creating a new code replaces it.',

@@ -44,6 +44,14 @@ export const moderationTexts = {
 
   'moderation.title': { en: 'Moderation', de: 'Moderation', es: 'Moderación', fr: 'Modération', ja: 'モデレーション', ar: 'الإشراف' },
   'moderation.moderate': { en: 'Moderate', de: 'Moderieren', es: 'Moderar', fr: 'Modérer', ja: 'モデレートする', ar: 'إشراف' },
+  'moderation.openQueue': {
+    en: 'Open the moderation queue',
+    de: 'Warteschlange öffnen',
+    es: 'Abrir la cola de moderación',
+    fr: 'Ouvrir la file de modération',
+    ja: 'モデレーションの一覧を開く',
+    ar: 'فتح قائمة الإشراف',
+  },
   'moderation.pendingCount': {
     en: 'Awaiting review: {count}',
     de: 'Zu prüfen: {count}',
@@ -59,6 +67,14 @@ export const moderationTexts = {
     fr: 'Lien pour un nouveau mot de passe',
     ja: 'パスワード再設定リンク',
     ar: 'رابط لكلمة مرور جديدة',
+  },
+  'moderation.createResetLink': {
+    en: 'Create password reset link',
+    de: 'Link für neues Passwort erstellen',
+    es: 'Crear enlace de restablecimiento',
+    fr: 'Créer un lien de réinitialisation',
+    ja: 'パスワード再設定リンクを作成',
+    ar: 'إنشاء رابط لكلمة مرور جديدة',
   },
   'moderation.revokeRole': {
     en: 'Remove moderator role',
@@ -151,7 +167,7 @@ export const moderationTexts = {
     ar: 'أُنشئ الحساب: {time}',
   },
   'moderation.previousActions': {
-    en: 'Previous actions: {count}',
+    en: { one: '{count} previous action', other: '{count} previous actions' },
     de: 'Frühere Maßnahmen: {count}',
     es: 'Medidas anteriores: {count}',
     fr: 'Mesures antérieures : {count}',
@@ -183,7 +199,7 @@ export const moderationTexts = {
     ar: 'صور الملف الشخصي الحالية',
   },
   'moderation.reportCount': {
-    en: 'Reports: {count}',
+    en: { one: '{count} report', other: '{count} reports' },
     de: 'Meldungen: {count}',
     es: 'Denuncias: {count}',
     fr: 'Signalements : {count}',
@@ -226,7 +242,7 @@ export const moderationTexts = {
     ar: 'لا شيء قيد الانتظار',
   },
   'moderation.imageCount': {
-    en: 'Images: {count}',
+    en: { one: '{count} image', other: '{count} images' },
     de: 'Bilder: {count}',
     es: 'Imágenes: {count}',
     fr: 'Images : {count}',

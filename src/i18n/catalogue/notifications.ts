@@ -46,11 +46,11 @@ export const notificationsTexts = {
     ar: 'تصلك إشارات من عدة أشخاص لا تتابعهم. يمكنك تصفيتها.',
   },
   'notifications.filter': {
-    en: 'Filter people you do not follow',
-    de: 'Personen filtern, denen du nicht folgst',
-    es: 'Filtrar a quienes no sigues',
-    fr: 'Filtrer les personnes que tu ne suis pas',
-    ja: 'フォローしていない人をフィルター',
+    en: 'Filter notifications from people you do not follow',
+    de: 'Mitteilungen von Personen filtern, denen du nicht folgst',
+    es: 'Filtrar las notificaciones de quienes no sigues',
+    fr: 'Filtrer les notifications des personnes que tu ne suis pas',
+    ja: 'フォローしていない人からの通知をフィルター',
     ar: 'تصفية إشعارات من لا تتابعهم',
   },
   'notifications.follow': {

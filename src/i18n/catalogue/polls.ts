@@ -35,7 +35,7 @@ export const pollsTexts = {
     ar: 'اختيارات متعددة',
   },
   'polls.hideResults': {
-    en: 'Results hidden until the poll ends',
+    en: 'Hide results until the poll ends',
     de: 'Ergebnis erst am Ende',
     es: 'Resultados solo al final',
     fr: 'Résultats seulement à la fin',
@@ -54,12 +54,12 @@ export const pollsTexts = {
   'polls.vote': { en: 'Vote', de: 'Abstimmen', es: 'Votar', fr: 'Voter', ja: '投票', ar: 'تصويت' },
   'polls.results': { en: 'Results', de: 'Ergebnis', es: 'Resultados', fr: 'Résultats', ja: '結果', ar: 'النتائج' },
   'polls.voters': {
-    en: 'Voters: {number}',
-    de: 'Teilnehmende: {number}',
-    es: 'Votantes: {number}',
-    fr: 'Votants : {number}',
-    ja: '投票者：{number}人',
-    ar: 'المصوّتون: {number}',
+    en: { one: '{count} voter', other: '{count} voters' },
+    de: 'Teilnehmende: {count}',
+    es: 'Votantes: {count}',
+    fr: 'Votants : {count}',
+    ja: '投票者：{count}人',
+    ar: 'المصوّتون: {count}',
   },
   'polls.changed': {
     en: 'The question or options were changed after voting began.',

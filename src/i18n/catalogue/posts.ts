@@ -147,7 +147,7 @@ export const postsTexts = {
     ja: 'リポスト',
     ar: 'إعادات النشر',
   },
-  'posts.bookmarks': { en: 'Bookmarks', de: 'Lesezeichen', es: 'Marcadores', fr: 'Signets', ja: 'ブックマーク', ar: 'المحفوظات' },
+  'posts.bookmarks': { en: 'Bookmarks', de: 'Lesezeichen', es: 'Marcadores', fr: 'Signets', ja: 'ブックマーク', ar: 'العلامات المرجعية' },
   'posts.gone': {
     en: 'This post is no longer available',
     de: 'Dieser Beitrag ist nicht mehr verfügbar',

@@ -32,7 +32,15 @@ export const profileTexts = {
     es: 'Editar perfil',
     fr: 'Modifier le profil',
     ja: 'プロフィールを編集',
-    ar: 'تعديل الملف',
+    ar: 'تعديل الملف الشخصي',
+  },
+  'profile.displayName': {
+    en: 'Display name',
+    de: 'Anzeigename',
+    es: 'Nombre para mostrar',
+    fr: 'Nom affiché',
+    ja: '表示名',
+    ar: 'الاسم المعروض',
   },
   'profile.followsYou': { en: 'Follows you', de: 'Folgt dir', es: 'Te sigue', fr: 'Te suit', ja: 'フォローされています', ar: 'يتابعك' },
   'profile.muted': {

@@ -36,7 +36,7 @@ export const quotesTexts = {
     ar: 'إزالة الاقتباس',
   },
   'quotes.hiddenRevoked': {
-    en: 'Your post was removed from any hidden quotes.',
+    en: 'Your post was detached from any hidden quotes.',
     de: 'Dein Beitrag wurde aus allen ausgeblendeten Zitaten entfernt.',
     es: 'Tu publicación se quitó de las citas ocultas que hubiera.',
     fr: 'Ta publication a été retirée des éventuelles citations masquées.',
@@ -44,7 +44,7 @@ export const quotesTexts = {
     ar: 'أُزيل منشورك من أي اقتباسات مخفية.',
   },
   'quotes.revokeHidden': {
-    en: 'Remove from hidden quotes',
+    en: 'Detach from hidden quotes',
     de: 'Aus ausgeblendeten Zitaten entfernen',
     es: 'Quitar de las citas ocultas',
     fr: 'Retirer des citations masquées',

@@ -83,6 +83,14 @@ export const reportsTexts = {
     ja: '未対応の異議申し立てがあります。',
     ar: 'هناك اعتراض قيد الانتظار.',
   },
+  'appeals.open': {
+    en: 'Appeal awaiting review',
+    de: 'Einspruch wird geprüft',
+    es: 'Apelación pendiente',
+    fr: 'Recours en attente d’examen',
+    ja: '異議申し立ては審査待ちです',
+    ar: 'الاعتراض قيد المراجعة',
+  },
 
   'reports.report': { en: 'Report', de: 'Melden', es: 'Denunciar', fr: 'Signaler', ja: '通報', ar: 'إبلاغ' },
   'reports.user': {
@@ -118,12 +126,12 @@ export const reportsTexts = {
     ar: 'ما سبب الإبلاغ؟',
   },
   'reports.reasonHint': {
-    en: 'Only moderators and operators can see your report.',
-    de: 'Nur Moderation und Betreiber sehen deine Meldung.',
-    es: 'Solo los moderadores y administradores ven tu denuncia.',
-    fr: 'Seuls les modérateurs et les administrateurs voient ton signalement.',
-    ja: '通報はモデレーターと運営者だけが見られます。',
-    ar: 'لا يرى بلاغك إلا المشرفون والمشغّلون.',
+    en: 'Only moderators and operators can see your report. The person you report is not told who reported them.',
+    de: 'Nur Moderation und Betreiber sehen deine Meldung. Die gemeldete Person erfährt nicht, von wem sie stammt.',
+    es: 'Solo los moderadores y administradores ven tu denuncia. La persona denunciada no sabrá quién la hizo.',
+    fr: 'Seuls les modérateurs et les administrateurs voient ton signalement. La personne signalée ne saura pas qui l’a fait.',
+    ja: '通報はモデレーターと運営者だけが見られます。誰が通報したかは相手に知らされません。',
+    ar: 'لا يرى بلاغك إلا المشرفون والمشغّلون، ولن يُخبَر الشخص بمن أبلغ عنه.',
   },
   'reports.yours': {
     en: 'Your reports',

@@ -60,12 +60,12 @@ export const searchTexts = {
     ar: 'لا نتائج',
   },
   'search.noResultsHint': {
-    en: 'Search matches whole words only. Try using fewer words.',
-    de: 'Die Suche findet nur ganze Wörter. Versuch es mit weniger Wörtern.',
-    es: 'Solo se buscan palabras completas. Prueba con menos palabras.',
-    fr: 'La recherche porte sur des mots entiers. Moins de mots donnent plus de résultats.',
-    ja: '単語単位で検索します。単語を減らすと見つかりやすくなります。',
-    ar: 'يجري البحث بكلمات كاملة. كلمات أقل تعطي نتائج أكثر.',
+    en: 'Search matches whole words only. Try fewer words, and check the spelling of filters such as has:poll.',
+    de: 'Die Suche findet nur ganze Wörter. Versuch es mit weniger Wörtern und prüfe die Schreibweise von Filtern wie has:poll.',
+    es: 'Solo se buscan palabras completas. Prueba con menos palabras y revisa los filtros como has:poll.',
+    fr: 'La recherche porte sur des mots entiers. Essaie avec moins de mots et vérifie les filtres comme has:poll.',
+    ja: '単語単位で検索します。単語を減らすか、has:poll などの条件の書き方を確認してください。',
+    ar: 'يجري البحث بكلمات كاملة. جرّب كلمات أقل، وتحقق من كتابة الشروط مثل has:poll.',
   },
   'search.noHashtags': {
     en: 'No hashtags found',

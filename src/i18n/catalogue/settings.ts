@@ -122,7 +122,7 @@ export const settingsTexts = {
     ar: 'حُذف حسابك.',
   },
   'deleteAccount.intro': {
-    en: 'Your posts will disappear from the site immediately, and your username cannot be used again. Your data remains in the server’s event log and backups.',
+    en: 'Your posts will disappear from the site immediately, and your username cannot be used again. Your data remains on the server and in its backups.',
     de: 'Deine Beiträge verschwinden sofort von der Website, und dein Nutzername wird nicht neu vergeben. Deine Daten bleiben im Ereignisprotokoll und in den Sicherungen des Servers.',
     es: 'Lo que escribiste deja de verse al instante y nadie podrá usar tu nombre de usuario. Los administradores lo conservan en su registro y sus copias de seguridad.',
     fr: 'Ce que tu as écrit disparaît aussitôt, et personne ne pourra reprendre ton nom d’utilisateur. Les administrateurs du site le gardent dans leur journal et leurs sauvegardes.',

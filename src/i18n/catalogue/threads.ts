@@ -3,12 +3,12 @@ import type { Texts } from '../text.ts';
 export const threadsTexts = {
   'threads.title': { en: 'Thread', de: 'Thread', es: 'Hilo', fr: 'Fil', ja: 'スレッド', ar: 'السلسلة' },
   'threads.leave': {
-    en: 'Leave thread',
-    de: 'Thread verlassen',
-    es: 'Salir del hilo',
-    fr: 'Quitter le fil',
-    ja: 'スレッドから抜ける',
-    ar: 'مغادرة السلسلة',
+    en: 'Mute thread',
+    de: 'Thread stummschalten',
+    es: 'Silenciar hilo',
+    fr: 'Masquer le fil',
+    ja: 'スレッドをミュート',
+    ar: 'كتم السلسلة',
   },
   'threads.left': {
     en: 'You will no longer be notified about this thread.',
@@ -19,12 +19,12 @@ export const threadsTexts = {
     ar: 'لن تصلك إشعارات من هذه السلسلة.',
   },
   'threads.rejoin': {
-    en: 'Rejoin thread',
-    de: 'Thread wieder beitreten',
-    es: 'Volver al hilo',
-    fr: 'Revenir dans le fil',
-    ja: 'スレッドに戻る',
-    ar: 'العودة إلى السلسلة',
+    en: 'Unmute thread',
+    de: 'Stummschaltung aufheben',
+    es: 'Dejar de silenciar el hilo',
+    fr: 'Ne plus masquer le fil',
+    ja: 'スレッドのミュートを解除',
+    ar: 'إلغاء كتم السلسلة',
   },
   'threads.whoCanReply': {
     en: 'Who can reply',
@@ -130,7 +130,14 @@ export const threadsTexts = {
     ja: '削除された投稿',
     ar: 'منشور محذوف',
   },
-  'threads.unhide': { en: 'Unhide', de: 'Einblenden', es: 'Restaurar', fr: 'Rétablir', ja: '非表示を解除', ar: 'إلغاء الإخفاء' },
+  'threads.unhide': {
+    en: 'Unhide for everyone',
+    de: 'Für alle einblenden',
+    es: 'Restaurar para todos',
+    fr: 'Rétablir pour tous',
+    ja: '全員に再表示',
+    ar: 'إظهار للجميع',
+  },
   'threads.hide': {
     en: 'Hide reply',
     de: 'Antwort ausblenden',

@@ -83,7 +83,7 @@ export const webPushTexts = {
   },
   'push.enable': {
     en: 'Turn on push notifications',
-    de: 'Push einschalten',
+    de: 'Push-Mitteilungen aktivieren',
     es: 'Activar notificaciones',
     fr: 'Activer les notifications',
     ja: '通知をオンにする',

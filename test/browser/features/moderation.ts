@@ -70,7 +70,7 @@ export function moderation(stage: () => Stage): void {
     await button(jack, 'Appeal this decision').click();
     await jack.getByLabel('Why do you think the decision is wrong?').fill('It was a quotation.');
     await button(jack, 'Submit appeal').click();
-    await jack.getByText('An appeal is awaiting review.').waitFor();
+    await jack.getByText('Appeal awaiting review').waitFor();
 
     await operator.reload();
     await button(operator, 'Approve appeal').click();
@@ -88,7 +88,7 @@ export function moderation(stage: () => Stage): void {
     await operator.follow(`${system.urls[0]}/moderation/people`);
     await operator.getByLabel('Username').fill('@Hiro');
     await operator.keyboard.press('Enter');
-    await button(operator, 'Password reset link').click();
+    await button(operator, 'Create password reset link').click();
     await button(operator, 'Create link').click();
     await operator.getByText('/reset#').waitFor();
     await operator.keyboard.press('Escape');

@@ -41,7 +41,7 @@ export function mutes(stage: () => Stage): void {
     const window = await open(pipit, 390);
     await window.getByRole('link', { name: 'Notifications 10 unread' }).click();
     await window.getByText('you dodo').nth(9).waitFor();
-    await press(window, 'Filter people you do not follow');
+    await press(window, 'Filter notifications from people you do not follow');
     await window.getByText('Nothing here yet').waitFor();
 
     await insult();

@@ -54,8 +54,8 @@ export function threads(stage: () => Stage): void {
     });
     const thread = ['Picnic?', 'At the pier', 'At noon', 'I bring tea', 'And a surprise'];
     for (const user of [maria, ama, hiro]) await shows(user, ...thread);
-    await button(hiro, 'Leave thread').click();
-    await button(hiro, 'Rejoin thread').waitFor();
+    await button(hiro, 'Mute thread').click();
+    await button(hiro, 'Unmute thread').waitFor();
 
     await maria.getByRole('link', { name: 'Home', exact: true }).click();
     await maria.getByRole('feed').waitFor();
@@ -85,7 +85,7 @@ export function threads(stage: () => Stage): void {
     await act(hiro, 'block', 'handle: "maria_t"');
     await button(maria, 'Show').waitFor({ state: 'detached' });
     expect(await axeViolations(maria, '.thread-gap')).toEqual([]);
-    await button(maria, 'Unhide').click();
+    await button(maria, 'Unhide for everyone').click();
     await shows(ama, ...start, 'It leaks');
 
     const first = await publish(maria, 'Plank', root);

@@ -23,7 +23,7 @@ export const accountErrorTexts = {
     es: 'Este nombre de usuario ya está en uso.',
     fr: 'Ce nom d’utilisateur est déjà pris.',
     ja: 'このユーザー名はすでに使われています。',
-    ar: 'اسم المستخدم هذا مستخدم بالفعل.',
+    ar: 'اسم المستخدم هذا محجوز.',
   },
   'error.handleInvalid': {
     en: 'A username can only contain letters (a to z), numbers and underscores, up to {max} characters.',
@@ -98,12 +98,12 @@ export const accountErrorTexts = {
     ar: 'تحتاج إلى دعوة للتسجيل.',
   },
   'error.invitationInvalid': {
-    en: 'This invitation has expired or has been used up. Ask for a new one.',
-    de: 'Diese Einladung ist abgelaufen oder aufgebraucht. Bitte um eine neue.',
-    es: 'Esta invitación ha caducado o se ha agotado. Pide una nueva.',
-    fr: 'Cette invitation a expiré ou est épuisée. Demandes-en une nouvelle.',
-    ja: 'この招待は期限切れか、使用回数の上限に達しています。新しい招待を依頼してください。',
-    ar: 'انتهت صلاحية هذه الدعوة أو استُنفدت. اطلب دعوة جديدة.',
+    en: 'This invitation is invalid, has expired or has been used up. Ask for a new one.',
+    de: 'Diese Einladung ist ungültig, abgelaufen oder aufgebraucht. Bitte um eine neue.',
+    es: 'Esta invitación no es válida, ha caducado o se ha agotado. Pide otra.',
+    fr: 'Cette invitation n’est pas valide, a expiré ou est épuisée. Demandes-en une autre.',
+    ja: 'この招待は無効か期限切れ、または定員に達しています。新しい招待を依頼してください。',
+    ar: 'هذه الدعوة غير صالحة أو انتهت أو استُنفدت. اطلب دعوة جديدة.',
   },
   'error.reasonNeeded': {
     en: 'New accounts need approval. Tell us why you would like to join.',

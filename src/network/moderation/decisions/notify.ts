@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { reportOutcome } from './events.ts';
+import { isStrike, reportOutcome } from './events.ts';
 import type { Measure } from './events.ts';
 import { findStaff } from '../../identity/roles/roles.ts';
 import { headlineOf, outcomeMessages } from '../../../i18n/moderation.ts';
@@ -21,15 +21,26 @@ export async function notifyUser(
 ): Promise<void> {
   const { kind, measures, rule, words } = notice;
   if (kind === 'DECISION' && measures?.length === 0) return;
-  await notify(services, [user], 'standing', (t) => [
-    headlineOf(notice, t),
-    ...(rule ? [t('moderationLog.rule', { rule })] : []),
-    ...(words ? [words] : []),
-  ]);
+  const canAppeal = kind === 'DECISION' && isStrike(measures ?? []);
+  await notify(services, [user], {
+    path: 'standing',
+    headline: (t) => headlineOf(notice, t),
+    paragraphs: (t, headline, site) => [
+      t('mail.moderation.notice', { site }),
+      headline,
+      ...(rule ? [t('moderationLog.rule', { rule })] : []),
+      ...(words ? [t('mail.moderation.message', { message: words })] : []),
+      t(canAppeal ? 'mail.moderation.appeal' : 'mail.moderation.details'),
+    ],
+  });
 }
 
 export function notifyReporters(services: NotificationServices, reporters: readonly UserId[], measures: readonly Measure[]): Promise<void> {
-  return notify(services, [...new Set(reporters)], 'standing', (t) => [t(outcomeMessages[reportOutcome(measures)])]);
+  return notify(services, [...new Set(reporters)], {
+    path: 'standing',
+    headline: (t) => t(outcomeMessages[reportOutcome(measures)]),
+    paragraphs: (t, headline) => [headline, t('mail.moderation.details')],
+  });
 }
 
 /** Leaves out names and texts, which must not appear on a lock screen. `except` lists the users who are involved. */
@@ -39,20 +50,31 @@ export async function notifyStaff(
   except: readonly UserId[],
 ): Promise<void> {
   const staff = (await findStaff(services)).filter((id) => !except.includes(id));
-  await notify(services, staff, 'moderation', (t) => [t(messageId)]);
+  await notify(services, staff, {
+    path: 'moderation',
+    headline: (t) => t(messageId),
+    paragraphs: (t, headline) => [headline, t('mail.moderation.queue')],
+  });
 }
 
-type Paragraphs = (t: Translate) => [headline: string, ...more: string[]];
+interface Notification {
+  readonly path: string;
+  /** The subject of the email, and the text of the Web Push notification. */
+  readonly headline: (t: Translate) => string;
+  /** The body of the email, which the link follows. */
+  readonly paragraphs: (t: Translate, headline: string, site: string) => string[];
+}
 
 async function notify(
   { mail, pushNotifier, logger }: NotificationServices,
   users: readonly UserId[],
-  path: string,
-  paragraphs: Paragraphs,
+  { path, headline, paragraphs }: Notification,
 ): Promise<void> {
   if (users.length === 0) return;
   const warn = (cause: unknown) =>
     logger.warn({ error: String(cause) }, 'could not send a moderation notification; the notice is still shown on the website');
-  await mail.toUsers(users, (t, site) => ({ subject: `${site}: ${paragraphs(t)[0]}`, text: paragraphs(t), path })).catch(warn);
-  await pushNotifier.push(users, (t) => ({ title: t('moderation.title'), body: paragraphs(t)[0], path, tag: path })).catch(warn);
+  await mail
+    .toUsers(users, (t, site) => ({ subject: `${site}: ${headline(t)}`, text: paragraphs(t, headline(t), site), path }))
+    .catch(warn);
+  await pushNotifier.push(users, (t) => ({ title: t('moderation.title'), body: headline(t), path, tag: path })).catch(warn);
 }

@@ -72,7 +72,7 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
         </button>
       )}
       <small>
-        {t('polls.voters', { number: voterCount })} · {ended ? t('polls.ended') : t('polls.openUntil', { when: fullTime(endsAt) })}
+        {t('polls.voters', { count: voterCount })} · {ended ? t('polls.ended') : t('polls.openUntil', { when: fullTime(endsAt) })}
         {areResultsHidden && ` · ${t('polls.hideResults')}`}
       </small>
       {poll.changedAfterVoting && <small class="poll-changed">{t('polls.changed')}</small>}

@@ -24,7 +24,7 @@ export function FollowerMenu({ handle }: { readonly handle: string }) {
 export async function remove(handle: string): Promise<void> {
   if (!(await changeFollower(removeFollowerMutation, handle))) return;
   const done = t('follows.followerRemoved', { handle });
-  showToast(viewer.peek()?.locked ? done : `${done} ${t('privateAccount.off')}`);
+  showToast(viewer.peek()?.locked ? done : `${done} ${t('follows.canFollowAgain')}`);
 }
 
 export type FollowerMutation = typeof removeFollowerMutation;

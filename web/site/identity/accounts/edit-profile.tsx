@@ -82,7 +82,7 @@ export function EditProfile({ profile, onClose }: { readonly profile: Profile; r
           ))}
         </div>
         <label class="field">
-          <span>{t('common.name')}</span>
+          <span>{t('profile.displayName')}</span>
           <input class="input" name="name" dir="auto" defaultValue={profile.name} />
         </label>
         <label class="field">

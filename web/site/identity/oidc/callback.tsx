@@ -96,7 +96,7 @@ function Join({ redirect, newcomer, about }: SignUpData) {
         <Form submit={mode === 'APPROVAL' ? t('signUp.request') : t('signUp.submit')} onSubmit={join}>
           <HandleField defaultValue={newcomer.handle ?? ''} hint={t('signUp.usernameHint')} />
           <label class="field">
-            <span>{t('common.name')}</span>
+            <span>{t('profile.displayName')}</span>
             <input class="input" name="name" dir="auto" defaultValue={newcomer.name ?? ''} />
           </label>
           {mode === 'APPROVAL' && (

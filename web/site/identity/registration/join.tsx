@@ -133,7 +133,7 @@ function SignUp({
         <small id={id}>{t('signUp.usernameHint')}</small>
       </label>
       <label class="field">
-        <span>{t('common.name')}</span>
+        <span>{t('profile.displayName')}</span>
         <input class="input" name="name" autocomplete="name" placeholder={handle} />
       </label>
       <PasswordField isNew hint={t('password.hint')} />

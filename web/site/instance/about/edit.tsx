@@ -81,7 +81,7 @@ function Editor({ about }: { readonly about: About }) {
           defaultValue={about.privacy}
         />
         <label class="field">
-          <span>{t('settings.language')}</span>
+          <span>{t('about.defaultLanguage')}</span>
           <select class="input" name="language" value={chosen} onChange={(event) => choose(event.currentTarget.value)}>
             {Object.entries(languageNames).map(([tag, name]) => (
               <option key={tag} value={tag} lang={tag}>

@@ -13,7 +13,7 @@ export function ModerationLinks() {
         </a>
         {role.value && (
           <a class="button" href={to('/moderation')}>
-            {t('moderation.moderate')}
+            {t('moderation.openQueue')}
           </a>
         )}
       </div>

@@ -33,7 +33,7 @@ export function AccountActions({
     <div class="mod-row mod-foot">
       {role === null && !suspended && (
         <button class="button" type="button" onClick={() => setLink('')}>
-          {t('moderation.resetLink')}
+          {t('moderation.createResetLink')}
         </button>
       )}
       {isOperator && role !== 'OPERATOR' && (

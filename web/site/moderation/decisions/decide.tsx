@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { headlineOf } from '../../../../src/i18n/moderation.ts';
-import type { ApiError } from '../../../base/api.ts';
+import { ApiError } from '../../../base/api.ts';
 import { locale, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
@@ -44,7 +44,7 @@ export function DecisionForm({
   readonly rules: readonly string[];
   readonly reload: Reload;
 }) {
-  const { person, post } = found;
+  const { person, post, reports } = found;
   const [selected, setSelected] = useState<readonly Measure[]>([]);
   const [initialDecisionId] = useState(person.lastDecision);
   const available = availableActions(found);
@@ -52,6 +52,7 @@ export function DecisionForm({
   const latestDecision = person.history.find(({ kind, decisionId }) => kind === 'DECISION' && decisionId === person.lastDecision);
 
   const decide = async ({ rule, words, hours }: FormValues) => {
+    if (measures.length === 0 && reports.length === 0) throw new ApiError(t('decisions.chooseAction'), 'BAD_USER_INPUT');
     const target = { handle: person.handle, postId: post?.postId, seen: person.lastDecision };
     try {
       await mutate(decideMutation, { ...target, measures, rule, words, hours: Number(hours) || null });
@@ -67,7 +68,7 @@ export function DecisionForm({
     setSelected(selected.includes(action) ? selected.filter((other) => other !== action) : [...selected, action]);
   return (
     <section class="card">
-      <Form submit={measures.map(verbOf).join(' · ') || t('decisions.dismiss')} onSubmit={decide}>
+      <Form submit={measures.map(verbOf).join(' · ') || t(reports.length > 0 ? 'decisions.dismiss' : 'decisions.apply')} onSubmit={decide}>
         <h2>{t('decisions.title')}</h2>
         <div class="mod-row" role="group" aria-label={t('decisions.title')}>
           {available.map((action) => (

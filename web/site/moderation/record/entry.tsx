@@ -16,7 +16,7 @@ interface EntryProps {
   readonly children?: ComponentChildren;
 }
 
-const appealStates = { OPEN: 'appeals.pending', GRANTED: 'appeals.approved', DECLINED: 'appeals.rejected' } as const;
+const appealStates = { OPEN: 'appeals.open', GRANTED: 'appeals.approved', DECLINED: 'appeals.rejected' } as const;
 
 export function RecordEntry({ entry, where, children }: EntryProps) {
   const { kind, handle, by, rule, until, post, appeal } = entry;

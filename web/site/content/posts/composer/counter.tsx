@@ -8,9 +8,13 @@ export function Counter({ id, text }: { readonly id: string; readonly text: stri
   const state = left < 0 ? 'over' : left <= 50 ? 'near' : '';
   return (
     <span class={`counter ${state}`}>
-      <span id={id} class={left <= 50 ? '' : 'visually-hidden'}>
-        <bdi dir="ltr">{left}</bdi>
-        <span class="visually-hidden"> {t('composer.remaining')}</span>
+      {left <= 50 && (
+        <bdi dir="ltr" aria-hidden="true">
+          {left}
+        </bdi>
+      )}
+      <span id={id} class="visually-hidden">
+        {t(left < 0 ? 'composer.overLimit' : 'composer.remaining', { count: Math.abs(left) })}
       </span>
       <svg viewBox="0 0 24 24" aria-hidden="true">
         <circle cx="12" cy="12" r="9" />
