@@ -114,6 +114,14 @@ describe.skipIf((await findBrowser()) === undefined)('moderation and self-protec
     await expect.poll(async () => (await ben.ask(`{ post(id: "${id}") { quote { state } } }`)).post.quote.state).toBe('REVOKED');
   });
 
+  test('a case without reports cannot be dismissed', async () => {
+    const ben = await join();
+    const window = await open(site.mod, `/moderation/case?handle=${ben.handle}`);
+    await button(window, 'Take action').click();
+    await window.getByText('Choose at least one action.').waitFor();
+    expect(await caseOf(site.mod, ben, 'person { history { kind } }')).toEqual({ person: { history: [] } });
+  });
+
   test('the queue lists requests to join, and appeals that need another reviewer', async () => {
     const ben = await join();
     await decide(site.mod, ben, 'WARN');

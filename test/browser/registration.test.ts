@@ -59,7 +59,7 @@ describe.skipIf(chromium === undefined)('setting up a site for a school class (s
       Name: name,
       Rules: '1. Be kind.\n2. Ask before you show a picture of somebody.',
       Contact: 'ada@example.org',
-      Privacy: 'The server stands in room 4.',
+      'Privacy policy': 'The server stands in room 4.',
     };
     for (const [label, text] of Object.entries(typed)) await teacher.getByLabel(label, { exact: true }).fill(text);
     await press(teacher, 'Save');
@@ -72,7 +72,7 @@ describe.skipIf(chromium === undefined)('setting up a site for a school class (s
     expect(await reader.locator('[property="og:site_name"]').getAttribute('content')).toBe(name);
     expect(await reader.locator('[property="og:description"]').getAttribute('content')).toBe(description);
     await reader.locator('a[href$=privacy]').click();
-    expect(await reader.locator('main').textContent()).toContain(typed.Privacy);
+    expect(await reader.locator('main').textContent()).toContain(typed['Privacy policy']);
   });
 
   test('lets an invited user sign up by keyboard and export their data', async () => {
