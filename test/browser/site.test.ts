@@ -139,7 +139,7 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     await cora.goto(`${proxy.url}/everyone`);
     await runCommand('registration', 'close');
     await cora.getByRole('link', { name: 'Sign up', exact: true }).click();
-    await cora.getByText('Sign-ups are currently closed.').waitFor();
+    await cora.getByText('Sign-ups are closed.').waitFor();
     await runCommand('registration', 'open');
     await cora.getByRole('main').getByRole('link', { name: 'Log in' }).click();
     await cora.locator('[name=username]:focus').waitFor();

@@ -51,12 +51,12 @@ export const registrationTexts = {
     ar: 'يحتاج كل حساب جديد إلى موافقة المشرفين، ما لم تكن لديه دعوة.',
   },
   'signUp.closed': {
-    en: 'No one can sign up.',
-    de: 'Niemand kann sich registrieren.',
-    es: 'Nadie puede registrarse.',
-    fr: 'Personne ne peut s’inscrire.',
+    en: 'Sign-ups are closed.',
+    de: 'Die Registrierung ist geschlossen.',
+    es: 'El registro está cerrado.',
+    fr: 'Les inscriptions sont fermées.',
     ja: '新規登録は受け付けていません。',
-    ar: 'لا يمكن لأحد التسجيل.',
+    ar: 'التسجيل مغلق.',
   },
   'signUp.needsInvitation': {
     en: 'Signing up requires an invitation.',

@@ -106,7 +106,7 @@ test('reports of one post form one case and send one email; a decision closes th
   const mail = {
     to: ['rude@example.org'],
     subject: 'Starling: Verwarnung · Beitrag gelöscht',
-    text: expect.stringContaining('Regel: Be kind'),
+    text: expect.stringMatching(/Die Moderation von Starling.*Regel: Be kind.*Einspruch erheben:\s+\S+\/standing/s),
   };
   expect(await smtp.next('rude@example.org')).toMatchObject(mail);
   expect((await smtp.next('witness@example.org')).text).toContain('have acted');
