@@ -1,5 +1,5 @@
 import { limits } from '../../src/config/limits.ts';
-import { statusOf } from '../../src/gateway/errors.ts';
+import { httpStatusOf } from '../../src/gateway/errors.ts';
 import type { ErrorCode } from '../../src/gateway/errors.ts';
 import { serverTexts, toServerMessage } from '../../src/i18n/server-message.ts';
 import { mediaErrors } from '../../src/media/image.ts';
@@ -65,7 +65,7 @@ export function errorsPage(): string {
     "Request errors have uppercase codes, and appear in the response's `errors[].extensions.code`. The HTTP status in the table applies if the request is rejected before execution. An operation that was executed returns status 200, even if it has errors.",
     table(
       ['Code', 'HTTP status', 'Cause', 'What to do'],
-      Object.entries(requestErrors).map(([name, explanation]) => [code(name), String(statusOf(name)), ...explanation]),
+      Object.entries(requestErrors).map(([name, explanation]) => [code(name), String(httpStatusOf(name)), ...explanation]),
     ),
     '## User errors',
     "User errors are the expected failures of a mutation. They have lowercase codes, and appear in the payload's `userErrors`:",

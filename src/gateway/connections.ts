@@ -36,12 +36,12 @@ export interface Connection<Node> {
   };
 }
 
-export function connectionOf<Row, Node>(
+export function toConnection<Row, Node>(
   page: Page<Row>,
   logId: LogId,
-  edgeOf: (row: Row) => Connection<Node>['edges'][number],
+  toEdge: (row: Row) => Connection<Node>['edges'][number],
 ): Connection<Node> {
-  const edges = page.rows.map((row) => edgeOf(row));
+  const edges = page.rows.map((row) => toEdge(row));
   return { edges, pageInfo: new PageInfo(page, logId, edges) };
 }
 
@@ -87,18 +87,18 @@ export interface PageArguments {
  */
 export function pageRange(args: PageArguments, kind: CursorKind, logId: LogId): PageRange {
   const { first, last } = args;
-  if (isGiven(first) && isGiven(last)) throw badUserInput('Use either "first" or "last", not both.');
-  const take = isGiven(last) ? 'last' : 'first';
+  if (isPresent(first) && isPresent(last)) throw badUserInput('Use either "first" or "last", not both.');
+  const take = isPresent(last) ? 'last' : 'first';
   const count = first ?? last ?? limits.pageSizeDefault;
   if (count < 0 || count > limits.pageSizeMax) throw badUserInput(`"${take}" must be from 0 to ${limits.pageSizeMax}, not ${count}.`);
   return {
     take,
     count,
-    ...(isGiven(args.after) ? { after: parseCursor(kind, args.after, logId) } : {}),
-    ...(isGiven(args.before) ? { before: parseCursor(kind, args.before, logId) } : {}),
+    ...(isPresent(args.after) ? { after: parseCursor(kind, args.after, logId) } : {}),
+    ...(isPresent(args.before) ? { before: parseCursor(kind, args.before, logId) } : {}),
   };
 }
 
-function isGiven<T>(value: T | null | undefined): value is T {
+function isPresent<T>(value: T | null | undefined): value is T {
   return value !== null && value !== undefined;
 }

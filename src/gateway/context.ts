@@ -13,7 +13,7 @@ import type { Siblings } from './siblings.ts';
 import type { Operators } from './operators.ts';
 import type { AttemptLimits } from './attempts/attempt-limits.ts';
 import type { Passwords } from './sessions/passwords.ts';
-import type { Sessions, LoggedIn } from './sessions/sessions.ts';
+import type { Sessions, Session } from './sessions/sessions.ts';
 import type { Command, ReplyFields, Rejection } from '../actors/decider.ts';
 import { apiError } from './errors.ts';
 import type { Database } from '../projections/postgres/database.ts';
@@ -64,7 +64,7 @@ export interface ClusterView {
 /** The context of one query, one mutation or one subscription event. */
 export interface GatewayContext {
   readonly services: GatewayServices;
-  readonly session: LoggedIn | null;
+  readonly session: Session | null;
   readonly viewerId: UserId | null;
   readonly clientInfo: ClientInfo;
   readonly loaders: unknown;
@@ -78,7 +78,7 @@ export interface ClientInfo {
   readonly publicUrl: string;
 }
 
-export function createContext(services: GatewayServices, session: LoggedIn | null, clientInfo: ClientInfo): GatewayContext {
+export function createContext(services: GatewayServices, session: Session | null, clientInfo: ClientInfo): GatewayContext {
   const viewerId = session?.userId ?? null;
   return { services, session, viewerId, clientInfo, loaders: services.Loaders && new services.Loaders(services as never, viewerId) };
 }
@@ -100,7 +100,7 @@ export type CommandGate = (
   send: (command: Command) => Promise<CommandResult>,
 ) => Promise<CommandResult>;
 
-/** @throws UNAUTHENTICATED */
+/** Returns the id of the logged-in user. @throws UNAUTHENTICATED */
 export function viewerOf(context: GatewayContext): UserId {
   if (context.viewerId === null) throw apiError('UNAUTHENTICATED');
   return context.viewerId;

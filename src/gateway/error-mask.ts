@@ -8,7 +8,7 @@ import { DatabaseUnavailable } from '../projections/postgres/database.ts';
 import { isMissingTable } from '../projections/postgres/failures.ts';
 import type { Random } from '../platform/random.ts';
 import { apiError, badUserInput, isErrorCode, retryAfterMs } from './errors.ts';
-import { limitReached } from './graphql/query-limits.ts';
+import { toLimitError } from './graphql/query-limits.ts';
 import { createOutageLog } from './outage-log.ts';
 import { serverMessage } from '../i18n/server-message.ts';
 
@@ -38,7 +38,7 @@ function mask(error: unknown, ports: MaskPorts): GraphQLFormattedError {
   // Errors from compiled documents can lack `extensions`, despite their type.
   if (isErrorCode(error.extensions?.['code'])) return error.toJSON();
   const shown = isRequestError(error)
-    ? (limitReached(error.message) ?? badUserInput(redactValues(error.message)))
+    ? (toLimitError(error.message) ?? badUserInput(redactValues(error.message)))
     : maskCause(error.originalError ?? error, ports, error.path);
   const { locations, path } = error;
   return { ...shown.toJSON(), ...(locations ? { locations } : {}), ...(path ? { path } : {}) };
@@ -54,12 +54,12 @@ function maskCause(cause: unknown, { logger, random, reportOutage }: MaskPorts, 
     return apiError('OVERLOADED', message, { retryAfterMs });
   }
   const errorId = Buffer.from(random.bytes(9)).toString('base64url');
-  logger.error({ error: describe(cause), errorId, path }, 'operation failed with an unexpected error');
+  logger.error({ error: toLogFields(cause), errorId, path }, 'operation failed with an unexpected error');
   return apiError('INTERNAL', undefined, { errorId });
 }
 
 /** Picks the fields that are safe to log. Database errors can contain row data. */
-function describe(cause: unknown): object {
+function toLogFields(cause: unknown): object {
   if (!(cause instanceof Error)) return { name: typeof cause };
   return { name: cause.name, code: (cause as { code?: unknown }).code, stack: cause.stack };
 }

@@ -67,6 +67,6 @@ export function hasCode(error: unknown, code: ErrorCode): boolean {
   return error instanceof GraphQLError && error.extensions['code'] === code;
 }
 
-export function statusOf(code: unknown): number {
+export function httpStatusOf(code: unknown): number {
   return isErrorCode(code) ? errors[code].status : errors.BAD_USER_INPUT.status;
 }

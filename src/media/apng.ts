@@ -10,7 +10,7 @@ export interface ApngFrame extends Size {
   readonly delayMs: number;
   /** What happens to the frame's region before the next frame is drawn. */
   readonly dispose: 'keep' | 'clear' | 'restore';
-  /** Whether it is drawn over the region, rather than replacing it. */
+  /** Whether the frame is blended over its region, rather than replacing it. */
   readonly blends: boolean;
   readonly data: Buffer[];
 }
@@ -19,7 +19,7 @@ export interface Apng extends Size {
   /** 0 means loop forever. */
   readonly plays: number;
   readonly frames: readonly ApngFrame[];
-  pngOf(frame: ApngFrame): Buffer;
+  toPng(frame: ApngFrame): Buffer;
 }
 
 const signatureBytes = 8;
@@ -33,7 +33,7 @@ export function parseApng(file: Buffer, framesMax: number): Apng | undefined {
   const colors = new Map<string, Buffer>();
   const frames: ApngFrame[] = [];
   let plays: number | undefined;
-  for (const { type, data } of chunksOf(file)) {
+  for (const { type, data } of readChunks(file)) {
     if (type === 'IDAT' && plays === undefined) return undefined;
     if (type === 'acTL') plays = data.readUInt32BE(4);
     else if (type === 'fcTL' && frames.push(parseFrame(data, size)) > framesMax) break;
@@ -43,14 +43,14 @@ export function parseApng(file: Buffer, framesMax: number): Apng | undefined {
   }
   if (plays === undefined || frames.length < 2) return undefined;
 
-  function pngOf({ width, height, data }: ApngFrame): Buffer {
+  function toPng({ width, height, data }: ApngFrame): Buffer {
     const ownHeader = Buffer.from(header);
     ownHeader.writeUInt32BE(width, 0);
     ownHeader.writeUInt32BE(height, 4);
     const chunks = [chunk('IHDR', ownHeader), ...colors.values(), chunk('IDAT', Buffer.concat(data)), chunk('IEND', Buffer.alloc(0))];
     return Buffer.concat([file.subarray(0, signatureBytes), ...chunks]);
   }
-  return { ...size, plays, frames, pngOf };
+  return { ...size, plays, frames, toPng };
 }
 
 /** Returns the RGBA pixels of all frames, one below the other. `decode` turns a PNG file into RGBA pixels. */
@@ -60,7 +60,7 @@ export async function composeApng(apng: Apng, decode: (png: Buffer) => Promise<B
   for (const [index, frame] of apng.frames.entries()) {
     const page = pages.subarray(index * background.length);
     background.copy(page);
-    const pixels = await decode(apng.pngOf(frame));
+    const pixels = await decode(apng.toPng(frame));
     const rowBytes = frame.width * channels;
     for (let y = 0; y < frame.height; y++) {
       const at = ((frame.top + y) * apng.width + frame.left) * channels;
@@ -94,7 +94,7 @@ function parseFrame(control: Buffer, canvas: Size): ApngFrame {
   return { width, height, left, top, delayMs, dispose, blends: control.readUInt8(25) === 1, data: [] };
 }
 
-function* chunksOf(file: Buffer): Generator<{ type: string; data: Buffer }> {
+function* readChunks(file: Buffer): Generator<{ type: string; data: Buffer }> {
   for (let at = signatureBytes; ;) {
     const [length, type] = [file.readUInt32BE(at), file.toString('latin1', at + 4, at + 8)];
     if (type === 'IEND') return;

@@ -9,7 +9,7 @@ import { MediaError } from './image.ts';
 import type { Encoded, Size } from './image.ts';
 import { unreadableFileError } from './unreadable.ts';
 
-/** The longer side in pixels: for a preview, and WebP's maximum. */
+/** The maximum length of the longer side, in pixels. The first is for previews, and the second is WebP's limit. */
 const smallSide = 640;
 const sideMax = 16_383;
 
@@ -49,7 +49,7 @@ async function reencode(file: Buffer, crop: Size | undefined): Promise<EncodedFi
 
   // Warnings are ignored, because valid photos from some phones trigger them. Animations cannot be auto-rotated.
   const pixels = apng
-    ? await pixelsOfApng(apng)
+    ? await decodeApng(apng)
     : sharp(file, { animated, autoOrient: !animated, failOn: 'error', limitInputPixels: limits.mediaPixelsMax });
   pixels.resize(width, height, { fit: crop ? 'cover' : 'fill' });
   const isGraphic = !animated && looksLikeGraphic(file, header);
@@ -76,7 +76,7 @@ async function compress(pixels: Sharp, triesLossless: boolean): Promise<Buffer> 
   return lossless.length <= Math.max(smallFileBytes, losslessGrowthMax * lossy.length) ? lossless : lossy;
 }
 
-async function pixelsOfApng(apng: Apng): Promise<Sharp> {
+async function decodeApng(apng: Apng): Promise<Sharp> {
   const { width, height, frames } = apng;
   const pages = await composeApng(apng, (png) => sharp(png, { failOn: 'error' }).toColourspace('srgb').ensureAlpha().raw().toBuffer());
   return sharp(pages, { animated: true, raw: { width, height: height * frames.length, channels: 4, pageHeight: height } });

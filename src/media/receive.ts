@@ -7,7 +7,7 @@ import { normalizeNewlines } from '../text/newlines.ts';
 import { limits } from '../config/limits.ts';
 import { MediaError } from './image.ts';
 import type { MediaErrorCode } from './image.ts';
-import { diskFailure } from './store/file-store.ts';
+import { toStoreError } from './store/file-store.ts';
 
 const formBytesMax = limits.mediaBytesMax + limits.bodyBytesMax;
 
@@ -18,7 +18,7 @@ const formBytesMax = limits.mediaBytesMax + limits.bodyBytesMax;
  */
 export async function receiveForm(request: IncomingMessage, path: string): Promise<ReadonlyMap<string, string>> {
   if (Number(request.headers['content-length']) > formBytesMax) throw new MediaError('media-file-too-large');
-  const form = parserOf(request.headers['content-type'] ?? '');
+  const form = createFormParser(request.headers['content-type'] ?? '');
   const fields = new Map<string, string>();
   let file: WriteStream | undefined;
   try {
@@ -31,7 +31,7 @@ export async function receiveForm(request: IncomingMessage, path: string): Promi
       form.on('file', (name, part) => {
         part.on('error', invalid).on('limit', tooLarge);
         if (name !== 'file') return void part.resume();
-        file = part.pipe(createWriteStream(path, { mode: 0o600 })).on('error', (cause) => reject(diskFailure(cause)));
+        file = part.pipe(createWriteStream(path, { mode: 0o600 })).on('error', (cause) => reject(toStoreError(cause)));
       });
       form.on('filesLimit', rejectWith('media-too-many-files')).on('partsLimit', invalid).on('error', invalid);
       form.on('finish', () => (file ? void finished(file).then(resolve, invalid) : rejectWith('media-file-missing')()));
@@ -49,7 +49,7 @@ export async function receiveForm(request: IncomingMessage, path: string): Promi
   }
 }
 
-function parserOf(type: string) {
+function createFormParser(type: string) {
   try {
     const bounds = { files: 1, parts: 16, fileSize: limits.mediaBytesMax, fieldSize: 2 * limits.mediaDescriptionBytesMax };
     if (/^multipart\/form-data/i.test(type)) return new Busboy({ headers: { 'content-type': type }, limits: bounds });

@@ -4,7 +4,7 @@ import type { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { LRUCache } from 'lru-cache';
 import { MediaError } from './image.ts';
-import { diskFailure } from './store/file-store.ts';
+import { toStoreError } from './store/file-store.ts';
 import type { MediaKey, MediaStore, OpenedFile, StoredFile } from './store/media-store.ts';
 
 /** Small files such as previews and avatars are cached in memory, because a few of them get most requests. */
@@ -76,5 +76,5 @@ function parseRange(header: string, bytes: number) {
 }
 
 function unreadable(cause: unknown): never {
-  throw diskFailure(cause);
+  throw toStoreError(cause);
 }

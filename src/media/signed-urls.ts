@@ -16,8 +16,8 @@ export function createUrlSigner(secret: string, clock: Clock) {
     verify(id: string, signature: unknown): boolean {
       if (typeof signature !== 'string') return false;
       const lastDay = Number.parseInt(signature, 10);
-      const [given, expected] = [Buffer.from(signature), Buffer.from(signatureOf(id, lastDay))];
-      return lastDay >= today() && given.length === expected.length && timingSafeEqual(given, expected);
+      const [actual, expected] = [Buffer.from(signature), Buffer.from(signatureOf(id, lastDay))];
+      return lastDay >= today() && actual.length === expected.length && timingSafeEqual(actual, expected);
     },
   };
 }

@@ -6,7 +6,7 @@ import { freeBytes } from '../platform/disk/disk-space.ts';
 import { exists } from '../platform/disk/exists.ts';
 import { limits } from '../config/limits.ts';
 import type { StoreAddress } from '../config/addresses/media-store.ts';
-import { diskFailure, fileStoreAt, openFileStore } from './store/file-store.ts';
+import { toStoreError, fileStoreAt, openFileStore } from './store/file-store.ts';
 import { openS3Store } from './store/s3-store.ts';
 import { MediaStoreUnavailable } from './store/media-store.ts';
 import type { MediaStore, StoreJob } from './store/media-store.ts';
@@ -31,7 +31,7 @@ export async function openStorage(address: StoreAddress, clock: Clock, job?: Sto
   await mkdir(incoming, { recursive: true, mode: 0o700 }).catch((cause: Error) => {
     throw new MediaStoreUnavailable(`cannot store images (${cause.message}); set STARLING_MEDIA to a writable directory`);
   });
-  const store = isLocal ? await openFileStore(filesOf(address)) : openS3Store(address, clock, job);
+  const store = isLocal ? await openFileStore(filesFolder(address)) : openS3Store(address, clock, job);
 
   async function createFolder(): Promise<string> {
     if (isLocal && (await freeBytes(incoming)) < limits.mediaFreeBytesMin) throw new MediaStoreUnavailable('the media disk is nearly full');
@@ -42,7 +42,7 @@ export async function openStorage(address: StoreAddress, clock: Clock, job?: Sto
     address,
     store,
     async withFolder(work) {
-      const folder = await createFolder().catch((cause: unknown) => Promise.reject(diskFailure(cause)));
+      const folder = await createFolder().catch((cause: unknown) => Promise.reject(toStoreError(cause)));
       return work(folder).finally(() => remove(folder));
     },
     async removeAbandoned() {
@@ -56,7 +56,7 @@ export async function openStorage(address: StoreAddress, clock: Clock, job?: Sto
 
 /** Opens a store for reading. It does not create the folder, which would hide an unmounted disk. */
 export function storeAt(address: StoreAddress, clock: Clock, job?: StoreJob): MediaStore {
-  return 'folder' in address ? fileStoreAt(filesOf(address)) : openS3Store(address, clock, job);
+  return 'folder' in address ? fileStoreAt(filesFolder(address)) : openS3Store(address, clock, job);
 }
 
 /** Returns the ids of all images with a stored file. The set is empty if the folder does not exist yet. @throws {MediaStoreUnavailable} */
@@ -68,14 +68,14 @@ export async function listImageIds(address: StoreAddress, clock: Clock, signal: 
 
 /** Yields the image id of every stored file, so ids repeat. */
 export async function* scanImageIds(address: StoreAddress, clock: Clock, signal: AbortSignal): AsyncGenerator<string> {
-  if ('folder' in address && !(await exists(filesOf(address)))) return;
+  if ('folder' in address && !(await exists(filesFolder(address)))) return;
   for await (const { key } of storeAt(address, clock, { signal }).list()) {
     signal.throwIfAborted();
     yield key.slice(0, key.indexOf('.'));
   }
 }
 
-const filesOf = ({ folder }: { readonly folder: string }) => join(folder, 'files');
+const filesFolder = ({ folder }: { readonly folder: string }) => join(folder, 'files');
 
 /** If this fails, `removeAbandoned` retries later. */
 const remove = (folder: string) => rm(folder, { recursive: true, force: true }).catch(() => undefined);

@@ -1,7 +1,7 @@
 import { serverMessage } from '../i18n/server-message.ts';
 import { MediaError } from './image.ts';
 
-/** Formats that people try to post, by their first bytes read as Latin-1. */
+/** Unsupported formats that users often upload. Each pattern matches the first bytes of the file, read as Latin-1. */
 const signatures: Readonly<Record<string, RegExp>> = {
   TIFF: /^(II[*+]\0|MM\0[*+])/,
   BMP: /^BM.{4}\0{4}/s,

@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 import type { ServerResponse } from 'node:http';
-import { listenFailure } from '../gateway/http/listening.ts';
+import { toListenError } from '../gateway/http/listening.ts';
 import type { Readiness } from '../gateway/http/server.ts';
 import type { Metrics } from '../platform/metrics.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
@@ -25,7 +25,7 @@ export async function startMetricsServer(
     route(response).catch((error: unknown) => send(response, 500, { status: String(error) }));
   });
   await new Promise<void>((resolve, reject) => {
-    server.once('error', (cause) => reject(listenFailure(address.host, address.port, cause)));
+    server.once('error', (cause) => reject(toListenError(address.host, address.port, cause)));
     server.listen(address.port, address.host, resolve);
   });
   stack.push('metrics server', async () => {

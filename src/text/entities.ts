@@ -1,5 +1,5 @@
 import { fold } from './fold.ts';
-import { hashtagLengthMax, tagOf, textParts } from './text-parts.ts';
+import { hashtagLengthMax, normalizeTag, textParts } from './text-parts.ts';
 
 // Extracts hashtags and mentions from a post's text. They are derived rather than stored in events, so this also works for old posts.
 
@@ -23,13 +23,13 @@ export interface TextEntities {
 const sign = /[#\uff03@\uff20]/;
 const none: TextEntities = { hashtags: [], handles: [] };
 
-export function entitiesOf(text: string): TextEntities {
+export function extractEntities(text: string): TextEntities {
   if (!sign.test(text)) return none;
   const hashtags = new Map<string, Hashtag>();
   const handles = new Set<string>();
   for (const part of textParts(text)) {
     if (part.type === 'mention' && handles.size < entitiesMax) handles.add(part.handle);
-    const hashtag = part.type === 'hashtag' && hashtags.size < entitiesMax ? hashtagOf(part.tag) : undefined;
+    const hashtag = part.type === 'hashtag' && hashtags.size < entitiesMax ? toHashtag(part.tag) : undefined;
     if (hashtag && !hashtags.has(hashtag.key)) hashtags.set(hashtag.key, hashtag);
   }
   return { hashtags: [...hashtags.values()], handles: [...handles] };
@@ -37,13 +37,13 @@ export function entitiesOf(text: string): TextEntities {
 
 /** Parses user input, with or without a leading "#". Returns undefined if it is not a valid hashtag. */
 export function parseHashtag(input: string): Hashtag | undefined {
-  const name = tagOf(withoutHash(input));
-  return name === undefined ? undefined : hashtagOf(name);
+  const name = normalizeTag(withoutHash(input));
+  return name === undefined ? undefined : toHashtag(name);
 }
 
 const validKey = /^[\p{L}\p{M}\p{N}_]+$/u;
 
-function hashtagOf(name: string): Hashtag | undefined {
+function toHashtag(name: string): Hashtag | undefined {
   const key = keyOf(name);
   return validKey.test(key) ? { key, name } : undefined;
 }

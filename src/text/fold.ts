@@ -52,13 +52,13 @@ export function fold(text: string): string {
       .toLowerCase()
       .replace(plainLetter, (letter) => plainLetters.get(letter)!)
       .replace(katakana, (letter) => String.fromCharCode(letter.charCodeAt(0) - 0x60))
-      .replace(/[^\P{Nd}0-9]/gu, digitOf)
+      .replace(/[^\P{Nd}0-9]/gu, toAsciiDigit)
       .normalize('NFC')
   );
 }
 
 /** Converts a digit to ASCII. Unicode encodes each script's digits consecutively. */
-function digitOf(digit: string): string {
+function toAsciiDigit(digit: string): string {
   const code = digit.codePointAt(0)!;
   let value = 0;
   while (/\p{Nd}/u.test(String.fromCodePoint(code - value - 1))) value += 1;

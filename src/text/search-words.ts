@@ -26,12 +26,12 @@ const tradeMark = /[\u2120\u2122]/gu;
 const zeroWidthSpace = new RegExp(String.raw`\u200b(?=[${unspaced}])`, 'gu');
 
 /** The distinct words to index for a text. */
-export function wordsOf(text: string): string[] {
+export function tokenizeForIndex(text: string): string[] {
   return collectWords(text, consecutiveJoinsOf, (characters) => [...characters, ...bigramsOf(characters)]);
 }
 
 /** The words to look up for a query. A bigram is more selective than its two characters. */
-export function searchWordsOf(text: string): string[] {
+export function tokenizeQuery(text: string): string[] {
   return collectWords(
     text,
     (parts) => [parts.join('')],
@@ -40,23 +40,23 @@ export function searchWordsOf(text: string): string[] {
 }
 
 /** The words of a text in order. In scripts without spaces, each character is a word. */
-export function orderedWordsOf(text: string): string[] {
-  return runsOf(text).flatMap((found) => (inUnspaced.test(found) ? [...found] : found.split("'").map(truncate)));
+export function tokenizeInOrder(text: string): string[] {
+  return splitIntoRuns(text).flatMap((found) => (inUnspaced.test(found) ? [...found] : found.split("'").map(truncate)));
 }
 
-type WordsOfPieces = (pieces: readonly string[]) => readonly string[];
+type ToWords = (pieces: readonly string[]) => readonly string[];
 
-function collectWords(text: string, wordsOfParts: WordsOfPieces, wordsOfRun: WordsOfPieces): string[] {
+function collectWords(text: string, partsToWords: ToWords, runToWords: ToWords): string[] {
   const words = new Set<string>();
-  for (const found of runsOf(text)) {
-    if (inUnspaced.test(found)) for (const word of wordsOfRun([...found])) words.add(word);
-    else if (found.includes("'")) for (const word of wordsOfParts(found.split("'"))) words.add(truncate(word));
+  for (const found of splitIntoRuns(text)) {
+    if (inUnspaced.test(found)) for (const word of runToWords([...found])) words.add(word);
+    else if (found.includes("'")) for (const word of partsToWords(found.split("'"))) words.add(truncate(word));
     else words.add(truncate(found));
   }
   return [...words];
 }
 
-function runsOf(text: string): readonly string[] {
+function splitIntoRuns(text: string): readonly string[] {
   const plain = mayHaveLink.test(text) ? text.replace(links, ' ') : text;
   return fold(plain.replace(apostrophe, "'").replace(nonJoiner, ' ').replace(tradeMark, ' ').replace(zeroWidthSpace, '')).match(run) ?? [];
 }

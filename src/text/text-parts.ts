@@ -50,7 +50,7 @@ export function textParts(text: string): TextPart[] {
   const parts: TextPart[] = [];
   let end = 0;
   for (const { 0: found, index, groups } of text.matchAll(mayHaveLink.test(text) ? withLinks : withoutLinks)) {
-    const part = partOf(found, groups!);
+    const part = toPart(found, groups!);
     if (!part) continue;
     if (index > end) parts.push({ type: 'text', text: text.slice(end, index) });
     parts.push(part);
@@ -60,10 +60,10 @@ export function textParts(text: string): TextPart[] {
   return parts;
 }
 
-function partOf(found: string, { link: url, handle, tag: rawTag }: Readonly<Record<string, string | undefined>>): TextPart | undefined {
+function toPart(found: string, { link: url, handle, tag: rawTag }: Readonly<Record<string, string | undefined>>): TextPart | undefined {
   if (handle !== undefined) return { type: 'mention', text: found, handle: handle.normalize('NFKC').toLowerCase() };
   if (rawTag !== undefined) {
-    const normalized = tagOf(rawTag);
+    const normalized = normalizeTag(rawTag);
     return normalized === undefined ? undefined : { type: 'hashtag', text: found, tag: normalized };
   }
   if (url === undefined) return undefined;
@@ -78,7 +78,7 @@ const visibleLetter = /(?!\p{Default_Ignorable_Code_Point})\p{L}/u;
 /**
  * Returns a hashtag's display form, or undefined if it has no visible letter or is too long. Normalizing can expand one character to 18.
  */
-export function tagOf(input: string): string | undefined {
+export function normalizeTag(input: string): string | undefined {
   // Normalizing takes quadratic time in a run of combining marks, and joins at most four characters into one.
   if (input.length > 4 * hashtagLengthMax) return undefined;
   const normalized = input.normalize('NFKC').toLowerCase();

@@ -1,6 +1,6 @@
 import { finished } from 'node:stream';
 import type { FastifyPluginAsync } from 'fastify';
-import { apiError, statusOf, serverMessageOf } from '../../gateway/errors.ts';
+import { apiError, httpStatusOf, serverMessageOf } from '../../gateway/errors.ts';
 import { findSession } from '../../gateway/sessions/find-session.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { languageOfTag } from '../../i18n/text.ts';
@@ -40,7 +40,7 @@ export function exportRoutes(services: NetworkServices, clientInfoOf: (request: 
       const masked = maskError(cause);
       const code = masked.extensions?.['code'];
       reply.removeHeader('content-disposition').type('application/json');
-      return reply.code(code === 'NOT_CAUGHT_UP' ? 503 : statusOf(code)).send({ error: { code, ...serverMessageOf(masked) } });
+      return reply.code(code === 'NOT_CAUGHT_UP' ? 503 : httpStatusOf(code)).send({ error: { code, ...serverMessageOf(masked) } });
     });
   };
 }

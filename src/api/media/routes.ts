@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyPluginAsync, FastifyReply } from 'fastify'
 import type { NetworkServices } from '../../network/model/context.ts';
 import { createNetworkContext } from '../context.ts';
 import type { Routes } from '../../gateway/http/server.ts';
-import { apiError, statusOf, serverMessageOf } from '../../gateway/errors.ts';
+import { apiError, httpStatusOf, serverMessageOf } from '../../gateway/errors.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { findSession } from '../../gateway/sessions/find-session.ts';
 import { MediaError } from '../../media/image.ts';
@@ -99,7 +99,7 @@ function handleErrors(app: FastifyInstance, { clock, logger, metrics, maskError 
     const { extensions } = masked;
     const code = String(extensions?.['code']);
     return {
-      status: code === 'NOT_CAUGHT_UP' ? 503 : statusOf(code),
+      status: code === 'NOT_CAUGHT_UP' ? 503 : httpStatusOf(code),
       code,
       reason: serverMessageOf(masked),
       retryAfterMs: extensions?.['retryAfterMs'],

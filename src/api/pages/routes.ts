@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fastifyStatic } from '@fastify/static';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { statusOf } from '../../gateway/errors.ts';
+import { httpStatusOf } from '../../gateway/errors.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { translatorOf } from '../../i18n/catalogue.ts';
 import { languageOfTag } from '../../i18n/text.ts';
@@ -150,7 +150,10 @@ export async function addSiteRoutes(
       content = await page(context, language);
     } catch (error) {
       // The site's scripts retry, and show the error.
-      return send(request, reply, statusOf(maskError(error).extensions?.['code']), (site) => ({ ...notFoundPage(site), title: site.name }));
+      return send(request, reply, httpStatusOf(maskError(error).extensions?.['code']), (site) => ({
+        ...notFoundPage(site),
+        title: site.name,
+      }));
     }
     return send(request, reply, content === null ? 404 : 200, (site) => content ?? notFoundPage(site));
   }

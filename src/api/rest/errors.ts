@@ -1,5 +1,5 @@
 import type { ErrorMask } from '../../gateway/error-mask.ts';
-import { statusOf } from '../../gateway/errors.ts';
+import { httpStatusOf } from '../../gateway/errors.ts';
 import { messageOf } from '../../network/errors.ts';
 import type { Result, Success } from '../../network/model/result.ts';
 import type { UserError, UserErrorCode } from '../../network/model/user-errors.ts';
@@ -66,7 +66,7 @@ export function fromThrown(thrown: unknown, maskError: ErrorMask, commandId: str
     ...(errorId !== undefined && { errorId }),
     ...((code === 'TIMEOUT' || code === 'NOT_CAUGHT_UP') && commandId !== null && { idempotency_key: commandId }),
   };
-  if (code !== 'NOT_CAUGHT_UP') return new RestError(statusOf(code), String(code), message, details);
+  if (code !== 'NOT_CAUGHT_UP') return new RestError(httpStatusOf(code), String(code), message, details);
   const written = 'The change was saved, but cannot be read yet. Retry with this Idempotency-Key to get the result.';
   return new RestError(503, code, commandId === null ? message : written, details);
 }

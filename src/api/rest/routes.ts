@@ -3,7 +3,7 @@ import { errorCodes } from 'fastify';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { isRecord } from '../../platform/json.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
-import { badUserInput, statusOf, hasCode } from '../../gateway/errors.ts';
+import { badUserInput, httpStatusOf, hasCode } from '../../gateway/errors.ts';
 import { parseCall } from './call.ts';
 import { createDocumentationPage } from './documentation-page.ts';
 import { RestPage } from './endpoint.ts';
@@ -16,7 +16,7 @@ import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { parseForm, tooManyFields } from '../../gateway/http/forms.ts';
 import type { Routes } from '../../gateway/http/server.ts';
 import { findSession } from '../../gateway/sessions/find-session.ts';
-import type { LoggedIn } from '../../gateway/sessions/sessions.ts';
+import type { Session } from '../../gateway/sessions/sessions.ts';
 import { createNetworkContext } from '../context.ts';
 import type { RestRoute } from './call.ts';
 import type { Endpoint } from './endpoint.ts';
@@ -69,7 +69,7 @@ export async function addRestRoutes(
   );
 }
 
-async function authenticate({ sessions }: NetworkServices, endpoint: Endpoint, { headers }: FastifyRequest): Promise<LoggedIn | null> {
+async function authenticate({ sessions }: NetworkServices, endpoint: Endpoint, { headers }: FastifyRequest): Promise<Session | null> {
   try {
     return await findSession(sessions, headers.authorization);
   } catch (error) {
@@ -127,7 +127,7 @@ function toRestError(thrown: unknown, { maskError }: NetworkServices): RestError
     return new RestError(415, 'BAD_USER_INPUT', 'The Content-Type must be application/json or application/x-www-form-urlencoded.');
   const { error, status } = describeRequestError(thrown);
   const { message, extensions: { code } = {} } = maskError(error);
-  return new RestError(status ?? statusOf(code), String(code), message);
+  return new RestError(status ?? httpStatusOf(code), String(code), message);
 }
 
 function sendError(reply: FastifyReply, { status, code, message, details }: RestError): FastifyReply {

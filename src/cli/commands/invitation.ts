@@ -1,7 +1,7 @@
 import { limits } from '../../config/limits.ts';
 import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';
-import { minuteOf } from '../../text/minute.ts';
+import { formatMinute } from '../../text/minute.ts';
 import { sanitizeLine } from '../../text/control-characters.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { createInvitationJob, listInvitationsJob, revokeInvitationJob } from '../../operations/admin/registration.ts';
@@ -40,7 +40,7 @@ const list: CommandModule = {
     const found = await context.doJob(listInvitationsJob, {}, await adminJobTarget(args));
     const lines = found.invitations.map(
       (each) =>
-        `${each.code}  until ${minuteOf(each.expiresAt)} UTC  ${each.used} of ${each.uses} used  ${sanitizeLine(each.note)}${each.createdBy ? `  by ${each.createdBy}` : ''}`,
+        `${each.code}  until ${formatMinute(each.expiresAt)} UTC  ${each.used} of ${each.uses} used  ${sanitizeLine(each.note)}${each.createdBy ? `  by ${each.createdBy}` : ''}`,
     );
     const invitations = found.invitations.map((each) => ({ ...each, expiresAt: new Date(each.expiresAt).toISOString() }));
     return printResult(args, context, { invitations }, lines.join('\n') || 'There are no invitations.');

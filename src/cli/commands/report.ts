@@ -3,7 +3,7 @@ import { printResult, jsonOption, adminJobTarget, systemSettings } from '../comm
 import type { CommandGroup, CommandModule } from '../command.ts';
 import { counted } from '../../text/counted.ts';
 import { jsonDocument, sanitizeLine } from '../../text/control-characters.ts';
-import { minuteOf } from '../../text/minute.ts';
+import { formatMinute } from '../../text/minute.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { defaultPageSize, pageSizeMax, listReportsJob, closeReportJob } from '../../operations/admin/moderation.ts';
 
@@ -71,8 +71,8 @@ function describe(report: ListedReport): string[] {
   const text = postText === null ? `(deleted) ${sanitizeLine(deletedText ?? '')}`.trim() : sanitizeLine(postText).trim() || '(none)';
   const post = postId === null ? [] : [`  ${kind.padEnd(8)} ${postId}`, `  text     ${text}`];
   return [
-    `${id}  ${closedAt === null ? 'open' : `closed ${minuteOf(closedAt)} UTC`}`,
-    `  ${minuteOf(reportedAt)} UTC: ${reporter ?? 'a deleted user'} reported ${subject}`,
+    `${id}  ${closedAt === null ? 'open' : `closed ${formatMinute(closedAt)} UTC`}`,
+    `  ${formatMinute(reportedAt)} UTC: ${reporter ?? 'a deleted user'} reported ${subject}`,
     `  reason   ${sanitizeLine(report.reason)}`,
     ...post,
     ...describeImages(report),

@@ -4,7 +4,7 @@ import type { Arguments } from '../terminal/arguments.ts';
 import { passwordNotes, passwordOption, readNewPassword } from '../terminal/new-password.ts';
 import { askOnTerminal, isInteractive } from '../terminal/prompts.ts';
 import { jsonDocument, sanitizeLine } from '../../text/control-characters.ts';
-import { minuteOf } from '../../text/minute.ts';
+import { formatMinute } from '../../text/minute.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { exportUser } from './user-export.ts';
 import { link } from './user-link.ts';
@@ -50,7 +50,7 @@ const list: CommandModule = {
     if (page.users.length > 0) terminal.print(terminal.bold(row('HANDLE', 'SINCE (UTC)', 'POSTS', 'FOLLOWERS', 'NAME')));
     for (const { handle, createdAt, posts, followers, name, suspended } of page.users)
       terminal.print(
-        row(handle, minuteOf(createdAt), `${posts}`, `${followers}`, `${suspended ? '(suspended) ' : ''}${sanitizeLine(name)}`),
+        row(handle, formatMinute(createdAt), `${posts}`, `${followers}`, `${suspended ? '(suspended) ' : ''}${sanitizeLine(name)}`),
       );
     terminal.notice(`${page.users.length} of ${page.total} users${page.next === null ? '' : `; next page: --after ${page.next}`}`);
     return 0;

@@ -54,7 +54,7 @@ export class CompiledOperations {
 
   #compile(definition: OperationDefinitionNode, query: string): Plan | undefined {
     const prepared = prepareDocument(this.#schema, query);
-    if ('errors' in prepared || prepared.measures.fields > compiledFieldsMax) return undefined;
+    if ('errors' in prepared || prepared.analysis.fields > compiledFieldsMax) return undefined;
     // With `@skip` and `@include` the fields differ from request to request.
     let hasDirective = false;
     visit(prepared.document, { Directive: () => void (hasDirective = true) });
@@ -102,31 +102,31 @@ class Execution {
     if (selection.fields.length === 0) return `${start}{}`;
     const cached = selection.cacheSlots > 0 ? this.#fieldCache.of(selection, row['id']) : undefined;
     let json = start;
-    let before: MaybePromise<Json>[] | undefined;
+    let pendingParts: MaybePromise<Json>[] | undefined;
     for (const field of selection.fields) {
       const part = this.#field(field, row, path, cached);
       if (typeof part === 'string') json += part;
       else {
-        (before ??= []).push(json, part);
+        (pendingParts ??= []).push(json, part);
         json = '';
       }
     }
-    return before ? joinAsync(before, `${json}}`) : `${json}}`;
+    return pendingParts ? joinAsync(pendingParts, `${json}}`) : `${json}}`;
   }
 
   #list(start: Json, field: Field, shape: Shape, values: Iterable<unknown>, path: Path): MaybePromise<Json> {
     let json = `${start}[`;
-    let before: MaybePromise<Json>[] | undefined;
+    let pendingParts: MaybePromise<Json>[] | undefined;
     let index = 0;
     for (const value of values) {
       const part = this.#value(index > 0 ? ',' : '', field, shape, value, path, index++);
       if (typeof part === 'string') json += part;
       else {
-        (before ??= []).push(json, part);
+        (pendingParts ??= []).push(json, part);
         json = '';
       }
     }
-    return before ? joinAsync(before, `${json}]`) : `${json}]`;
+    return pendingParts ? joinAsync(pendingParts, `${json}]`) : `${json}]`;
   }
 
   /** Cached JSON is reused only if the resolved value is identical, so it cannot be stale or leak between viewers. */
@@ -175,7 +175,7 @@ class Execution {
   /** An error propagates to the nearest nullable position. */
   #onError(start: Json, { nodes }: Field, { isNullable }: Shape, prev: Path, key: string | number) {
     return (cause: unknown): Json => {
-      const error = locatedError(cause, nodes, responsePathAsArray(pathOf(prev, key)));
+      const error = locatedError(cause, nodes, responsePathAsArray(extendPath(prev, key)));
       if (!isNullable) throw error;
       (this.#errors ??= []).push(error);
       return `${start}null`;
@@ -192,12 +192,12 @@ class Execution {
       case 'leaf':
         return start + toJson(shape.of.serialize(value));
       case 'list':
-        return this.#list(start, field, shape.of, value as Iterable<unknown>, pathOf(prev, key));
+        return this.#list(start, field, shape.of, value as Iterable<unknown>, extendPath(prev, key));
       case 'object':
-        return this.#object(start, shape.of, value as Row, pathOf(prev, key));
+        return this.#object(start, shape.of, value as Row, extendPath(prev, key));
       case 'abstract': {
         const typeName = (shape.of.resolveType ?? defaultTypeResolver)(value, this.#context, this.#info(field, prev), shape.of);
-        return this.#object(start, shape.selectionOf(typeName), value as Row, pathOf(prev, key));
+        return this.#object(start, shape.selectionOf(typeName), value as Row, extendPath(prev, key));
       }
     }
   }
@@ -205,12 +205,12 @@ class Execution {
   #info({ definition, nodes: fieldNodes, parentType, key }: Field, prev: Path): GraphQLResolveInfo {
     const { schema, fragments, operation } = this.#plan;
     const { name: fieldName, type: returnType } = definition;
-    const [path, variableValues] = [pathOf(prev, key), this.#variables];
+    const [path, variableValues] = [extendPath(prev, key), this.#variables];
     return { fieldName, fieldNodes, returnType, parentType, path, schema, fragments, rootValue, operation, variableValues };
   }
 }
 
-function pathOf(prev: Path, key: string | number): ResponsePath {
+function extendPath(prev: Path, key: string | number): ResponsePath {
   return { prev, key, typename: undefined };
 }
 
@@ -275,6 +275,6 @@ export function toJson(value: unknown): Json {
   return Buffer.from(JSON.stringify(value)).toString('latin1');
 }
 
-export function bytesOf(json: Json): Buffer {
+export function toBuffer(json: Json): Buffer {
   return Buffer.from(json, 'latin1');
 }

@@ -5,7 +5,7 @@ import { apiError } from '../errors.ts';
 import { limits } from '../../config/limits.ts';
 import { noSkippedSubscriptionField } from './subscription-rule.ts';
 import { measure } from './measure.ts';
-import type { Measures } from './measure.ts';
+import type { QueryAnalysis } from './measure.ts';
 import { checkShape } from './query-limits.ts';
 
 /** The size of the document cache. Applications use few documents, and ad hoc queries must not exhaust memory. */
@@ -16,7 +16,7 @@ const rules = [...specifiedRules, noSkippedSubscriptionField];
 /** A parsed document within the depth and alias limits. Complexity depends on the variables, so `checkComplexity` runs per request. */
 export interface ParsedDocument {
   readonly document: DocumentNode;
-  readonly measures: Measures;
+  readonly analysis: QueryAnalysis;
 }
 
 export type Prepared = ParsedDocument | { readonly errors: readonly GraphQLError[] };
@@ -60,9 +60,9 @@ function parseAndMeasure(schema: GraphQLSchema, source: string): Prepared {
     // This rule must run first: the overlapping-fields rule overflows the stack on large fragment cycles.
     const cycles = validate(schema, document, [NoFragmentCyclesRule], { maxErrors: 10 });
     if (cycles.length > 0) return { errors: cycles };
-    const measures = measure(schema, document);
-    checkShape(measures);
-    return { document, measures };
+    const analysis = measure(schema, document);
+    checkShape(analysis);
+    return { document, analysis };
   } catch (error) {
     if (!(error instanceof GraphQLError)) throw error;
     const tooMany = error.message.includes(`more that ${limits.queryTokensMax} tokens`);

@@ -14,7 +14,7 @@ import { limits } from '../../config/limits.ts';
 
 export type Variables = Readonly<Record<string, unknown>> | null | undefined;
 
-export interface Measures {
+export interface QueryAnalysis {
   /** The deepest field nesting. Introspection is excluded, because graphql-js has its own limit for it. */
   readonly depth: number;
   readonly aliases: number;
@@ -22,12 +22,12 @@ export interface Measures {
   readonly fields: number;
   /** The variables declared by all operations. */
   readonly variableNames: readonly string[];
-  /** Returns the complexity of the named operation, or of the only one if no name is given. */
+  /** Returns the complexity of the named operation, or of the first one if no name is given. It is the sum of its selections' costs. */
   complexity(operationName: string | null | undefined, variables: Variables): number;
 }
 
 /** Measures a document that need not be valid. Unknown fields cost one. */
-export function measure(schema: GraphQLSchema, document: DocumentNode): Measures {
+export function measure(schema: GraphQLSchema, document: DocumentNode): QueryAnalysis {
   const measurer = new Measurer(schema, document);
   const operations = document.definitions.filter((definition) => definition.kind === Kind.OPERATION_DEFINITION);
   const costs = new Map(operations.map((operation) => [operation.name?.value ?? '', measurer.costOf(operation)]));
@@ -73,7 +73,7 @@ class Measurer {
     let fields = 0;
     for (const selection of selectionSet?.selections ?? []) {
       const inner =
-        selection.kind === Kind.FRAGMENT_SPREAD ? this.#sizeOfFragment(selection.name.value) : this.sizeOf(selection.selectionSet);
+        selection.kind === Kind.FRAGMENT_SPREAD ? this.#fragmentSize(selection.name.value) : this.sizeOf(selection.selectionSet);
       const isField = selection.kind === Kind.FIELD;
       fields += inner.fields + (isField ? 1 : 0);
       if (!isField) depth = Math.max(depth, inner.depth);
@@ -82,7 +82,7 @@ class Measurer {
     return { depth, fields };
   }
 
-  #sizeOfFragment(name: string): Size {
+  #fragmentSize(name: string): Size {
     const cached = this.#fragmentSizes.get(name);
     if (cached !== undefined) return cached;
     // This placeholder stops the recursion on a fragment cycle, which validation rejects.
@@ -98,26 +98,26 @@ class Measurer {
     for (const { variable, defaultValue } of operation.variableDefinitions ?? []) {
       if (defaultValue?.kind === Kind.INT) defaults[variable.name.value] = Number(defaultValue.value);
     }
-    const cost = this.#costOfSelections(operation.selectionSet, this.#schema.getRootType(operation.operation) ?? undefined);
+    const cost = this.#selectionsCost(operation.selectionSet, this.#schema.getRootType(operation.operation) ?? undefined);
     // Most operations have no defaults, so avoid copying their variables on every request.
     if (Object.keys(defaults).length === 0) return cost;
     return (variables, memo) => cost({ ...defaults, ...variables }, memo);
   }
 
-  #costOfSelections(selectionSet: SelectionSetNode, type: GraphQLNamedType | undefined): Cost {
+  #selectionsCost(selectionSet: SelectionSetNode, type: GraphQLNamedType | undefined): Cost {
     const costs = selectionSet.selections.map((selection) => {
-      if (selection.kind === Kind.FIELD) return this.#costOfField(selection, type);
-      if (selection.kind === Kind.FRAGMENT_SPREAD) return this.#costOfFragment(selection.name.value);
+      if (selection.kind === Kind.FIELD) return this.#fieldCost(selection, type);
+      if (selection.kind === Kind.FRAGMENT_SPREAD) return this.#fragmentCost(selection.name.value);
       const condition = selection.typeCondition?.name.value;
-      return this.#costOfSelections(selection.selectionSet, condition === undefined ? type : this.#schema.getType(condition));
+      return this.#selectionsCost(selection.selectionSet, condition === undefined ? type : this.#schema.getType(condition));
     });
     return (variables, memo) => costs.reduce((sum, cost) => sum + cost(variables, memo), 0);
   }
 
-  #costOfField(node: FieldNode, parent: GraphQLNamedType | undefined): Cost {
+  #fieldCost(node: FieldNode, parent: GraphQLNamedType | undefined): Cost {
     if (node.alias) this.aliases += 1;
     const field = isObjectType(parent) || isInterfaceType(parent) ? parent.getFields()[node.name.value] : undefined;
-    const inner = node.selectionSet ? this.#costOfSelections(node.selectionSet, field && getNamedType(field.type)) : () => 0;
+    const inner = node.selectionSet ? this.#selectionsCost(node.selectionSet, field && getNamedType(field.type)) : () => 0;
     // Introspection lists have no page size, so every introspection query is charged as a full one.
     if (node.name.value === '__schema' || node.name.value === '__type')
       return (variables, memo) => limits.introspectionComplexity + inner(variables, memo);
@@ -129,7 +129,7 @@ class Measurer {
     return (variables, memo) => limits.connectionComplexity + size(variables) * inner(variables, memo);
   }
 
-  #costOfFragment(name: string): Cost {
+  #fragmentCost(name: string): Cost {
     const cached = this.#fragmentCosts.get(name);
     if (cached) return cached;
     let inner: Cost | undefined;
@@ -143,7 +143,7 @@ class Measurer {
     };
     this.#fragmentCosts.set(name, cost);
     const fragment = this.#fragments.get(name);
-    if (fragment) inner = this.#costOfSelections(fragment.selectionSet, this.#schema.getType(fragment.typeCondition.name.value));
+    if (fragment) inner = this.#selectionsCost(fragment.selectionSet, this.#schema.getType(fragment.typeCondition.name.value));
     return cost;
   }
 }
@@ -160,7 +160,7 @@ export function assumedSizeOf(field: GraphQLField<unknown, unknown>): number | u
   return isListOfNodes(field.type) ? limits.pageSizeMax : undefined;
 }
 
-/** The page size that the resolver will use, clamped to the valid range. */
+/** The page size to charge, from 1 to the maximum. The resolver rejects larger sizes. */
 function pageSize(node: FieldNode, variables: Variables): number {
   const size = intArgument(node, 'first', variables) ?? intArgument(node, 'last', variables) ?? limits.pageSizeDefault;
   return Math.min(Math.max(size, 1), limits.pageSizeMax);
@@ -169,6 +169,6 @@ function pageSize(node: FieldNode, variables: Variables): number {
 function intArgument(node: FieldNode, name: string, variables: Variables): number | undefined {
   const value = node.arguments?.find((argument) => argument.name.value === name)?.value;
   if (value?.kind === Kind.INT) return Number(value.value);
-  const given = value?.kind === Kind.VARIABLE ? variables?.[value.name.value] : undefined;
-  return typeof given === 'number' ? given : undefined;
+  const variable = value?.kind === Kind.VARIABLE ? variables?.[value.name.value] : undefined;
+  return typeof variable === 'number' ? variable : undefined;
 }

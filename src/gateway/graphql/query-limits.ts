@@ -2,10 +2,10 @@ import type { GraphQLError } from 'graphql';
 import { apiError } from '../errors.ts';
 import { limits } from '../../config/limits.ts';
 import { checkVariableSize } from './variable-size.ts';
-import type { Variables, Measures } from './measure.ts';
+import type { Variables, QueryAnalysis } from './measure.ts';
 
 /** @throws QUERY_TOO_COMPLEX */
-export function checkShape({ depth, aliases }: Measures): void {
+export function checkShape({ depth, aliases }: QueryAnalysis): void {
   const { queryDepthMax, queryAliasesMax } = limits;
   if (depth > queryDepthMax)
     throw apiError('QUERY_TOO_COMPLEX', `Fields can be nested at most ${queryDepthMax} levels deep. This document has ${depth} levels.`);
@@ -14,13 +14,18 @@ export function checkShape({ depth, aliases }: Measures): void {
 }
 
 /**
- * Returns the running complexity total of a batch. `already` is the total of its earlier operations. @throws QUERY_TOO_COMPLEX @throws
+ * Returns the running complexity total of a batch. `spent` is the total of its earlier operations. @throws QUERY_TOO_COMPLEX @throws
  * BAD_USER_INPUT
  */
-export function checkComplexity(measures: Measures, operationName: string | null | undefined, variables: Variables, already = 0): number {
+export function checkComplexity(
+  analysis: QueryAnalysis,
+  operationName: string | null | undefined,
+  variables: Variables,
+  spent = 0,
+): number {
   const { queryComplexityMax } = limits;
-  if (variables) checkVariableSize(measures.variableNames.map((name) => variables[name]));
-  const complexity = already + measures.complexity(operationName, variables);
+  if (variables) checkVariableSize(analysis.variableNames.map((name) => variables[name]));
+  const complexity = spent + analysis.complexity(operationName, variables);
   if (complexity <= queryComplexityMax) return complexity;
   throw apiError(
     'QUERY_TOO_COMPLEX',
@@ -28,10 +33,10 @@ export function checkComplexity(measures: Measures, operationName: string | null
   );
 }
 
-const comparisonsOver = `Validating the repeated fields in this document exceeds the cost limit of ${limits.queryComparisonMax}. Select each field only once.`;
+const comparisonLimitMessage = `Validating the repeated fields in this document exceeds the cost limit of ${limits.queryComparisonMax}. Select each field only once.`;
 
 /** Maps the terse messages of graphql-js's own limits to QUERY_TOO_COMPLEX. Returns undefined for other messages. */
-export function limitReached(message: string): GraphQLError | undefined {
-  if (message === 'Validation aborted.') return apiError('QUERY_TOO_COMPLEX', comparisonsOver);
+export function toLimitError(message: string): GraphQLError | undefined {
+  if (message === 'Validation aborted.') return apiError('QUERY_TOO_COMPLEX', comparisonLimitMessage);
   return message === 'Maximum introspection depth exceeded' ? apiError('QUERY_TOO_COMPLEX', `${message}.`) : undefined;
 }

@@ -1,7 +1,7 @@
 import { limits } from '../../config/limits.ts';
 import { badUserInput } from '../errors.ts';
 
-/** Messages of graphql-js print this many items of a list. */
+/** graphql-js prints this many items of a list in an error message. */
 const printedItemsMax = 10;
 
 /**

@@ -25,7 +25,7 @@ const admittedPerTurnMax = 16;
 const longTurnMs = 20;
 
 /** The longest that new connections can hold back requests. */
-const connectingMaxMs = 20;
+const connectingMsMax = 20;
 
 /** The polling interval while the gateway is at capacity. */
 const capacityPollMs = 2;
@@ -64,7 +64,7 @@ export class Admission {
   }
 
   /** Records an accepted connection. More may be waiting in the listen backlog. */
-  noteConnection(): void {
+  recordConnection(): void {
     this.#hasConnectedInTurn = true;
     this.#connectingSince ??= this.#clock.monotonicMs();
     this.#scheduleTurn();
@@ -90,7 +90,7 @@ export class Admission {
     const since = this.#connectingSince;
     // A turn that starts no requests is always short, so it does not show that the lag is over.
     this.#isLagging = now - scheduledAt > longTurnMs || (this.#isLagging && since !== undefined && this.#admittedInTurn === 0);
-    if (since !== undefined && (!this.#hasConnectedInTurn || now - since >= connectingMaxMs)) this.#connectingSince = undefined;
+    if (since !== undefined && (!this.#hasConnectedInTurn || now - since >= connectingMsMax)) this.#connectingSince = undefined;
     this.#hasNextTurn = false;
     this.#hasConnectedInTurn = false;
     this.#admittedInTurn = 0;

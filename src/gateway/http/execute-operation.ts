@@ -12,7 +12,7 @@ import { createContext } from '../context.ts';
 import { CompiledOperations, toJson } from '../graphql/compiled-operations.ts';
 import type { SerializedResult, Json } from '../graphql/compiled-operations.ts';
 import { findSession } from '../sessions/find-session.ts';
-import type { LoggedIn } from '../sessions/sessions.ts';
+import type { Session } from '../sessions/sessions.ts';
 import { HttpClientInfo } from './client-info.ts';
 
 /** The result of one operation. `json` is undefined if its document, its variables or a limit prevented execution. */
@@ -20,7 +20,7 @@ export interface OperationResult extends Pick<SerializedResult, 'json'> {
   readonly errors?: readonly GraphQLFormattedError[];
 }
 
-export function jsonOf({ json, errors }: OperationResult): Json {
+export function serializeResult({ json, errors }: OperationResult): Json {
   if (json === undefined) return toJson({ errors });
   return errors ? `{"data":${json},"errors":${toJson(errors)}}` : `{"data":${json}}`;
 }
@@ -42,7 +42,7 @@ export function createOperationExecutor(options: {
   async function authenticate(
     definition: OperationDefinitionNode | null | undefined,
     authorization: string | undefined,
-  ): Promise<LoggedIn | null> {
+  ): Promise<Session | null> {
     try {
       return await findSession(services.sessions, authorization);
     } catch (error) {
@@ -59,14 +59,14 @@ export function createOperationExecutor(options: {
       const definition = getOperationAST(parsed.document, operation.operationName);
       if (definition?.operation === 'subscription')
         throw badUserInput('Subscriptions require a WebSocket connection with the graphql-transport-ws protocol.');
-      spent.complexity = checkComplexity(parsed.measures, operation.operationName, operation.variables, spent.complexity);
+      spent.complexity = checkComplexity(parsed.analysis, operation.operationName, operation.variables, spent.complexity);
       const session = await authenticate(definition, request.headers.authorization);
       const context = createContext(services, session, new HttpClientInfo(request, { trustedProxies, publicUrl }));
       const compiled = definition && compiledOperations.execute(definition, operation, context);
       const { json, errors } = await (compiled ?? options.execute(operation, context));
       return errors ? { json, ...failed(errors) } : { json };
     } catch (error) {
-      return failed(errorsIn(error));
+      return failed(unwrapErrors(error));
     }
   };
 }
@@ -80,7 +80,7 @@ function createsSession(definition: OperationDefinitionNode | null | undefined):
 }
 
 /** Mercurius wraps the errors of documents and variables into one. */
-function errorsIn(error: unknown): readonly unknown[] {
+function unwrapErrors(error: unknown): readonly unknown[] {
   const { errors } = error as { errors?: unknown };
   return Array.isArray(errors) ? errors : [error];
 }

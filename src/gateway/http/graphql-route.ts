@@ -5,17 +5,17 @@ import { getOperationAST } from 'graphql';
 import type { GraphQLSchema } from 'graphql';
 import { limits } from '../../config/limits.ts';
 import type { GatewayServices } from '../context.ts';
-import { apiError, badUserInput, statusOf } from '../errors.ts';
+import { apiError, badUserInput, httpStatusOf } from '../errors.ts';
 import { cachedDocumentsMax, parseDocument } from '../graphql/documents.ts';
 import { parseRequest, readQueryString } from '../graphql/request.ts';
 import type { GraphqlRequest } from '../graphql/request.ts';
 import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 import { describeRequestError, NotAcceptable } from './request-errors.ts';
 import { readText } from './bodies.ts';
-import { bytesOf, toJson } from '../graphql/compiled-operations.ts';
+import { toBuffer, toJson } from '../graphql/compiled-operations.ts';
 import type { Json } from '../graphql/compiled-operations.ts';
 import { acceptedType, contentType } from './media-types.ts';
-import { jsonOf, createOperationExecutor } from './execute-operation.ts';
+import { serializeResult, createOperationExecutor } from './execute-operation.ts';
 import type { OperationResult } from './execute-operation.ts';
 
 /**
@@ -56,7 +56,7 @@ export async function addGraphqlRoute(
     const results: OperationResult[] = [];
     const spent = { complexity: 0 };
     for (const body of bodies) results.push(await executeOperation(body, request.raw, spent));
-    return `[${results.map(jsonOf).join(',')}]`;
+    return `[${results.map(serializeResult).join(',')}]`;
   }
 
   acceptOnlyJson(app);
@@ -77,7 +77,11 @@ export async function addGraphqlRoute(
       if (Array.isArray(parameters)) return sendJson(reply, 200, await executeBatch(parameters, request));
       const result = await executeOperation(parameters, request.raw);
       // An executed operation returns 200 even if it has errors.
-      return sendJson(reply, result.json === undefined ? statusOf(result.errors?.[0]?.extensions?.['code']) : 200, jsonOf(result));
+      return sendJson(
+        reply,
+        result.json === undefined ? httpStatusOf(result.errors?.[0]?.extensions?.['code']) : 200,
+        serializeResult(result),
+      );
     },
   });
   app.route({
@@ -94,7 +98,7 @@ export async function addGraphqlRoute(
 
   function sendError(reply: FastifyReply, error: unknown, status?: number): FastifyReply {
     const masked = maskError(error);
-    return sendJson(reply, status ?? statusOf(masked.extensions?.['code']), jsonOf({ errors: [masked] }));
+    return sendJson(reply, status ?? httpStatusOf(masked.extensions?.['code']), serializeResult({ errors: [masked] }));
   }
 }
 
@@ -111,7 +115,7 @@ function sendJson(reply: FastifyReply, status: number, result: Json): FastifyRep
     .code(status)
     .header('content-type', contentType(status, reply.request.headers.accept))
     .header('cache-control', 'no-store')
-    .send(bytesOf(result));
+    .send(toBuffer(result));
 }
 
 /** Other media types are rejected with 415. */

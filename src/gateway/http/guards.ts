@@ -25,7 +25,7 @@ export function guardRequests(app: FastifyInstance, services: GatewayServices, o
   addHeadersAndMetrics(app, services, options.origins);
   warnAboutUntrustedProxy(app, services, options.trustedProxies);
   const admission = new Admission({ clock: services.clock, isDatabaseBusy: options.isDatabaseBusy ?? (() => false) });
-  app.server.on('connection', () => admission.noteConnection());
+  app.server.on('connection', () => admission.recordConnection());
   return (_, reply, done) => admission.enter(reply.raw, done);
 }
 

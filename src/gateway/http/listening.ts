@@ -5,7 +5,7 @@ export class ListenFailed extends Error {
   override readonly name = 'ListenFailed';
 }
 
-export function listenFailure(host: string, port: number, cause: unknown): ListenFailed {
+export function toListenError(host: string, port: number, cause: unknown): ListenFailed {
   return new ListenFailed(describe(host, port, cause), { cause });
 }
 
@@ -18,7 +18,7 @@ export async function assertCanListen({ host, port }: { readonly host: string; r
       server.listen({ host, port }, resolve);
     });
   } catch (cause) {
-    throw listenFailure(host, port, cause);
+    throw toListenError(host, port, cause);
   }
   await new Promise((resolve) => server.close(resolve));
 }

@@ -11,7 +11,7 @@ import { badUserInput } from '../errors.ts';
 import { shareOf } from '../siblings.ts';
 import type { Siblings } from '../siblings.ts';
 import { addGraphqlRoute } from './graphql-route.ts';
-import { listenFailure } from './listening.ts';
+import { toListenError } from './listening.ts';
 import { connectionCapacity } from './open-files.ts';
 import { HttpClientInfo } from './client-info.ts';
 import { Origins } from './origins.ts';
@@ -85,7 +85,7 @@ export async function createGateway(services: GatewayServices, options: GatewayO
     http: { headersTimeout: limits.headersTimeoutMs, connectionsCheckingInterval: timeoutsCheckMs },
     // An undecodable path bypasses all routes and hooks.
     frameworkErrors: (_, request, reply) =>
-      void sendGraphqlError(reply.headers(origins.headersFor(request.raw)), 400, maskError(badUserInput('The request is malformed.')),),
+      void sendGraphqlError(reply.headers(origins.headersFor(request.raw)), 400, maskError(badUserInput('The request is malformed.'))),
   });
   const admit = guardRequests(app, services, { ...options, origins });
   await addGraphqlRoute(app, services, { ...options, admit });
@@ -103,7 +103,7 @@ export async function createGateway(services: GatewayServices, options: GatewayO
       try {
         await app.listen({ host, port, backlog });
       } catch (cause) {
-        throw listenFailure(host, port, cause);
+        throw toListenError(host, port, cause);
       }
       const { port: boundPort } = app.server.address() as AddressInfo;
       const displayHost = host === '0.0.0.0' || host === '::' ? 'localhost' : host;

@@ -50,7 +50,7 @@ export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
   #missedInQueue = 0;
   #pumping = false;
   /** True while the queue is blocked by the client rather than the database. */
-  #clientIsFull = false;
+  #isBackpressured = false;
   /** The item that has been dequeued but not yet delivered. Cleared if it is dropped. */
   #next: Item | undefined;
   #ended = false;
@@ -99,7 +99,7 @@ export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
     if (this.#ended) return;
     const isIdle = this.#sink !== undefined && !this.#pumping;
     if (isIdle && item.loaded && this.#sink!.whenWritable() === undefined) return this.#deliverNow(this.#sink!, item);
-    const max = this.#clientIsFull ? limits.subscriberBufferEntriesMax : limits.subscriberExecutionsWaitingMax;
+    const max = this.#isBackpressured ? limits.subscriberBufferEntriesMax : limits.subscriberExecutionsWaitingMax;
     if (this.#queue.length - this.#missedInQueue >= max) return this.fail(apiError('CONSUMER_TOO_SLOW'));
     this.#queue.push(item);
     this.#startPump();
@@ -180,9 +180,9 @@ export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
 
   async #waitUntilWritable(): Promise<void> {
     for (let writable = this.#sink?.whenWritable(); writable !== undefined && !this.#ended; writable = this.#sink?.whenWritable()) {
-      this.#clientIsFull = true;
+      this.#isBackpressured = true;
       await writable;
-      this.#clientIsFull = false;
+      this.#isBackpressured = false;
     }
   }
 }

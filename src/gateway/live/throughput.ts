@@ -73,16 +73,16 @@ export class Throughput {
     this.#pushed += report.entriesPushed;
   }
 
-  /** Opens a stream that emits a sample every `everyMs` milliseconds. */
-  open(everyMs: number): ThroughputStream {
-    const sampler = this.#samplers.get(everyMs) ?? this.#start(everyMs);
+  /** Opens a stream that emits a sample every `intervalMs` milliseconds. */
+  open(intervalMs: number): ThroughputStream {
+    const sampler = this.#samplers.get(intervalMs) ?? this.#start(intervalMs);
     const stream: ThroughputStream = new LiveStream({
       onEnd: () => {
         this.#metrics.subscribers.dec({ field: 'throughput' });
         sampler.streams.delete(stream);
         if (sampler.streams.size > 0) return;
         sampler.stop.abort();
-        this.#samplers.delete(everyMs);
+        this.#samplers.delete(intervalMs);
       },
     });
     this.#metrics.subscribers.inc({ field: 'throughput' });
@@ -105,17 +105,17 @@ export class Throughput {
     return [...this.#samplers.values()].flatMap(({ streams }) => [...streams]);
   }
 
-  #start(everyMs: number): Sampler {
+  #start(intervalMs: number): Sampler {
     const sampler: Sampler = { streams: new Set(), stop: new AbortController() };
-    this.#samplers.set(everyMs, sampler);
-    void this.#run(everyMs, sampler);
+    this.#samplers.set(intervalMs, sampler);
+    void this.#run(intervalMs, sampler);
     return sampler;
   }
 
-  async #run(everyMs: number, { streams, stop: { signal } }: Sampler): Promise<void> {
+  async #run(intervalMs: number, { streams, stop: { signal } }: Sampler): Promise<void> {
     const clock = this.#clock;
-    const slices = Math.ceil(everyMs / sliceMsMax);
-    const sliceMs = everyMs / slices;
+    const slices = Math.ceil(intervalMs / sliceMsMax);
+    const sliceMs = intervalMs / slices;
     let due = clock.monotonicMs();
     while (!signal.aborted) {
       const window = new ThroughputWindow(this.#totals());

@@ -25,7 +25,7 @@ const systems: typeof programs = [
 ];
 
 /** Returns null if the header is missing or unrecognizable. Non-browser clients are described by their product name. */
-export function deviceOf(userAgent: string | undefined): string | null {
+export function describeDevice(userAgent: string | undefined): string | null {
   if (userAgent === undefined) return null;
   const nameIn = (list: typeof programs) => list.find(([pattern]) => pattern.test(userAgent))?.[1];
   const program = nameIn(programs) ?? /^[A-Za-z][\w .-]{0,39}/.exec(userAgent)?.[0].trim();

@@ -1,5 +1,5 @@
 import { serverMessage } from '../../i18n/server-message.ts';
-import type { Sessions, LoggedIn } from './sessions.ts';
+import type { Sessions, Session } from './sessions.ts';
 import { apiError } from '../errors.ts';
 
 /** The length limit exceeds every token that we issue, and avoids hashing oversized input. */
@@ -10,7 +10,7 @@ const bearerPattern = /^bearer +([\x21-\x7e]{1,200}) *$/i;
  * @throws UNAUTHENTICATED for an invalid token. Treating it as anonymous would hide from the client that its session has ended.
  * @throws FORBIDDEN for an OAuth app token.
  */
-export async function findSession(sessions: Sessions, authorization: string | undefined | null): Promise<LoggedIn | null> {
+export async function findSession(sessions: Sessions, authorization: string | undefined | null): Promise<Session | null> {
   const session = await findScopedSession(sessions, authorization);
   if (session?.app)
     throw apiError('FORBIDDEN', 'OAuth app tokens only work with the Mastodon API. Log in to get a session token for this API.');
@@ -18,7 +18,7 @@ export async function findSession(sessions: Sessions, authorization: string | un
 }
 
 /** Like `findSession`, but also accepts app tokens. The caller must enforce their scopes. */
-export async function findScopedSession(sessions: Sessions, authorization: string | undefined | null): Promise<LoggedIn | null> {
+export async function findScopedSession(sessions: Sessions, authorization: string | undefined | null): Promise<Session | null> {
   if (authorization === undefined || authorization === null || authorization === '') return null;
   const token = bearerPattern.exec(authorization)?.[1];
   const session = token === undefined ? null : await sessions.find(token);

@@ -11,20 +11,20 @@ import { invalidationChannel } from './session-table.ts';
 // proves that all earlier notifications have arrived.
 // Interrupted: the connection failed or heartbeats timed out. Notifications may have been lost, so the session cache cannot be trusted.
 
-/** Three heartbeats fit within `stalenessMaxMs`. */
+/** Three heartbeats fit within `stalenessMsMax`. */
 export const sessionHeartbeatMs = 250;
 
 /**
  * The session cache is bypassed once the last received heartbeat is this old. That leaves time for a lookup within the one-second
  * revocation guarantee.
  */
-const stalenessMaxMs = 900;
+const stalenessMsMax = 900;
 
 /** The listener reconnects if a heartbeat does not arrive within this time. */
 const heartbeatTimeoutMs = 5_000;
 
 export interface SessionInvalidations {
-  /** True if this gateway knows of every session that ended more than `stalenessMaxMs` ago. */
+  /** True if this gateway knows of every session that ended more than `stalenessMsMax` ago. */
   isFresh(): boolean;
   /** Starts listening, if idle. */
   wake(): void;
@@ -113,7 +113,7 @@ export function startSessionInvalidations(
   }
 
   return {
-    isFresh: () => heartbeats.stalenessMs(clock.monotonicMs()) < stalenessMaxMs,
+    isFresh: () => heartbeats.stalenessMs(clock.monotonicMs()) < stalenessMsMax,
     wake: () => wakeUp(),
     async close() {
       closing.abort();

@@ -2,9 +2,9 @@ import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import { positionParameter } from '../../events/position.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import type { AppGrant, SessionOptions, OwnSession, LoggedIn } from './sessions.ts';
+import type { AppGrant, SessionOptions, SessionSummary, Session } from './sessions.ts';
 
-export interface FoundSession extends LoggedIn {
+export interface FoundSession extends Session {
   /** The approximate time of last use, in epoch milliseconds. */
   readonly usedAt: number;
 }
@@ -14,11 +14,11 @@ type Columns = { token_hash: Buffer; app: AppGrant | null; used_at: string };
 /** Queries on `starling.sessions`. The table stores only token hashes, which also serve as session ids. */
 export function createSessionTable(database: Database, isRevoked = 'false') {
   return {
-    async insert({ sessionId, userId, expiresAt }: LoggedIn, createdAt: number, { place, device, app }: SessionOptions): Promise<void> {
+    async insert({ sessionId, userId, expiresAt }: Session, createdAt: number, { place, device, app }: SessionOptions): Promise<void> {
       await database.query({
         name: 'open-session',
         text: 'insert into starling.sessions (token_hash, user_id, created_at, expires_at, place, device, app) values ($1, $2, $3, $4, $5, $6, $7)',
-        values: [hashOf(sessionId), userId, createdAt, expiresAt, place ?? null, device ?? null, app ? JSON.stringify(app) : null],
+        values: [toTokenHash(sessionId), userId, createdAt, expiresAt, place ?? null, device ?? null, app ? JSON.stringify(app) : null],
       });
     },
 
@@ -28,7 +28,7 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
         name: 'find-session',
         text: `select token_hash, user_id, expires_at, place, app, coalesce(last_used_at, created_at) as used_at from starling.sessions
           where token_hash = any($1::bytea[]) and not ${isRevoked}`,
-        values: [sessionIds.map((sessionId) => hashOf(sessionId))],
+        values: [sessionIds.map((sessionId) => toTokenHash(sessionId))],
       });
       const found = new Map(rows.map((row) => [row.token_hash.toString('base64url'), row]));
       return sessionIds.map((sessionId) => {
@@ -40,16 +40,16 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
     },
 
     async touch(sessionId: string, at: number): Promise<void> {
-      await database.transaction({ synchronousCommit: false }, (session) =>
-        session.query({
+      await database.transaction({ synchronousCommit: false }, (db) =>
+        db.query({
           name: 'use-session',
           text: 'update starling.sessions set last_used_at = $2 where token_hash = $1',
-          values: [hashOf(sessionId), at],
+          values: [toTokenHash(sessionId), at],
         }),
       );
     },
 
-    async list(userId: UserId, now: number): Promise<OwnSession[]> {
+    async list(userId: UserId, now: number): Promise<SessionSummary[]> {
       const rows = await database.query<Columns & { device: string | null; created_at: string }>({
         name: 'list-sessions',
         text: `select token_hash, device, app, created_at, coalesce(last_used_at, created_at) as used_at from starling.sessions
@@ -71,22 +71,22 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
       await database.query({
         name: 'end-session',
         text: 'with ended as (delete from starling.sessions where token_hash = $1) select pg_notify($2, $3)',
-        values: [hashOf(sessionId), channel, payload],
+        values: [toTokenHash(sessionId), channel, payload],
       });
     },
 
     /** Returns the ids of the deleted sessions. */
     async endAll(userId: UserId, before: Position, exceptId: string | undefined): Promise<readonly string[]> {
-      return database.transaction({}, async (session) => {
-        const ended = await session.query<{ token_hash: Buffer }>({
+      return database.transaction({}, async (db) => {
+        const ended = await db.query<{ token_hash: Buffer }>({
           name: 'end-sessions',
           text: `delete from starling.sessions where user_id = $1 and token_hash is distinct from $2 and coalesce(place, 0) < $3
             returning token_hash`,
-          values: [userId, exceptId === undefined ? null : hashOf(exceptId), positionParameter(before)],
+          values: [userId, exceptId === undefined ? null : toTokenHash(exceptId), positionParameter(before)],
         });
         const ids = ended.map((row) => row.token_hash.toString('base64url'));
         const notifications = ids.map((id) => endedMessage(id));
-        await session.query({
+        await db.query({
           name: 'tell-ended-sessions',
           text: 'select pg_notify(channel, payload) from unnest($1::text[], $2::text[]) as news (channel, payload)',
           values: [notifications.map(({ channel }) => channel), notifications.map(({ payload }) => payload)],
@@ -100,7 +100,7 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
       const rows = await database.query<{ token_hash: Buffer }>({
         name: 'check-sessions',
         text: `select token_hash from starling.sessions where token_hash = any($1::bytea[]) and not ${isRevoked}`,
-        values: [sessionIds.map((sessionId) => hashOf(sessionId))],
+        values: [sessionIds.map((sessionId) => toTokenHash(sessionId))],
       });
       return new Set(rows.map((row) => row.token_hash.toString('base64url')));
     },
@@ -123,7 +123,7 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
   };
 }
 
-function hashOf(sessionId: string): Buffer {
+function toTokenHash(sessionId: string): Buffer {
   return Buffer.from(sessionId, 'base64url');
 }
 

@@ -1,7 +1,7 @@
-import type { LoggedIn } from './sessions.ts';
+import type { Session } from './sessions.ts';
 
 interface Watch {
-  readonly session: LoggedIn;
+  readonly session: Session;
   readonly onEnd: () => void;
 }
 
@@ -18,7 +18,7 @@ export class SessionWatches {
   }
 
   /** Returns a function that removes the watch. */
-  add(session: LoggedIn, onEnd: () => void): () => void {
+  add(session: Session, onEnd: () => void): () => void {
     const { sessionId } = session;
     const watch = { session, onEnd };
     const watches = this.#watches.get(sessionId) ?? new Set();

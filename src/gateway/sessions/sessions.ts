@@ -1,7 +1,7 @@
 import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 
-export interface LoggedIn {
+export interface Session {
   readonly userId: UserId;
   /** The base64url SHA-256 hash of the token. It identifies the session but cannot be used to authenticate. */
   readonly sessionId: string;
@@ -29,7 +29,7 @@ export interface SessionOptions {
 }
 
 /** An entry in a user's session list. Times are in epoch milliseconds. */
-export interface OwnSession {
+export interface SessionSummary {
   readonly sessionId: string;
   readonly device: string | null;
   readonly app?: AppGrant | undefined;
@@ -43,12 +43,12 @@ export interface OwnSession {
  */
 export interface Sessions {
   /** Creates a session. The token is returned once and never stored. */
-  open(userId: UserId, options?: SessionOptions): Promise<{ readonly token: string; readonly session: LoggedIn }>;
+  open(userId: UserId, options?: SessionOptions): Promise<{ readonly token: string; readonly session: Session }>;
   /** Returns null if the token is unknown, malformed, expired or revoked. */
-  find(token: string): Promise<LoggedIn | null>;
+  find(token: string): Promise<Session | null>;
   end(sessionId: string): Promise<void>;
   /** Lists a user's sessions, most recently used first. */
-  list(userId: UserId): Promise<readonly OwnSession[]>;
+  list(userId: UserId): Promise<readonly SessionSummary[]>;
   /**
    * Ends the user's sessions created before the event at `before`, other than `exceptId`. The event already revokes them, but this notifies
    * all gateways immediately.
@@ -59,5 +59,5 @@ export interface Sessions {
    */
   revalidate(users?: ReadonlySet<UserId>): void;
   /** Runs the callback within one second of the session's expiry or a logout on any gateway. Used to close subscriptions. */
-  onEnd(session: LoggedIn, callback: () => void): () => void;
+  onEnd(session: Session, callback: () => void): () => void;
 }

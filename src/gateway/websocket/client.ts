@@ -1,7 +1,7 @@
 import type { Duplex } from 'node:stream';
 import { limits } from '../../config/limits.ts';
 import type { ClientInfo } from '../context.ts';
-import type { LoggedIn } from '../sessions/sessions.ts';
+import type { Session } from '../sessions/sessions.ts';
 import { whenClosed } from '../connection-limit.ts';
 import type { Outbox } from './outbox.ts';
 
@@ -33,7 +33,7 @@ export interface StartingOperation {
 export class Client {
   readonly socket: Socket;
   readonly clientInfo: ClientInfo;
-  session: LoggedIn | null = null;
+  session: Session | null = null;
   unwatchSession: () => void = () => undefined;
   /** The size of the message being handled. */
   messageBytes = 0;

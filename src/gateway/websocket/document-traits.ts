@@ -17,10 +17,10 @@ export function dependsOnViewer(field: GraphQLField<unknown, unknown>): boolean 
 const cache = new WeakMap<DocumentNode, DocumentTraits>();
 
 /** Analyzes the whole document rather than the chosen operation. At worst, that reduces sharing. */
-export function traitsOf(schema: GraphQLSchema, document: DocumentNode): DocumentTraits {
+export function getDocumentTraits(schema: GraphQLSchema, document: DocumentNode): DocumentTraits {
   let traits = cache.get(document);
   if (traits === undefined) {
-    traits = { viewerDependent: selectsViewerField(schema, document), variables: variablesOf(document) };
+    traits = { viewerDependent: selectsViewerField(schema, document), variables: findContentVariables(document) };
     cache.set(document, traits);
   }
   return traits;
@@ -43,7 +43,7 @@ function selectsViewerField(schema: GraphQLSchema, document: DocumentNode): bool
   return found;
 }
 
-function variablesOf(document: DocumentNode): string[] {
+function findContentVariables(document: DocumentNode): string[] {
   const operations = document.definitions.filter((definition) => definition.kind === Kind.OPERATION_DEFINITION);
   const rootFields = new Set<unknown>(operations.flatMap(({ selectionSet }) => selectionSet.selections));
   const names = new Set<string>();

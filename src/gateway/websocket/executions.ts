@@ -5,7 +5,7 @@ import type { ErrorMask } from '../error-mask.ts';
 import type { ExecutionGroup } from './socket-sink.ts';
 import { NextMessage } from './socket-sink.ts';
 import type { UserId } from '../../events/ids.ts';
-import { traitsOf } from './document-traits.ts';
+import { getDocumentTraits } from './document-traits.ts';
 import type { LiveItem } from '../live/live-stream.ts';
 
 // Subscribers who would receive identical messages form a group, and each event is executed and serialized once per group.
@@ -40,13 +40,13 @@ export class Executions {
   }
 
   join({ args, source, viewerId, publicUrl, newContext }: Subscriber): ExecutionGroup {
-    const traits = traitsOf(args.schema, args.document);
+    const traits = getDocumentTraits(args.schema, args.document);
     const variables = traits.variables.map((name) => args.variableValues?.[name] ?? null);
     const key = JSON.stringify([traits.viewerDependent && viewerId, publicUrl, args.operationName ?? null, variables, source]);
     let group = this.#groups.get(key);
     if (group === undefined) {
-      const contextOf = traits.viewerDependent ? newContext : () => this.#createAnonymousContext(publicUrl);
-      group = new Group((item) => this.#execute({ ...args, rootValue: item, contextValue: contextOf() }));
+      const createContext = traits.viewerDependent ? newContext : () => this.#createAnonymousContext(publicUrl);
+      group = new Group((item) => this.#execute({ ...args, rootValue: item, contextValue: createContext() }));
       this.#groups.set(key, group);
     }
     return this.#addMember(group, key);

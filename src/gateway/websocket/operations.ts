@@ -66,12 +66,12 @@ export class Operations {
       const { query, operationName, variables } = request;
       const prepared = prepareDocument(this.#schema, query);
       if ('errors' in prepared) return prepared.errors;
-      const { document, measures } = prepared;
+      const { document, analysis } = prepared;
       const definition = getOperationAST(document, operationName);
       if (!definition)
         throw badUserInput('Cannot determine which operation to run. Set "operationName" to the name of an operation in the document.');
       if (definition.operation === 'subscription') checkSize(client.messageBytes, document);
-      checkComplexity(measures, operationName, variables);
+      checkComplexity(analysis, operationName, variables);
       for (const other of client.starting) if (other.id === id) other.replaced = true;
       const starting = { client, id, source: query, replaced: false };
       client.starting.add(starting);

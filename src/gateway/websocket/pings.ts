@@ -10,14 +10,14 @@ export interface PingSocket {
 /** Terminates connections that have not sent a pong by the time of the next ping. These clients have disappeared or stopped reading. */
 export function startPings<Socket extends PingSocket>(
   sockets: () => Iterable<Socket>,
-  { clock, everyMs }: { clock: Clock; everyMs: number },
+  { clock, intervalMs }: { clock: Clock; intervalMs: number },
 ) {
   const stopped = new AbortController();
   const awaitingPong = new WeakSet<Socket>();
 
   async function run(): Promise<void> {
     while (!stopped.signal.aborted) {
-      await clock.sleep(everyMs, stopped.signal);
+      await clock.sleep(intervalMs, stopped.signal);
       if (stopped.signal.aborted) return;
       for (const socket of sockets()) {
         if (awaitingPong.has(socket)) {

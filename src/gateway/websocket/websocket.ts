@@ -53,7 +53,7 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
   const outbox = createOutbox(clock);
   const operations = new Operations(options);
   const protocol = createProtocol({ services, operations, connectionInitMs: timings?.connectionInitMs ?? limits.connectionInitMs });
-  const pings = startPings(() => sockets.clients, { clock, everyMs: timings?.pingMs ?? limits.socketPingMs });
+  const pings = startPings(() => sockets.clients, { clock, intervalMs: timings?.pingMs ?? limits.socketPingMs });
 
   function upgrade(request: IncomingMessage, stream: Duplex, head: Buffer): void {
     if (!wantsWebSocket(request)) return ignoreUpgrade(server, request, stream, head);

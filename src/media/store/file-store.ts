@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import { access, mkdir, open, opendir, rename, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { syncPath } from '../../platform/disk/sync-path.ts';
-import { checkKey, isMediaKey, MediaStoreUnavailable, typeOfContent } from './media-store.ts';
+import { checkKey, isMediaKey, MediaStoreUnavailable, detectContentType } from './media-store.ts';
 import type { MediaKey, MediaStore, StoredFile } from './media-store.ts';
 
 /**
@@ -20,16 +20,16 @@ export function fileStoreAt(folder: string): MediaStore {
 
   /** A missing file returns undefined. A missing root folder, such as an unmounted disk, is an error because the file may still exist. */
   async function ignoreMissingFile(cause: unknown): Promise<undefined> {
-    if ((cause as NodeJS.ErrnoException).code !== 'ENOENT') throw diskFailure(cause);
+    if ((cause as NodeJS.ErrnoException).code !== 'ENOENT') throw toStoreError(cause);
     await access(folder).catch((error: unknown) => {
-      throw diskFailure(error);
+      throw toStoreError(error);
     });
   }
 
   async function get(key: MediaKey): Promise<StoredFile | undefined> {
     const path = pathOf(key);
     try {
-      const [{ size: bytes }, type] = await Promise.all([stat(path), typeOf(path)]);
+      const [{ size: bytes }, type] = await Promise.all([stat(path), detectFileType(path)]);
       return { bytes, type, read: (range) => createReadStream(path, range) };
     } catch (cause) {
       return ignoreMissingFile(cause);
@@ -48,7 +48,7 @@ export function fileStoreAt(folder: string): MediaStore {
         // Always sync the root too, because another process may have just created the subfolder.
         await Promise.all([syncPath(dirname(target)), syncPath(folder)]);
       } catch (cause) {
-        throw diskFailure(cause);
+        throw toStoreError(cause);
       }
     },
     get,
@@ -67,24 +67,24 @@ export function fileStoreAt(folder: string): MediaStore {
           if (found) yield { key: name, bytes: found.size };
         }
       } catch (cause) {
-        throw diskFailure(cause);
+        throw toStoreError(cause);
       }
     },
   };
 }
 
 /** Detects the type from the magic bytes, so no separate metadata is needed. */
-async function typeOf(path: string): Promise<StoredFile['type']> {
+async function detectFileType(path: string): Promise<StoredFile['type']> {
   const file = await open(path);
   try {
     const { buffer } = await file.read(Buffer.alloc(4), 0, 4, 0);
-    return typeOfContent(buffer);
+    return detectContentType(buffer);
   } finally {
     await file.close();
   }
 }
 
-export function diskFailure(cause: unknown): MediaStoreUnavailable {
+export function toStoreError(cause: unknown): MediaStoreUnavailable {
   if (cause instanceof MediaStoreUnavailable) return cause;
   const { code, message } = cause as NodeJS.ErrnoException;
   return new MediaStoreUnavailable(code === 'ENOSPC' || code === 'EDQUOT' ? 'the media disk is full' : message, { cause });

@@ -57,6 +57,6 @@ export function checkKey(key: MediaKey): MediaKey {
 }
 
 /** Needs only the first four bytes. */
-export function typeOfContent(content: Buffer): StoredFile['type'] {
+export function detectContentType(content: Buffer): StoredFile['type'] {
   return content.toString('latin1', 0, 4) === 'RIFF' ? 'image/webp' : 'image/jpeg';
 }

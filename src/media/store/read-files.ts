@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { addAbortSignal, Readable } from 'node:stream';
 import { variants } from '../image.ts';
 import type { Variant } from '../image.ts';
-import { diskFailure } from './file-store.ts';
+import { toStoreError } from './file-store.ts';
 import type { MediaKey, MediaStore } from './media-store.ts';
 
 /** Files are read concurrently to hide S3's latency. */
@@ -31,7 +31,7 @@ export function readFiles(store: MediaStore, ids: Iterable<string>, signal: Abor
       signal.throwIfAborted();
       // The sweeper may have just deleted the file.
       if ((await store.get(key)) === undefined) return undefined;
-      throw diskFailure(cause);
+      throw toStoreError(cause);
     }
     return { content, bytes: content.reduce((bytes, { length }) => bytes + length, 0), sha256: sum.digest('hex') };
   }

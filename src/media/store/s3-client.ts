@@ -5,8 +5,8 @@ import type { Bucket } from '../../config/addresses/media-store.ts';
 import { MediaStoreUnavailable } from './media-store.ts';
 import type { StoreJob } from './media-store.ts';
 
-const firstPauseMs = 100;
-const pauseMsMax = 5_000;
+const backoffMsMin = 100;
+const backoffMsMax = 5_000;
 
 export interface S3Request {
   readonly method?: 'PUT' | 'DELETE';
@@ -85,18 +85,18 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
         cancel: () => connection.abort(),
       };
       if (ok) return response;
-      throw failureOf(response, await readText(response));
+      throw toS3Failure(response, await readText(response));
     },
 
     async retry(attempt) {
       const startedAt = clock.monotonicMs();
-      for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
+      for (let backoffMs = backoffMsMin; ; backoffMs = Math.min(2 * backoffMs, backoffMsMax)) {
         try {
           return await attempt();
         } catch (error) {
           if (!(error instanceof S3Failure) || !error.isTransient) throw error;
-          if (clock.monotonicMs() + pauseMs - startedAt > retryWindowMs(error)) throw error;
-          await clock.sleep(pauseMs, job?.signal);
+          if (clock.monotonicMs() + backoffMs - startedAt > retryWindowMs(error)) throw error;
+          await clock.sleep(backoffMs, job?.signal);
         }
       }
     },
@@ -114,7 +114,7 @@ export function elementText(element: string, xml: string): string | undefined {
   return new RegExp(`<${element}>([^<]*)<`).exec(xml)?.[1];
 }
 
-function failureOf({ status, headers }: S3Response, xml: string): S3Failure {
+function toS3Failure({ status, headers }: S3Response, xml: string): S3Failure {
   const reason = elementText('Code', xml);
   const isMisdirected = status === 301 || status === 307 || reason === 'AuthorizationHeaderMalformed';
   const region = isMisdirected && (headers.get('x-amz-bucket-region') ?? elementText('Region', xml));

@@ -3,7 +3,7 @@ import { readFile, rm } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import type { Clock } from '../../platform/clock.ts';
 import type { Bucket } from '../../config/addresses/media-store.ts';
-import { checkKey, isMediaKey, typeOfContent } from './media-store.ts';
+import { checkKey, isMediaKey, detectContentType } from './media-store.ts';
 import type { ByteRange, MediaKey, MediaStore, StoredFile, StoreJob } from './media-store.ts';
 import { createS3Client, elementText, readText, S3Failure } from './s3-client.ts';
 import type { S3Request, S3Response } from './s3-client.ts';
@@ -46,7 +46,7 @@ export function openS3Store(bucket: Bucket, clock: Clock, job?: StoreJob, keysPe
   return {
     async put(key, path) {
       const body = await readFile(path);
-      const headers = { 'content-type': typeOfContent(body), 'x-amz-content-sha256': createHash('sha256').update(body).digest('hex') };
+      const headers = { 'content-type': detectContentType(body), 'x-amz-content-sha256': createHash('sha256').update(body).digest('hex') };
       await fetchText(pathOf(key), { method: 'PUT', body, headers });
       await rm(path);
     },

@@ -6,7 +6,7 @@ import type { PostDetails } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import type { Node } from '../../node/node.ts';
 import type { Random } from '../../platform/random.ts';
-import { entitiesOf } from '../../text/entities.ts';
+import { extractEntities } from '../../text/entities.ts';
 import { handles } from './people.ts';
 import type { Person } from './people.ts';
 import type { Thread } from './threads.ts';
@@ -46,7 +46,7 @@ export function createTown(node: DemoNode, random: Random, signal: AbortSignal) 
     { parent, ...overrides }: PostDetails & { readonly parent?: PublishedPost | undefined } = {},
   ): Promise<PublishedPost> {
     const post = { postId: newId() as PostId, authorId: idOf(actor) };
-    const alreadyNotified = [post.authorId, ...(parent ? [parent.post.authorId] : []), ...entitiesOf(text).handles.map(idOf)];
+    const alreadyNotified = [post.authorId, ...(parent ? [parent.post.authorId] : []), ...extractEntities(text).handles.map(idOf)];
     const to = parent?.participants.filter((id) => !alreadyNotified.includes(id)) ?? [];
     const details = { language: 'en', ...overrides, ...(to.length > 0 && { to }) };
     const content = { text, details, closed: !isPublicOrUnlisted(details), ...(parent && { inReplyTo: parent.post }) };

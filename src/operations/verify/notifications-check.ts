@@ -7,7 +7,7 @@ import type { PostId } from '../../network/model/post-id.ts';
 import { comparePositions, packPosition, packEventPosition, unpackPosition } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
-import { entitiesOf } from '../../text/entities.ts';
+import { extractEntities } from '../../text/entities.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
 import type { Subscriber } from './records.ts';
@@ -146,7 +146,7 @@ function recipientsOf(event: DomainEvent, namespace: string): UserId[] {
   if (event.type === 'UserFollowed') return [event.followeeId];
   if (event.type === 'PostLiked' || event.type === 'PostReposted') return [event.authorId];
   if (event.type !== 'PostCreated' || event.history) return [];
-  const mentioned = entitiesOf(event.text).handles.map((handle) => userIdOf(handle as Handle, namespace));
+  const mentioned = extractEntities(event.text).handles.map((handle) => userIdOf(handle as Handle, namespace));
   return [event.inReplyTo?.authorId, event.details?.quote?.authorId, ...(event.details?.to ?? []), ...mentioned].filter(
     (id) => id !== undefined,
   );

@@ -7,7 +7,7 @@ import type { UserId } from '../../../src/events/ids.ts';
 import { createPostgresAttemptLimits, deleteOldAttempts } from '../../../src/gateway/attempts/attempt-limits-postgres.ts';
 import { closeRegistration, clearLockouts, openRegistration } from '../../../src/gateway/sessions/operator-locks.ts';
 import { createPostgresSessions } from '../../../src/gateway/sessions/sessions-postgres.ts';
-import type { LoggedIn } from '../../../src/gateway/sessions/sessions.ts';
+import type { Session } from '../../../src/gateway/sessions/sessions.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
@@ -74,7 +74,7 @@ async function waitUntilCached(sessions: ReturnType<typeof createPostgresSession
 }
 
 /** Watches a session and waits for its initial check. After that, only a notification or a reconnect can reveal that it has ended. */
-async function watch(sessions: ReturnType<typeof createPostgresSessions>, session: LoggedIn, onEnd: () => void) {
+async function watch(sessions: ReturnType<typeof createPostgresSessions>, session: Session, onEnd: () => void) {
   const from = statements.length;
   const stop = sessions.onEnd(session, onEnd);
   await eventually(() => {
@@ -85,7 +85,7 @@ async function watch(sessions: ReturnType<typeof createPostgresSessions>, sessio
 }
 
 /** Deletes sessions without sending a notification, and terminates the LISTEN connection. */
-async function deleteAndDisconnect(...ended: readonly LoggedIn[]) {
+async function deleteAndDisconnect(...ended: readonly Session[]) {
   const database = databases[0]!;
   const hashes = ended.map(({ sessionId }) => Buffer.from(sessionId, 'base64url'));
   await database.query({ text: 'delete from starling.sessions where token_hash = any($1)', values: [hashes] });
@@ -129,7 +129,7 @@ describe('sessions on several gateways', () => {
     const all = await Promise.all(Array.from({ length: 50 }, async () => sessions.open(userId)));
     // Each lookup starts in its own macrotask, as it would for separate requests.
     const requested = all.map(
-      ({ token }) => new Promise<LoggedIn | null>((resolve, reject) => setImmediate(() => void sessions.find(token).then(resolve, reject))),
+      ({ token }) => new Promise<Session | null>((resolve, reject) => setImmediate(() => void sessions.find(token).then(resolve, reject))),
     );
     expect((await Promise.all(requested)).map((found) => found?.sessionId)).toEqual(all.map(({ session }) => session.sessionId));
     expect(lookupCount()).toBeLessThanOrEqual(2);

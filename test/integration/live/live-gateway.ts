@@ -10,7 +10,7 @@ import type { NetworkServices } from '../../../src/network/model/context.ts';
 import { createErrorMask } from '../../../src/gateway/error-mask.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import type { Origins } from '../../../src/gateway/http/origins.ts';
-import type { Sessions, LoggedIn } from '../../../src/gateway/sessions/sessions.ts';
+import type { Sessions, Session } from '../../../src/gateway/sessions/sessions.ts';
 import { attachWebSocket } from '../../../src/gateway/websocket/websocket.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import type { UserRow } from '../../../src/network/model/user-row.ts';
@@ -27,7 +27,7 @@ export function createFakeSessions() {
   const ended = new Set<string>();
   const callbacks = new Map<string, Set<() => void>>();
   const sessions = {
-    async find(token: string): Promise<LoggedIn | null> {
+    async find(token: string): Promise<Session | null> {
       const userId = /^token-(.+)$/.exec(token)?.[1] as UserId | undefined;
       return userId === undefined || ended.has(token) ? null : { userId, sessionId: token, expiresAt: Number.MAX_SAFE_INTEGER };
     },
@@ -35,7 +35,7 @@ export function createFakeSessions() {
       ended.add(sessionId);
       for (const callback of callbacks.get(sessionId) ?? []) callback();
     },
-    onEnd(session: LoggedIn, callback: () => void) {
+    onEnd(session: Session, callback: () => void) {
       const all = callbacks.get(session.sessionId) ?? new Set();
       callbacks.set(session.sessionId, all.add(callback));
       return () => void all.delete(callback);

@@ -4,7 +4,7 @@ import type { UserId } from '../../../src/events/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
 import type { PostDetails } from '../../../src/network/content/posts/details.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
-import { entitiesOf } from '../../../src/text/entities.ts';
+import { extractEntities } from '../../../src/text/entities.ts';
 import { handleOf, postIdOf } from '../../integration/projections/writer.ts';
 import type { Writer } from '../../integration/projections/writer.ts';
 import type { Case, Role, Step } from './cases.ts';
@@ -57,7 +57,7 @@ export class Scenario {
       return { type: 'PostCreated', postId, ...this.#content, ...(inReplyTo && { inReplyTo }), ...(verb === 'imports' && { history: {} }) };
     }
     if (verb === 'edits') {
-      const formerHandles = entitiesOf(this.#content.text).handles;
+      const formerHandles = extractEntities(this.#content.text).handles;
       this.#content.text = text;
       return { type: 'PostEdited', postId, number: ++this.#edits, ...this.#content, formerHandles };
     }

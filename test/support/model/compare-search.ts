@@ -4,7 +4,7 @@ import type { UserId } from '../../../src/events/ids.ts';
 import { splitName, userWordsSql } from '../../../src/network/feeds/search/tables.ts';
 import { authorWord } from '../../../src/network/feeds/search/terms.ts';
 import { textArray } from '../../../src/projections/postgres/database.ts';
-import { wordsOf } from '../../../src/text/search-words.ts';
+import { tokenizeForIndex } from '../../../src/text/search-words.ts';
 import type { CompareContext } from './compare-rows.ts';
 import { rowsOf } from './compare-rows.ts';
 
@@ -16,7 +16,7 @@ export async function compareSearch({ session, findings, signal }: CompareContex
   const postWords = createWordSample();
   const postColumns = 'id, author_id, text, content_warning, unlisted';
   for await (const row of rowsOf<PostTexts, 'id'>(session, 'posts', postColumns, ['id'], signal))
-    if (!row.unlisted) postWords.add([authorWord(row.author_id), ...wordsOf(`${row.content_warning ?? ''} ${row.text}`)]);
+    if (!row.unlisted) postWords.add([authorWord(row.author_id), ...tokenizeForIndex(`${row.content_warning ?? ''} ${row.text}`)]);
   const userWords = createWordSample();
   for await (const { handle, name } of rowsOf<UserTexts, 'id'>(session, 'users', 'id, handle, name', ['id'], signal))
     // A deleted account has no name any more.

@@ -4,7 +4,7 @@ import { streamOwner } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { packPosition } from '../../../src/events/position.ts';
-import { entitiesOf } from '../../../src/text/entities.ts';
+import { extractEntities } from '../../../src/text/entities.ts';
 import type { NotificationKind } from '../../../src/network/feeds/notifications/notification.ts';
 import type { NetworkModel } from './network-model.ts';
 
@@ -145,7 +145,7 @@ function deleteAccount({ rows, network }: State, user: UserId): void {
 
 function createPost(state: State, author: UserId, event: Extract<UserEvent, { type: 'PostCreated' }>, place: string): void {
   const { postId, text, inReplyTo, details } = event;
-  if (details?.visibility === undefined) for (const { key } of entitiesOf(text).hashtags) add(state.rows.hashtags, postId, key, place);
+  if (details?.visibility === undefined) for (const { key } of extractEntities(text).hashtags) add(state.rows.hashtags, postId, key, place);
   const parentAuthor = inReplyTo?.authorId;
   if (parentAuthor !== undefined) notify(state, parentAuthor, { kind: 'REPLY', actor: author, postId, place });
   for (const user of details?.to ?? []) notify(state, user, { kind: 'CONVERSATION', actor: author, postId, place });

@@ -5,7 +5,7 @@ import type { Handle } from '../../../src/platform/handle.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import { packPosition } from '../../../src/events/position.ts';
-import { entitiesOf } from '../../../src/text/entities.ts';
+import { extractEntities } from '../../../src/text/entities.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
 import { digestOf, digestsOf } from './model-rows.ts';
 import type { ModelPost, ModelUser, When } from './model-rows.ts';
@@ -145,7 +145,7 @@ function register(state: State, id: UserId, event: EventOf<'UserRegistered'>, { 
 function createPost(state: State, author: ModelUser, event: EventOf<'PostCreated'>, { commit, place, time }: When): string | undefined {
   const { postId: id, text, inReplyTo } = event;
   if (state.posts.has(id)) return 'reuses the id of another post';
-  const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, state.namespace));
+  const mentioned = extractEntities(text).handles.map((handle) => userIdOf(handle as Handle, state.namespace));
   const parent = { inReplyTo: inReplyTo?.postId ?? null, parentAuthor: inReplyTo?.authorId ?? null };
   const marks = { likes: new Set<UserId>(), reposters: new Set<UserId>(), replies: 0 };
   const known = mentioned.filter((user) => state.users.has(user));

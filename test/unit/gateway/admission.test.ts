@@ -106,15 +106,15 @@ test('prioritizes accepting connections on a busy gateway', async () => {
 
 test('does not let a constant stream of connections starve requests', async () => {
   const { clock, admission, outcomes, enter } = start();
-  admission.noteConnection();
+  admission.recordConnection();
   enter('waiting');
   for (let turn = 0; turn < 10; turn += 1) {
-    admission.noteConnection();
+    admission.recordConnection();
     await nextTurn();
   }
   expect(outcomes).toEqual([]);
   let isConnecting = true;
-  const connecting = () => isConnecting && (admission.noteConnection(), setImmediate(connecting));
+  const connecting = () => isConnecting && (admission.recordConnection(), setImmediate(connecting));
   connecting();
   await clock.advance(20);
   await nextTurn();

@@ -1,7 +1,7 @@
 import { graphql } from 'graphql';
 import type { GraphQLScalarType } from 'graphql';
 import { expect, test, vi } from 'vitest';
-import { bytesOf } from '../../../src/gateway/graphql/compiled-operations.ts';
+import { toBuffer } from '../../../src/gateway/graphql/compiled-operations.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { compile } from './compile.ts';
 
@@ -17,7 +17,7 @@ function start(notes: readonly object[], bytesMax?: number) {
   const execute = compile(schema, source, bytesMax);
   const compare = async (viewer?: string) => {
     const [{ json, errors }, plain] = [await execute(viewer), await graphql({ schema, source, contextValue: viewer })];
-    expect(bytesOf(json!)).toEqual(Buffer.from(JSON.stringify(plain.data)));
+    expect(toBuffer(json!)).toEqual(Buffer.from(JSON.stringify(plain.data)));
     expect(new Set(errors?.map((error) => error.toJSON()))).toEqual(new Set(plain.errors?.map((error) => error.toJSON())));
   };
   return { execute, compare, serialize: vi.spyOn(schema.getType('DateTime') as GraphQLScalarType, 'serialize') };

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { LogId } from '../../../src/events/ids.ts';
-import { Edge, connectionOf, pageRange } from '../../../src/gateway/connections.ts';
+import { Edge, toConnection, pageRange } from '../../../src/gateway/connections.ts';
 import { formatCursor } from '../../../src/gateway/cursors.ts';
 
 const logId = '0b1f3a52-7c7e-4d7a-9a5b-0f3a1c2d4e5f' as LogId;
@@ -47,7 +47,7 @@ describe('pagination arguments', () => {
 
 test('a page read from an empty log has the start position', () => {
   const empty = { rows: [], hasNextPage: false, hasPreviousPage: false, position: null };
-  const { edges, pageInfo } = connectionOf(empty, logId, () => new Edge('home', { logId, commit: 1, index: 0 }, id, null));
+  const { edges, pageInfo } = toConnection(empty, logId, () => new Edge('home', { logId, commit: 1, index: 0 }, id, null));
   expect([edges, pageInfo.startCursor, pageInfo.endCursor]).toEqual([[], null, null]);
   expect([pageInfo.hasNextPage, pageInfo.hasPreviousPage, pageInfo.position]).toEqual([false, false, { logId, commit: 0, index: 0 }]);
 });

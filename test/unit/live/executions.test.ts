@@ -1,7 +1,7 @@
 import { isObjectType, parse } from 'graphql';
 import { describe, expect, test } from 'vitest';
 import type { Context } from '../../../src/network/model/context.ts';
-import { dependsOnViewer, traitsOf } from '../../../src/gateway/websocket/document-traits.ts';
+import { dependsOnViewer, getDocumentTraits } from '../../../src/gateway/websocket/document-traits.ts';
 import { Executions } from '../../../src/gateway/websocket/executions.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { postRow, userIdNumber } from '../../network/feeds/timelines/subscriptions/world.ts';
@@ -111,13 +111,13 @@ test('reuses the frame for subscriptions with the same id', async () => {
 
 test('only variables that are used outside the arguments of the root field affect sharing', () => {
   expect(
-    traitsOf(
+    getDocumentTraits(
       schema,
       parse('subscription ($a: String, $n: Int) { homeTimeline(after: $a) { node { author { posts(first: $n) { edges { cursor } } } } } }'),
     ).variables,
   ).toEqual(['n']);
   expect(
-    traitsOf(schema, parse('subscription ($a: String) { ...F } fragment F on Subscription { homeTimeline(after: $a) { cursor } }'))
+    getDocumentTraits(schema, parse('subscription ($a: String) { ...F } fragment F on Subscription { homeTimeline(after: $a) { cursor } }'))
       .variables,
   ).toEqual(['a']);
 });

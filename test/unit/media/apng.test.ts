@@ -17,7 +17,7 @@ test('frames are placed, blended and disposed of according to their control chun
     frame([blue], { dispose: 'clear' }),
     frame([halfBlue], { left: 1 }),
   ];
-  const pages = await composeApng({ width: 2, height: 1, plays: 0, frames, pngOf: ({ data }) => data[0]! }, async (pixels) => pixels);
+  const pages = await composeApng({ width: 2, height: 1, plays: 0, frames, toPng: ({ data }) => data[0]! }, async (pixels) => pixels);
   expect(pages.toString('hex').match(/.{16}/g)).toEqual([red + red, red + purple, blue + red, clear + halfBlue]);
 });
 

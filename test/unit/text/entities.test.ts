@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { entitiesOf, parseHashtag } from '../../../src/text/entities.ts';
+import { extractEntities, parseHashtag } from '../../../src/text/entities.ts';
 
 describe('hashtags', () => {
   it.for([
@@ -14,16 +14,16 @@ describe('hashtags', () => {
     ['it&#39;s &#x27; C# and a##b, é#b, 1#b, #\ufe0f\u20e3go, #\u3164', []],
     [`#${'a'.repeat(101)} #${'b'.repeat(100)}`, ['b'.repeat(100)]],
   ] as const)('%s', ([text, tags]) => {
-    expect(entitiesOf(text).hashtags.map(({ name }) => name)).toEqual(tags);
+    expect(extractEntities(text).hashtags.map(({ name }) => name)).toEqual(tags);
   });
 
   it('are limited to 50 per text', () => {
     const text = Array.from({ length: 100 }, (_, at) => `#t${at}`).join(' ');
-    expect(entitiesOf(text).hashtags).toHaveLength(50);
+    expect(extractEntities(text).hashtags).toHaveLength(50);
   });
 
   it('are checked for length after normalization, which can expand one character to eighteen', () => {
-    expect(entitiesOf(`#${'\ufdfa'.repeat(50)}`).hashtags).toEqual([]);
+    expect(extractEntities(`#${'\ufdfa'.repeat(50)}`).hashtags).toEqual([]);
   });
 
   it('are parsed with or without the leading #', () => {
@@ -49,11 +49,11 @@ describe('hashtag normalization', () => {
     '#ｺｰﾋｰ #コーヒー #こーひー',
     `#한국 #${'한국'.normalize('NFD')}`,
   ])('treats %s as one hashtag', (text) => {
-    expect(entitiesOf(text).hashtags).toHaveLength(1);
+    expect(extractEntities(text).hashtags).toHaveLength(1);
   });
 
   it('keeps different words distinct', () => {
-    expect(entitiesOf('#герой #герои #か #が #कल #काल #มา #ม้า').hashtags).toHaveLength(8);
+    expect(extractEntities('#герой #герои #か #が #कल #काल #มา #ม้า').hashtags).toHaveLength(8);
   });
 });
 
@@ -75,6 +75,6 @@ describe('mentions', () => {
     // An emoticon.
     ['@_@', []],
   ] as const)('%s', ([text, handles]) => {
-    expect(entitiesOf(text).handles).toEqual(handles);
+    expect(extractEntities(text).handles).toEqual(handles);
   });
 });

@@ -1,7 +1,7 @@
 import { test } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
-import { wordsOf } from '../../../src/text/search-words.ts';
+import { tokenizeForIndex } from '../../../src/text/search-words.ts';
 import { textParts } from '../../../src/text/text-parts.ts';
 import { expectTiming } from '../../support/timing.ts';
 
@@ -12,7 +12,7 @@ const elapsedMsMax = 3_000;
 function expectQuick(text: string): void {
   const startedAt = performance.now();
   textParts(text);
-  wordsOf(text);
+  tokenizeForIndex(text);
   expectTiming(performance.now() - startedAt, JSON.stringify(text.slice(0, 100))).toBeLessThan(elapsedMsMax);
 }
 

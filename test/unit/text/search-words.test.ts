@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { searchWordsOf, wordsOf } from '../../../src/text/search-words.ts';
+import { tokenizeQuery, tokenizeForIndex } from '../../../src/text/search-words.ts';
 
 it.for([
   ["Zoë's Café, CAFÉ at https://example.org/cafe", ['zoe', 'zoes', 's', 'cafe', 'at']],
@@ -11,7 +11,7 @@ it.for([
   ['I ❤️love️ 1️⃣ % \' " 👍 ️', ['i', 'love', '1']],
   ['𞤀'.repeat(70), ['𞤢'.repeat(64)]],
 ] as const)('tokenizes "%s"', ([text, words]) => {
-  expect(wordsOf(text)).toEqual(words);
+  expect(tokenizeForIndex(text)).toEqual(words);
 });
 
 it.for([
@@ -41,10 +41,10 @@ it.for([
   ['hawaii', 'Hawaiʻi'],
   ['collaboracio', 'col·laboració'],
 ])('"%s" finds %s', ([typed, text]) => {
-  expect(searchWordsOf(typed!)).toEqual(searchWordsOf(text!));
+  expect(tokenizeQuery(typed!)).toEqual(tokenizeQuery(text!));
 });
 
-const finds = (typed: string, text: string) => searchWordsOf(typed).every((word) => wordsOf(text).includes(word));
+const finds = (typed: string, text: string) => tokenizeQuery(typed).every((word) => tokenizeForIndex(text).includes(word));
 
 it.for(["dont don't don’t don´t", "ozbek o'zbek oʻzbek o‘zbek o’zbek o`zbek", "togri to'g'ri toʻgʻri", "ג'ירפה ג׳ירפה"])(
   'these spellings match each other: %s',
@@ -74,7 +74,7 @@ it('every letter normalizes to the same word regardless of case and decompositio
     /(?=\p{L})\p{Cased}/u.test(letter),
   );
   expect(all.length).toBeGreaterThan(2_000);
-  const wordOf = (text: string) => searchWordsOf(text).join(' ');
+  const wordOf = (text: string) => tokenizeQuery(text).join(' ');
   const differ = all.filter((letter) => {
     // Uppercasing turns the Greek iota subscript into a separate letter.
     const upper = letter.normalize('NFD').includes('\u0345') ? letter : letter.toUpperCase();
@@ -88,17 +88,17 @@ it('Latin letters fold to their base letters in Unicode collation', () => {
   const latin = Array.from({ length: 0x250 - 0xc0 }, (_, at) => String.fromCodePoint(0xc0 + at)).filter((letter) => /\p{L}/u.test(letter));
   const plain = [...'abcdefghijklmnopqrstuvwxyz', 'ae', 'oe', 'ss'];
   for (const letter of latin)
-    for (const typed of plain) if (compare(letter, typed) === 0) expect(searchWordsOf(letter), letter).toEqual([typed]);
+    for (const typed of plain) if (compare(letter, typed) === 0) expect(tokenizeQuery(letter), letter).toEqual([typed]);
 });
 
 it('scripts without spaces are searched by bigrams', () => {
-  expect(searchWordsOf('東京都 tower')).toEqual(['東京', '京都', 'tower']);
-  expect(searchWordsOf('猫')).toEqual(['猫']);
+  expect(tokenizeQuery('東京都 tower')).toEqual(['東京', '京都', 'tower']);
+  expect(tokenizeQuery('猫')).toEqual(['猫']);
 });
 
 it('a text matches each of its space-separated parts', () => {
   for (const text of ['ร้านกาแฟ ในกรุงเทพ', '私は猫が好きです', 'Good morning, Vienna']) {
-    const words = new Set(wordsOf(text));
-    for (const part of text.split(/[ ,]+/)) expect(searchWordsOf(part).every((word) => words.has(word))).toBe(true);
+    const words = new Set(tokenizeForIndex(text));
+    for (const part of text.split(/[ ,]+/)) expect(tokenizeQuery(part).every((word) => words.has(word))).toBe(true);
   }
 });

@@ -2,7 +2,7 @@ import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { limits } from '../../../config/limits.ts';
 import { MediaError } from '../../../media/image.ts';
-import { diskFailure } from '../../../media/store/file-store.ts';
+import { toStoreError } from '../../../media/store/file-store.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { MediaInput } from '../../../network/instance/media/service/claim.ts';
 import { isImageId } from '../../../network/model/image.ts';
@@ -38,7 +38,7 @@ export function imageUploadHandler(purposes: Readonly<Record<string, Purpose>>):
     if (!Object.hasOwn(purposes, name)) throw invalid(`Send the image in the "${Object.keys(purposes).join('" or "')}" field.`);
     const { id } = await uploadImage(context, {
       async send(path) {
-        await pipeline(file, createWriteStream(path, { mode: 0o600 })).catch((cause: Error) => Promise.reject(diskFailure(cause)));
+        await pipeline(file, createWriteStream(path, { mode: 0o600 })).catch((cause: Error) => Promise.reject(toStoreError(cause)));
         return { purpose: purposes[name]! };
       },
     });

@@ -7,7 +7,7 @@ import { sendMessage } from '../../../network/messaging/direct-messages/service/
 import type { Context } from '../../../network/model/context.ts';
 import { findUserId } from '../../../network/model/lookups.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
-import { entitiesOf } from '../../../text/entities.ts';
+import { extractEntities } from '../../../text/entities.ts';
 import { directStatusOf } from '../entities/direct.ts';
 import { awaitNonNull } from '../pagination.ts';
 import type { Call } from '../route.ts';
@@ -23,7 +23,7 @@ export async function sendDirect(call: Call, input: string, parent: PostRow | Me
   if ((params.text('visibility') ?? 'direct') !== 'direct') throw invalid('A reply to a direct message must also be a direct message.');
   const media = await resolveMedia(call);
   if (params.has('poll') || params.has('quoted_status_id')) throw unsupported('polls or quotes in direct messages');
-  const { handles } = entitiesOf(normalizeText(input, context));
+  const { handles } = extractEntities(normalizeText(input, context));
   const recipients = await (parent && 'sender' in parent ? recipientsOfReply(handles, parent, context) : mentioned(handles, context));
   // A message is not part of a thread, so it links to the post that it replies to.
   const text = parent && 'author' in parent ? `${input}\n\n${postUrl(context, parent)}` : input;

@@ -1,4 +1,4 @@
-import { entitiesOf, parseHashtag } from '../../../text/entities.ts';
+import { extractEntities, parseHashtag } from '../../../text/entities.ts';
 import type { Hashtag } from '../../../text/entities.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import { getHashtagTimeline, getHomeTimeline, getPublicTimeline, getUserTimeline } from '../../../network/feeds/timelines/service.ts';
@@ -79,4 +79,4 @@ function parseTags(name: string, { params }: Call): (Hashtag | undefined)[] {
   return values.map(parseHashtag);
 }
 
-const hasTag = ({ text }: PostRow, tag: Hashtag | undefined) => entitiesOf(text).hashtags.some(({ key }) => key === tag?.key);
+const hasTag = ({ text }: PostRow, tag: Hashtag | undefined) => extractEntities(text).hashtags.some(({ key }) => key === tag?.key);

@@ -1,5 +1,5 @@
 import { toNumericId } from '../../../events/position.ts';
-import { entitiesOf } from '../../../text/entities.ts';
+import { extractEntities } from '../../../text/entities.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { matchingFilters } from '../../../network/graph/filters/service/matches.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
@@ -26,7 +26,7 @@ export function statusOf(row: PostRow, context: Context): Promise<object | null>
 
 export async function originalOf(post: PostRow, context: Context, isQuoted = false) {
   const { viewerId, clientInfo } = context;
-  const { handles, hashtags } = entitiesOf(post.text);
+  const { handles, hashtags } = extractEntities(post.text);
   const [account, summary, parent, mentions, filters, poll, quoted] = await Promise.all([
     accountOf(post.author, context),
     getPostSummary(context, post),

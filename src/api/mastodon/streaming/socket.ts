@@ -1,6 +1,6 @@
 import { createConnectionLimit, whenClosed } from '../../../gateway/connection-limit.ts';
 import { findScopedSession } from '../../../gateway/sessions/find-session.ts';
-import type { LoggedIn } from '../../../gateway/sessions/sessions.ts';
+import type { Session } from '../../../gateway/sessions/sessions.ts';
 import { tryAgainCode } from '../../../gateway/websocket/client.ts';
 import type { Client } from '../../../gateway/websocket/client.ts';
 import type { SocketHandler } from '../../../gateway/websocket/protocol.ts';
@@ -36,7 +36,7 @@ export function streamingSocket(services: NetworkServices): SocketRoute {
   };
 }
 
-function createHandler(services: NetworkServices, client: Client, session: LoggedIn, query: Params): SocketHandler {
+function createHandler(services: NetworkServices, client: Client, session: Session, query: Params): SocketHandler {
   /** Keyed by the stream name as JSON. */
   const open = new Map<string, AbortController>();
   /** Includes streams that were canceled while opening, because they still consume resources. */

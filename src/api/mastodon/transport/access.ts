@@ -1,5 +1,5 @@
 import { findScopedSession } from '../../../gateway/sessions/find-session.ts';
-import type { LoggedIn } from '../../../gateway/sessions/sessions.ts';
+import type { Session } from '../../../gateway/sessions/sessions.ts';
 import type { NetworkServices } from '../../../network/model/context.ts';
 import { covers } from '../../../network/identity/oauth/scopes.ts';
 import type { Route, Scope } from '../route.ts';
@@ -10,7 +10,7 @@ export async function authenticate(
   { sessions }: NetworkServices,
   { scope, allowsAnonymous }: Pick<Route, 'scope' | 'allowsAnonymous'>,
   authorization: string | undefined,
-): Promise<LoggedIn | null> {
+): Promise<Session | null> {
   if (scope === null) return null;
   const session = await findScopedSession(sessions, authorization);
   if (session === null && !allowsAnonymous) throw invalidToken();
@@ -20,6 +20,6 @@ export async function authenticate(
 }
 
 /** First-party sessions are not limited by scopes. */
-export function hasScope({ app }: LoggedIn, needed: Scope): boolean {
+export function hasScope({ app }: Session, needed: Scope): boolean {
   return app === undefined || covers(app.scopes, needed);
 }

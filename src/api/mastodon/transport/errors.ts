@@ -1,5 +1,5 @@
 import type { ErrorMask } from '../../../gateway/error-mask.ts';
-import { statusOf } from '../../../gateway/errors.ts';
+import { httpStatusOf } from '../../../gateway/errors.ts';
 import { describeRequestError } from '../../../gateway/http/request-errors.ts';
 import { MediaError } from '../../../media/image.ts';
 import { MediaStoreUnavailable } from '../../../media/store/media-store.ts';
@@ -38,7 +38,7 @@ export function toMastodonError(thrown: unknown, maskError: ErrorMask): Mastodon
   const { message, extensions: { code, retryAfterMs, errorId } = {} } = maskError(error);
   if (code === 'UNAUTHENTICATED') return invalidToken();
   if (code === 'TIMEOUT') return new MastodonError(503, 'The request timed out and may or may not have been applied. Try again.');
-  const result = new MastodonError(status ?? (code === 'NOT_CAUGHT_UP' ? 503 : statusOf(code)), message, { error_id: errorId });
+  const result = new MastodonError(status ?? (code === 'NOT_CAUGHT_UP' ? 503 : httpStatusOf(code)), message, { error_id: errorId });
   if (typeof retryAfterMs === 'number') result.retryAfterMs = retryAfterMs;
   return result;
 }

@@ -3,7 +3,7 @@ import type { EventType } from '../../../events/event-types.ts';
 import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { entitiesOf } from '../../../text/entities.ts';
+import { extractEntities } from '../../../text/entities.ts';
 import { isPostDetails } from '../posts/details.ts';
 import { isPostHistory } from '../posts/history.ts';
 import type { PostDetails } from '../posts/details.ts';
@@ -59,13 +59,13 @@ type Texts = Pick<PostEdited, 'text' | 'formerHandles' | 'history'>;
 
 /** The handles that the edit adds or removes. */
 export function changedHandles({ text, formerHandles = [] }: Texts): string[] {
-  const { handles } = entitiesOf(text);
+  const { handles } = extractEntities(text);
   return [...handles.filter((each) => !formerHandles.includes(each)), ...formerHandles.filter((each) => !handles.includes(each))];
 }
 
 export function newlyMentioned({ text, formerHandles = [], history }: Texts, namespace: string): UserId[] {
   if (history) return [];
-  return entitiesOf(text).handles.flatMap((handle) => (formerHandles.includes(handle) ? [] : userIdOf(handle as Handle, namespace)));
+  return extractEntities(text).handles.flatMap((handle) => (formerHandles.includes(handle) ? [] : userIdOf(handle as Handle, namespace)));
 }
 
 /** Applies an edit to a row in memory, with the same result as the projection. */

@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { entitiesOf } from '../../../text/entities.ts';
+import { extractEntities } from '../../../text/entities.ts';
 import { bystanderCharge, createCharge, directCharge } from '../../instance/rate-limits/charges.ts';
 import type { Charge } from '../../instance/rate-limits/charges.ts';
 import type { PostDetails } from './details.ts';
@@ -18,7 +18,7 @@ interface ChargedPost {
 /** The rate limit charges for a post: one for the post itself, and one for each user it notifies. */
 export function postCharges({ text, inReplyTo, details, formerHandles = [] }: ChargedPost, author: UserId, namespace: string): Charge[] {
   // A longer text is rejected anyway.
-  const { handles } = entitiesOf(text.slice(0, limits.postBytesMax));
+  const { handles } = extractEntities(text.slice(0, limits.postBytesMax));
   const addressed = new Set(handles.map((handle) => userIdOf(handle as Handle, namespace)));
   for (const handle of formerHandles) addressed.delete(userIdOf(handle as Handle, namespace));
   for (const other of [inReplyTo, details?.quote]) if (other?.authorId) addressed.add(other.authorId);

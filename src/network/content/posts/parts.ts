@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
-import { entitiesOf } from '../../../text/entities.ts';
+import { extractEntities } from '../../../text/entities.ts';
 import { isPublic } from './details.ts';
 import type { PostCreated } from './events.ts';
 
@@ -12,7 +12,7 @@ const postParts = {
   poll: ({ details }: PostCreated) => details?.poll,
   replyRule: ({ details }: PostCreated) => details?.answers,
   addressees: ({ details }: PostCreated) => details?.to,
-  mention: ({ text }: PostCreated) => entitiesOf(text).handles[0],
+  mention: ({ text }: PostCreated) => extractEntities(text).handles[0],
 };
 
 type Part = keyof typeof postParts;
@@ -39,7 +39,7 @@ export function changeIfPostHas<State>(name: Part, change: (state: State, post: 
 
 /** The keys of the hashtags through which a new post can reach home timelines. */
 export function publicTagsOf({ text, details }: PostCreated): string[] {
-  return /[#\uff03]/.test(text) && isPublic(details) ? entitiesOf(text).hashtags.map(({ key }) => key) : [];
+  return /[#\uff03]/.test(text) && isPublic(details) ? extractEntities(text).hashtags.map(({ key }) => key) : [];
 }
 
 /** The participants who are notified about a reply, excluding its author and the parent's author. */

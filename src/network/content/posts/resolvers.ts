@@ -1,5 +1,5 @@
 import type { Connection } from '../../../gateway/connections.ts';
-import { entitiesOf } from '../../../text/entities.ts';
+import { extractEntities } from '../../../text/entities.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
@@ -36,7 +36,7 @@ export const resolvers = {
     createdAt: ({ id, createdAt }) => postTime(id, createdAt),
     visibility: visibilityOf,
     media: attachmentsOf,
-    hashtags: ({ text }) => entitiesOf(text).hashtags.map(({ name }) => name),
+    hashtags: ({ text }) => extractEntities(text).hashtags.map(({ name }) => name),
     mentions: (post, _, context) => listMentionedUsers(context, post),
   },
 

@@ -5,7 +5,7 @@ import { isPublicOrUnlisted, isPublic } from './details.ts';
 import type { PostContent } from './events.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { changedHandles } from '../edits/events.ts';
-import { entitiesOf } from '../../../text/entities.ts';
+import { extractEntities } from '../../../text/entities.ts';
 
 /** The current version of every post that has not been deleted. */
 export const posts = readModelTable({
@@ -151,7 +151,7 @@ export const imageUses = readModelTable({
 });
 
 const toHashtagRows = ({ postId, text, details }: PostContent) =>
-  isPublic(details) ? entitiesOf(text).hashtags.map(({ key }) => ({ tag: key, post_id: postId })) : [];
+  isPublic(details) ? extractEntities(text).hashtags.map(({ key }) => ({ tag: key, post_id: postId })) : [];
 
 /** Hashtags of public posts. Unlisted and imported posts appear in no hashtag timeline. */
 export const hashtags = readModelTable({
@@ -173,7 +173,7 @@ export const hashtags = readModelTable({
 });
 
 const toMentionRows = ({ postId, text }: PostContent) =>
-  entitiesOf(text).handles.map((handle, number) => ({ post_id: postId, handle, number }));
+  extractEntities(text).handles.map((handle, number) => ({ post_id: postId, handle, number }));
 
 const toNewMentionRows = (post: PostContent) => toMentionRows(post).map((mention) => ({ silent: post.history !== undefined, ...mention }));
 

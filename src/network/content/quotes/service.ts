@@ -1,7 +1,7 @@
 import DataLoader from 'dataloader';
 import { limits } from '../../../config/limits.ts';
 import type { Position } from '../../../events/position.ts';
-import { connectionOf, pageRange } from '../../../gateway/connections.ts';
+import { toConnection, pageRange } from '../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../gateway/connections.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
@@ -74,7 +74,7 @@ export async function listQuotes(context: Context, { id }: PostRow, args: PageAr
   const pages = context.loaders.once('quotes', () =>
     createPageLoader((posts: readonly PostId[], range) => readQuotes(database, logId, context.viewerId, posts, range)),
   );
-  return connectionOf(await pages.load(id, pageRange(args, kind, logId)), logId, (row) => postEdge(kind, row));
+  return toConnection(await pages.load(id, pageRange(args, kind, logId)), logId, (row) => postEdge(kind, row));
 }
 
 export async function countQuotes(context: Context, { id }: PostRow): Promise<number> {

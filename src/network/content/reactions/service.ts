@@ -1,5 +1,5 @@
 import DataLoader from 'dataloader';
-import { connectionOf, pageRange } from '../../../gateway/connections.ts';
+import { toConnection, pageRange } from '../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../gateway/connections.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
@@ -95,5 +95,5 @@ async function listReactedPosts(
   const viewerId = viewerOf(context);
   const range = pageRange(args, kind, logId);
   await waitForAtLeast(context, ['network'], args.atLeast);
-  return connectionOf(await readReactedPosts(database, logId, kind, viewerId, range), logId, (row) => postEdge(kind, row));
+  return toConnection(await readReactedPosts(database, logId, kind, viewerId, range), logId, (row) => postEdge(kind, row));
 }

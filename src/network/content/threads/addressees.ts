@@ -2,7 +2,7 @@ import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
-import { entitiesOf } from '../../../text/entities.ts';
+import { extractEntities } from '../../../text/entities.ts';
 import { isBlocked } from '../../visibility/accounts-sql.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
@@ -39,7 +39,7 @@ const loadNotified = createPostLoader<{ readonly ids: readonly UserId[] }>(
 
 /** The users whom the viewer's reply would notify, besides the post's author. */
 export async function findOtherParticipants({ id, author, inReplyTo, text }: PostRow, context: Context): Promise<UserId[]> {
-  if (inReplyTo === null && entitiesOf(text).handles.length === 0) return [];
+  if (inReplyTo === null && extractEntities(text).handles.length === 0) return [];
   const { ids } = await loadNotified(id, context);
   return ids.filter((user) => user !== author.id && user !== context.viewerId).slice(0, limits.addresseesMax);
 }
@@ -51,7 +51,7 @@ export async function findReplyAddressees(parent: PostRow, text: string, without
   if (others.length === 0 || text.length > limits.postBytesMax) return [];
   // Older nodes cannot read `to`, so replies omit it during an upgrade.
   if (cluster.nodes().some(({ understands }) => understands.events < addresseesGeneration)) return [];
-  const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
+  const mentioned = extractEntities(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
   return others.filter((user) => !mentioned.includes(user) && !without.includes(user));
 }
 

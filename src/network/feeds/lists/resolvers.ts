@@ -1,4 +1,4 @@
-import { Edge, connectionOf, pageRange } from '../../../gateway/connections.ts';
+import { Edge, toConnection, pageRange } from '../../../gateway/connections.ts';
 import { selectsCounts } from '../../model/graphql/selects-counts.ts';
 import { fromEnum, toEnum } from '../../model/graphql/enums.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
@@ -43,7 +43,7 @@ export const resolvers = {
     async members(list, args, context) {
       const [kind, { logId }] = [`members/${list.id}`, context.services];
       const page = await listMembers(context, list, pageRange(args, kind, logId));
-      return connectionOf(page, logId, ({ position, user }) => new Edge(kind, position, user.id, user));
+      return toConnection(page, logId, ({ position, user }) => new Edge(kind, position, user.id, user));
     },
   },
 

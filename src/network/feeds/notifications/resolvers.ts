@@ -1,5 +1,5 @@
 import { comparePositions, toNumericId } from '../../../events/position.ts';
-import { connectionOf, pageRange } from '../../../gateway/connections.ts';
+import { toConnection, pageRange } from '../../../gateway/connections.ts';
 import { parseCursor, resumePosition } from '../../../gateway/cursors.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
@@ -20,7 +20,7 @@ export const resolvers = {
       // A missing login is reported before an invalid cursor.
       viewerOf(context);
       const { logId } = context.services;
-      return connectionOf(await listNotifications(context, pageRange(args, 'notifications', logId), args), logId, notificationEdge);
+      return toConnection(await listNotifications(context, pageRange(args, 'notifications', logId), args), logId, notificationEdge);
     },
     unreadNotifications: (_, args, context) => countUnreadNotifications(context, args),
     notificationsReadUpTo: (_, __, context) => getReadMarker(context),

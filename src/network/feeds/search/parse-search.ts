@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import { searchWordsOf } from '../../../text/search-words.ts';
+import { tokenizeQuery } from '../../../text/search-words.ts';
 import { isReply } from '../../model/post-row.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { PostSearch } from './queries.ts';
@@ -27,7 +27,7 @@ export function parsePostSearch(text: string, resolveAuthor: (handle: string) =>
   const ends = [...days('before', 0), ...days('during', 1)];
   const nextYear = Date.UTC(new Date(now + dayMs).getUTCFullYear() + 1, 0);
   return {
-    words: [...searchWordsOf(text.replace(operator, ' ')), ...properties('').map((term) => term.replaceAll(/[^\w:]/g, '_'))],
+    words: [...tokenizeQuery(text.replace(operator, ' ')), ...properties('').map((term) => term.replaceAll(/[^\w:]/g, '_'))],
     authors: authors(''),
     excluded: [...properties('-'), ...authors('-').map(authorWord)],
     dates: starts.length + ends.length > 0 ? periodTerms(Math.max(0, ...starts), Math.min(nextYear, ...ends)) : undefined,

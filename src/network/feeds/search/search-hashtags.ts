@@ -1,7 +1,7 @@
 import type { LogId } from '../../../events/ids.ts';
 import { plainArray, textArray } from '../../../projections/postgres/database.ts';
 import type { Queryable, Statement } from '../../../projections/postgres/database.ts';
-import { entitiesOf } from '../../../text/entities.ts';
+import { extractEntities } from '../../../text/entities.ts';
 import { isInactive, isLimited } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { rankedResultsMax, toRankedResults, selectWithCheckpoint } from './queries.ts';
@@ -38,7 +38,7 @@ export async function searchHashtags(
   );
   return toRankedResults(logId, found, ({ tag: key, post_count, newest }) => {
     if (key === null || newest === null) return [];
-    const spelling = entitiesOf(newest).hashtags.find((hashtag) => hashtag.key === key);
+    const spelling = extractEntities(newest).hashtags.find((hashtag) => hashtag.key === key);
     return [{ tag: spelling?.name ?? key, postCount: Number(post_count) }];
   });
 }

@@ -1,7 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import { userIdOf } from '../../../events/ids.ts';
 import type { UserId, LogId } from '../../../events/ids.ts';
-import { Edge, connectionOf, pageRange } from '../../../gateway/connections.ts';
+import { Edge, toConnection, pageRange } from '../../../gateway/connections.ts';
 import type { CursorKind } from '../../../gateway/cursors.ts';
 import type { PageArguments, Connection } from '../../../gateway/connections.ts';
 import { viewerOf } from '../../../gateway/context.ts';
@@ -9,7 +9,7 @@ import { badUserInput } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Page, PageRange } from '../../../projections/pages.ts';
 import { parseHashtagPrefix } from '../../../text/entities.ts';
-import { searchWordsOf } from '../../../text/search-words.ts';
+import { tokenizeQuery } from '../../../text/search-words.ts';
 import { withoutMutedWords } from '../../graph/filters/muted-words.ts';
 import { toPattern } from '../../graph/filters/patterns.ts';
 import { hidesIn, matchRules } from '../../graph/filters/rules.ts';
@@ -40,14 +40,14 @@ export async function searchForPosts(context: Context, input: SearchInput): Prom
   const { excluded, ...search } = parsePostSearch(text, (handleInput) => resolveAuthor(handleInput, context), clock.now());
   const viewer = search.inLibrary ? viewerOf(context) : context.viewerId;
   const read = async (part: PageRange) =>
-    connectionOf(await searchPosts(database, logId, viewer, search, part), logId, (row) => postEdge(kind, row));
+    toConnection(await searchPosts(database, logId, viewer, search, part), logId, (row) => postEdge(kind, row));
   return withoutMutedWords(context, 'public', range, read, excluded.length > 0 ? (post) => !hasAnyTerm(post, excluded) : undefined);
 }
 
 export async function searchForUsers(context: Context, input: SearchInput): Promise<Connection<UserRow>> {
   const { text, kind, range } = await prepareSearch(context, 'USERS', input);
   const { database, logId, popular } = context.services;
-  const search = { words: searchWordsOf(text), handle: parseHandleInput(text) ?? null, isLookup: text.trim().startsWith('@') };
+  const search = { words: tokenizeQuery(text), handle: parseHandleInput(text) ?? null, isLookup: text.trim().startsWith('@') };
   return rankedConnection(await searchUsers(database, logId, context.viewerId, search, popular), kind, range, logId);
 }
 
@@ -79,7 +79,7 @@ function resolveAuthor(handleInput: string, context: Context): UserId | null {
 
 /** Ranked results have no log position, so a cursor holds the rank. */
 function rankedConnection<Row>(results: RankedResults<Row>, kind: CursorKind, range: PageRange, logId: LogId): Connection<Row> {
-  return connectionOf(
+  return toConnection(
     paginateResults(results, range),
     logId,
     ({ rank, row }) => new Edge(kind, { logId, commit: rank, index: 0 }, noId, row),

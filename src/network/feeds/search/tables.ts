@@ -4,7 +4,7 @@ import { createdAtOf } from '../../content/posts/history.ts';
 import { isPublic } from '../../content/posts/details.ts';
 import { postTime } from '../../model/post-id.ts';
 import type { PostContent, PostCreated } from '../../content/posts/events.ts';
-import { wordsOf } from '../../../text/search-words.ts';
+import { tokenizeForIndex } from '../../../text/search-words.ts';
 import { authorWord, dateTerms, propertyTerms } from './terms.ts';
 
 // The search index for posts and users. Each post has one row with all its words. One row per word would take three times as long to write,
@@ -103,8 +103,8 @@ export const userWords = readModelTable({
 /** The columns that an edit changes. An edit only includes the poll if it changed. */
 function editableWords({ postId, text, details }: PostContent, { user }: EventContext) {
   if (!isPublic(details)) return [];
-  const words = [authorWord(user), ...wordsOf(visibleText(text, details)), ...propertyTerms({ ...details, text })].join(' ');
-  return [{ post_id: postId, words, ...(details?.poll && { poll_words: wordsOf(details.poll.options.join(' ')).join(' ') }) }];
+  const words = [authorWord(user), ...tokenizeForIndex(visibleText(text, details)), ...propertyTerms({ ...details, text })].join(' ');
+  return [{ post_id: postId, words, ...(details?.poll && { poll_words: tokenizeForIndex(details.poll.options.join(' ')).join(' ') }) }];
 }
 
 function toWordRows(post: PostCreated, eventContext: EventContext) {
@@ -121,5 +121,5 @@ function visibleText(text: string, details: { readonly contentWarning?: string }
 
 /** Splits at underscores too, so that both "june_m" and "moves" match "june_moves". */
 export function splitName(name: string): string[] {
-  return wordsOf(`${name} ${name.replaceAll('_', ' ')}`);
+  return tokenizeForIndex(`${name} ${name.replaceAll('_', ' ')}`);
 }

@@ -5,7 +5,7 @@ import { rowWithCounts } from '../../model/post-row.ts';
 import type { PostAndAuthorCounts, PostRow } from '../../model/post-row.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { entitiesOf } from '../../../text/entities.ts';
+import { extractEntities } from '../../../text/entities.ts';
 import type { Hashtag } from '../../../text/entities.ts';
 import { postEdge, MemoizedEdge } from '../../model/edges.ts';
 import type { ResolvedPost } from '../../model/resolved-post.ts';
@@ -62,7 +62,7 @@ export class Entry implements ResolvedPost {
   }
 
   get hashtags(): readonly Hashtag[] {
-    return (this.#hashtags ??= entitiesOf(this.row.text).hashtags);
+    return (this.#hashtags ??= extractEntities(this.row.text).hashtags);
   }
 }
 

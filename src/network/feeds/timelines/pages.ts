@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { comparePositions, positionOrNull } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
-import { connectionOf } from '../../../gateway/connections.ts';
+import { toConnection } from '../../../gateway/connections.ts';
 import type { Connection } from '../../../gateway/connections.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { CatchUp } from './subscriptions/queries.ts';
@@ -69,7 +69,7 @@ export class TimelinePages implements Hydration {
       find: (index) => [homePage(index, viewer, own, range)],
       edgeOf: (entry) => entry.homeEdge,
     });
-    return found?.[0] ?? connectionOf(await readModel.homeTimeline(viewer, range, own), log.id, (row) => postEdge('home', row));
+    return found?.[0] ?? toConnection(await readModel.homeTimeline(viewer, range, own), log.id, (row) => postEdge('home', row));
   }
 
   async public(viewer: UserId | null, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
@@ -78,7 +78,7 @@ export class TimelinePages implements Hydration {
       find: (index) => [publicPage(index, viewer, range)],
       edgeOf: (entry) => entry.publicEdge,
     });
-    return found?.[0] ?? connectionOf(await readModel.publicTimeline(viewer, range), log.id, (row) => postEdge('public', row));
+    return found?.[0] ?? toConnection(await readModel.publicTimeline(viewer, range), log.id, (row) => postEdge('public', row));
   }
 
   /** One page for each user, in the same order. */
@@ -96,7 +96,7 @@ export class TimelinePages implements Hydration {
     });
     if (found !== undefined) return found;
     const pages = await readModel.userTimelines(viewer, users, filter, range);
-    return pages.map((page, index) => connectionOf(page, log.id, (row) => postEdge(`user/${users[index]!}`, row)));
+    return pages.map((page, index) => toConnection(page, log.id, (row) => postEdge(`user/${users[index]!}`, row)));
   }
 
   async attachCache(loaders: CacheConsumer): Promise<void> {
@@ -128,7 +128,7 @@ export class TimelinePages implements Hydration {
     if (cache && typeof counts === 'object') counts.useCache(cache, position!);
     if (!pages.every((page) => page !== undefined)) return undefined;
     const toEdge = counts ? await this.#countedEdges(edgeOf, pages, cache) : edgeOf;
-    return toEdge && pages.map(({ entries, ...page }) => connectionOf({ rows: entries, position, ...page }, this.#ports.log.id, toEdge));
+    return toEdge && pages.map(({ entries, ...page }) => toConnection({ rows: entries, position, ...page }, this.#ports.log.id, toEdge));
   }
 
   /** The index, if it has caught up with the read model. It keeps changing, so read it before your next `await`. */

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { ProfileFilter } from './queries.ts';
 import type { PostRow } from '../../model/post-row.ts';
-import { connectionOf, pageRange } from '../../../gateway/connections.ts';
+import { toConnection, pageRange } from '../../../gateway/connections.ts';
 import { resumePosition } from '../../../gateway/cursors.ts';
 import { postEdge } from '../../model/edges.ts';
 import type { Connection, PageArguments } from '../../../gateway/connections.ts';
@@ -76,7 +76,7 @@ export async function getHashtagTimeline(context: Context, input: PageInput & { 
   const range = pageRange(input, kind, logId);
   await waitForAtLeast(context, ['network'], input.atLeast);
   return withoutMutedWords(context, 'public', range, async (part) =>
-    connectionOf(await readHashtagTimeline(database, logId, context.viewerId, key, part), logId, (row) => postEdge(kind, row)),
+    toConnection(await readHashtagTimeline(database, logId, context.viewerId, key, part), logId, (row) => postEdge(kind, row)),
   );
 }
 

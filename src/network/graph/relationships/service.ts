@@ -1,6 +1,6 @@
 import type { Command } from '../../../actors/decider.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { Edge, connectionOf, pageRange } from '../../../gateway/connections.ts';
+import { Edge, toConnection, pageRange } from '../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../gateway/connections.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
@@ -66,7 +66,7 @@ export async function userConnection(
   const { logId } = context.services;
   const kind = `${list}/${owner}`;
   const page = await readUserList(context, list, owner, pageRange(args, kind, logId));
-  return connectionOf(page, logId, ({ position, user, relatedAt }) =>
+  return toConnection(page, logId, ({ position, user, relatedAt }) =>
     Object.assign(new Edge(kind, position, user.id, user), { followedAt: relatedAt }),
   );
 }

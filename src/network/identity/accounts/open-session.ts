@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import { startOfLog } from '../../../gateway/connections.ts';
-import { deviceOf } from '../../../gateway/sessions/device.ts';
+import { describeDevice } from '../../../gateway/sessions/device.ts';
 import type { AppGrant } from '../../../gateway/sessions/sessions.ts';
 import type { Context } from '../../model/context.ts';
 import { fail } from '../../model/result.ts';
@@ -37,7 +37,7 @@ export function openSession(
   app?: AppGrant,
   authenticatedAt?: number,
 ): OpenedSession {
-  const opened = services.sessions.open(userId, { place, device: app?.name ?? deviceOf(clientInfo.userAgent), app });
+  const opened = services.sessions.open(userId, { place, device: app?.name ?? describeDevice(clientInfo.userAgent), app });
   const session = opened.then(async ({ token, session: { sessionId, expiresAt } }) => {
     if (authenticatedAt !== undefined) await setAuthenticatedAt(services.database, sessionId, authenticatedAt);
     return { token, expiresAt };

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
-import type { OwnSession } from '../../../gateway/sessions/sessions.ts';
+import type { SessionSummary } from '../../../gateway/sessions/sessions.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
@@ -16,7 +16,7 @@ import { endSession, listSessions, login, logout, logoutEverywhere } from './ser
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
-    Session: OwnSession;
+    Session: SessionSummary;
     SessionPayload: Payload & Partial<OpenedSession> & { readonly suspendedId?: UserId };
     UserPayload: Payload;
     /** The viewer's login methods. Each field has its own resolver. */

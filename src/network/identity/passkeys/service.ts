@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
-import { deviceOf } from '../../../gateway/sessions/device.ts';
+import { describeDevice } from '../../../gateway/sessions/device.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
@@ -62,7 +62,7 @@ export async function beginPasskey(context: Context): Promise<OptionsResult> {
 export async function registerPasskey(context: Context, input: CredentialInput): Promise<Result> {
   viewerOf(context);
   const { clientInfo, session } = context;
-  const name = parseName(input.name ?? '') ?? deviceOf(clientInfo.userAgent) ?? 'Passkey';
+  const name = parseName(input.name ?? '') ?? describeDevice(clientInfo.userAgent) ?? 'Passkey';
   const parsed = parseCredential(input.credential);
   if ((await creations.consume(context, parsed.challenge))?.sessionId !== session!.sessionId) return wrongPasskey;
   const key = await verifyCreation(clientInfo.publicUrl, parsed);

@@ -2,7 +2,7 @@ import type { EventLog } from '../../../events/event-log.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { userStreamOf } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { entitiesOf } from '../../../text/entities.ts';
+import { extractEntities } from '../../../text/entities.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { VersionRange } from './events.ts';
 import type { Viewer } from '../../visibility/accounts-policy.ts';
@@ -139,7 +139,7 @@ function postChange(event: DomainEvent, { postId, readerId, readerHandle }: Acce
     state.postExists = true;
     if (event.type === 'PostEdited') state.version += 1;
     else state.repliedTo = event.inReplyTo?.authorId === readerId;
-    if (!entitiesOf(event.text).handles.includes(readerHandle)) state.mention = 'none';
+    if (!extractEntities(event.text).handles.includes(readerHandle)) state.mention = 'none';
     else if (state.mention === 'none') state.mention = state.registered ? 'resolved' : 'unresolved';
   };
 }

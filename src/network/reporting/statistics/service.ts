@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import type { RunRow } from '../../../projections/statistics/queries.ts';
-import { Edge, connectionOf, pageRange } from '../../../gateway/connections.ts';
+import { Edge, toConnection, pageRange } from '../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../gateway/connections.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
@@ -24,7 +24,7 @@ export async function getStatistics(context: Context, { atLeast }: AtLeast): Pro
 
 export async function listRuns({ services: { database, logId } }: Context, args: PageArguments): Promise<Connection<RunRow>> {
   const page = await readRuns(database, logId, pageRange(args, 'runs', logId));
-  return connectionOf(page, logId, (run) => new Edge('runs', run.position, run.id, run));
+  return toConnection(page, logId, (run) => new Edge('runs', run.position, run.id, run));
 }
 
 export async function getRun({ services: { database, logId } }: Context, id: RunId): Promise<RunRow | null> {

@@ -1,5 +1,5 @@
-import { entitiesOf, parseHashtag } from '../../../text/entities.ts';
-import { orderedWordsOf } from '../../../text/search-words.ts';
+import { extractEntities, parseHashtag } from '../../../text/entities.ts';
+import { tokenizeInOrder } from '../../../text/search-words.ts';
 import type { Message } from './message.ts';
 
 export const keywordsMax = 100;
@@ -11,7 +11,7 @@ export function parseKeywords(input: readonly string[]): readonly string[] | und
   if (keywords.length === 0 || keywords.length > keywordsMax) return undefined;
   const isValid = (keyword: string) =>
     keyword.length <= keywordLengthMax &&
-    (/^[#\uff03]/u.test(keyword) ? parseHashtag(keyword) !== undefined : orderedWordsOf(keyword).length > 0);
+    (/^[#\uff03]/u.test(keyword) ? parseHashtag(keyword) !== undefined : tokenizeInOrder(keyword).length > 0);
   return keywords.every(isValid) ? keywords : undefined;
 }
 
@@ -39,7 +39,7 @@ export class Matcher {
       this.hashtags.set(tag, (this.hashtags.get(tag) ?? new Set()).add(tracker));
       return;
     }
-    const words = orderedWordsOf(keyword);
+    const words = tokenizeInOrder(keyword);
     const candidates = this.phrases.get(words[0]!) ?? [];
     this.phrases.set(words[0]!, candidates);
     const known = candidates.find((phrase) => phrase.words.join(' ') === words.join(' '));
@@ -50,13 +50,13 @@ export class Matcher {
   /** Returns the ids of the matching trackers. */
   match({ text }: Pick<Message, 'text'>): ReadonlySet<string> {
     const found = new Set<string>();
-    const words = orderedWordsOf(text);
+    const words = tokenizeInOrder(text);
     for (const [at, word] of words.entries()) {
       for (const phrase of this.phrases.get(word) ?? [])
         if (phrase.words.every((each, index) => words[at + index] === each)) for (const tracker of phrase.trackers) found.add(tracker);
     }
     if (this.hashtags.size > 0)
-      for (const { key } of entitiesOf(text).hashtags) for (const tracker of this.hashtags.get(key) ?? []) found.add(tracker);
+      for (const { key } of extractEntities(text).hashtags) for (const tracker of this.hashtags.get(key) ?? []) found.add(tracker);
     return found;
   }
 }

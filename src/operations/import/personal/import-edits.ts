@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { Image } from '../../../network/model/image.ts';
-import { entitiesOf } from '../../../text/entities.ts';
+import { extractEntities } from '../../../text/entities.ts';
 import type { ImportContext } from '../context.ts';
 import type { PostsArchive } from '../posts-file.ts';
 import type { ItemImporter } from './item-importer.ts';
@@ -55,7 +55,7 @@ export async function importEdits({ posts }: PostsArchive, importer: ItemImporte
       ...(stored.media && { media: stored.media }),
     };
     const asked = String(editedAt);
-    const edit = { postId, number: stored.edits + 1, text, details, formerHandles: entitiesOf(stored.text).handles };
+    const edit = { postId, number: stored.edits + 1, text, details, formerHandles: extractEntities(stored.text).handles };
     await importer.send(
       'edit',
       stored.author,

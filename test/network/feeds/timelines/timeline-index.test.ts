@@ -9,7 +9,7 @@ import type { UserId } from '../../../../src/events/ids.ts';
 import type { Position } from '../../../../src/events/position.ts';
 import type { Connection } from '../../../../src/gateway/connections.ts';
 import type { CursorKind } from '../../../../src/gateway/cursors.ts';
-import { connectionOf } from '../../../../src/gateway/connections.ts';
+import { toConnection } from '../../../../src/gateway/connections.ts';
 import { postEdge } from '../../../../src/network/model/edges.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import type { CatchUp } from '../../../../src/network/feeds/timelines/subscriptions/queries.ts';
@@ -149,7 +149,7 @@ it.each(sized([1], { soak: [1, 2, 3] }))('memory and SQL return the same pages a
     expect(comparable(changes)).toEqual(comparable(await readModel.homeChangesCatchUp(viewer, after, 1_000)));
   };
   const compareTimeline = async ({ kind, sql, memory }: TimelineReaders, range: PageRange) => {
-    const expected = connectionOf(await sql(range), writer.log.id, (row) => postEdge(kind, row));
+    const expected = toConnection(await sql(range), writer.log.id, (row) => postEdge(kind, row));
     const counts = random.float() < 0.5;
     const found = await pages.fromMemory((from) => memory(from, range, counts));
     expect(found?.edges.map(({ cursor, node: { text } }) => ({ cursor, text }))).toEqual(

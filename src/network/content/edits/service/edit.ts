@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
-import { entitiesOf } from '../../../../text/entities.ts';
+import { extractEntities } from '../../../../text/entities.ts';
 import { claimAttachments } from '../../../instance/media/service/claim.ts';
 import type { MediaInput } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
@@ -59,7 +59,7 @@ async function tryEdit(context: Context, postId: PostId, input: EditPostInput): 
     text: content.text,
     details: content.details,
     number: post ? (post.edited?.count ?? 0) + 1 : 0,
-    formerHandles: entitiesOf(post?.text ?? '').handles,
+    formerHandles: extractEntities(post?.text ?? '').handles,
     ...(post?.poll && post.poll.endsAt <= context.services.clock.now() && { isPollOver: true as const }),
     ...(content.text === post?.text && { keepsText: true as const }),
   };

@@ -1,5 +1,5 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { connectionOf, pageRange } from '../../../../gateway/connections.ts';
+import { toConnection, pageRange } from '../../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
 import { apiError, badUserInput } from '../../../../gateway/errors.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
@@ -34,7 +34,7 @@ export async function listReplies(context: Context, { id }: PostRow, args: PageA
   const pages = context.loaders.once('replies', () =>
     createPageLoader((posts: readonly PostId[], range) => readReplies(database, logId, context.viewerId, posts, range)),
   );
-  return connectionOf(await pages.load(id, pageRange(args, kind, logId)), logId, (row) => postEdge(kind, row));
+  return toConnection(await pages.load(id, pageRange(args, kind, logId)), logId, (row) => postEdge(kind, row));
 }
 
 /** The nearest ancestors of a post, ending with its parent. */

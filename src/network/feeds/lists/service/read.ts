@@ -1,5 +1,5 @@
 import { userIdOf } from '../../../../events/ids.ts';
-import { connectionOf, pageRange } from '../../../../gateway/connections.ts';
+import { toConnection, pageRange } from '../../../../gateway/connections.ts';
 import { resumePosition } from '../../../../gateway/cursors.ts';
 import type { PageArguments, Connection } from '../../../../gateway/connections.ts';
 import type { ResumeArguments } from '../../../../gateway/cursors.ts';
@@ -49,7 +49,7 @@ export async function getListTimeline(
   const range = pageRange(args, 'home', logId);
   const listId = await requireList(args.id, context, args.atLeast);
   return withoutMutedWords(context, 'home', range, async (part) =>
-    connectionOf(await readListTimeline(database, logId, viewerOf(context), listId, part), logId, (row) => postEdge('home', row)),
+    toConnection(await readListTimeline(database, logId, viewerOf(context), listId, part), logId, (row) => postEdge('home', row)),
   );
 }
 

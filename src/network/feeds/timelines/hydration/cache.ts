@@ -3,7 +3,7 @@ import type { DomainEvent, EventType } from '../../../../events/event-types.ts';
 import type { LogId, UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { entitiesOf } from '../../../../text/entities.ts';
+import { extractEntities } from '../../../../text/entities.ts';
 import type { Relation, ViewerReactions } from '../../../model/viewer-state.ts';
 import { isJustWritten } from '../../../model/post-id.ts';
 import type { PostCreated } from '../../../content/posts/events.ts';
@@ -122,7 +122,7 @@ export class IndexedHydrationCache implements HydrationCache {
     this.#users.replace(user, { ...author, row: { ...author.row, postCount: author.row.postCount + 1 }, upTo: place });
     this.#counts.prime(postId, noCounts);
     // Only the read model can resolve mentions and quotes.
-    if (details?.quote || entitiesOf(text).handles.length > 0) return this.#posts.invalidate(postId);
+    if (details?.quote || extractEntities(text).handles.length > 0) return this.#posts.invalidate(postId);
     const row = toNewPostRow(post, author.row, position, time);
     this.#posts.prime(postId, { row, mentionedIds: noMentions, isHiddenReply: false, quotedAuthorId: null });
   }

@@ -14,7 +14,7 @@ import type { TimelinePorts } from './ports.ts';
 import type { RetryingReader } from './retrying-reader.ts';
 import { noMentions } from '../../../model/resolved-post.ts';
 import type { ResolvedPost } from '../../../model/resolved-post.ts';
-import { entitiesOf } from '../../../../text/entities.ts';
+import { extractEntities } from '../../../../text/entities.ts';
 import type { EntryRef } from '../entry.ts';
 
 /** The most events that are buffered while the index loads. If more arrive, loading restarts. */
@@ -197,5 +197,5 @@ function postToRead({ event, user, position, posted }: EnrichedEvent): EntryRef 
 }
 
 function hasHandles(text: string): boolean {
-  return entitiesOf(text).handles.length > 0;
+  return extractEntities(text).handles.length > 0;
 }

@@ -12,7 +12,7 @@ import { followedTagEventTypes } from '../../../graph/followed-tags/events.ts';
 import { publicTagsOf } from '../../../content/posts/parts.ts';
 import type { EnrichedEvent } from '../log/events.ts';
 import { NotificationItem, Reset } from './items.ts';
-import { entitiesOf } from '../../../../text/entities.ts';
+import { extractEntities } from '../../../../text/entities.ts';
 import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
 
@@ -50,7 +50,7 @@ function createNotificationItems(event: DomainEvent, userId: UserId, position: P
 /** The users who are replied to, quoted, mentioned or part of the thread, each once. An imported post notifies nobody. */
 export function addresseesOf({ text, inReplyTo, details, history }: PostCreated, namespace: string): UserId[] {
   if (history) return [];
-  const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
+  const mentioned = extractEntities(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
   return [
     ...new Set([
       ...(inReplyTo ? [inReplyTo.authorId] : []),

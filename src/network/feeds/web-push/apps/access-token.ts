@@ -1,4 +1,4 @@
-import type { LoggedIn } from '../../../../gateway/sessions/sessions.ts';
+import type { Session } from '../../../../gateway/sessions/sessions.ts';
 import type { SiteKey } from '../../../../platform/site-key.ts';
 
 // Apps find the account of a notification by the access token in its payload. Sessions store only a hash, so the subscription keeps the token,
@@ -7,7 +7,7 @@ import type { SiteKey } from '../../../../platform/site-key.ts';
 const purposeOf = (sessionId: string): string => `push access token:${sessionId}`;
 
 /** Returns undefined without a site key. The token of a web session is never stored, because it has no scopes. */
-export function sealAccessToken(siteKey: SiteKey | undefined, session: LoggedIn, token: string): string | undefined {
+export function sealAccessToken(siteKey: SiteKey | undefined, session: Session, token: string): string | undefined {
   return session.app && siteKey?.seal(purposeOf(session.sessionId), token);
 }
 

@@ -2,7 +2,7 @@ import { parseEmailAddress } from '../../../../config/addresses/mail-address.ts'
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
-import type { OwnSession } from '../../../../gateway/sessions/sessions.ts';
+import type { SessionSummary } from '../../../../gateway/sessions/sessions.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
 import { fail, toResult } from '../../../model/result.ts';
@@ -55,7 +55,7 @@ export async function logoutEverywhere(context: Context): Promise<Result> {
   return toResult(result, 'commandId');
 }
 
-export function listSessions(context: Context): Promise<readonly OwnSession[]> {
+export function listSessions(context: Context): Promise<readonly SessionSummary[]> {
   return context.services.sessions.list(viewerOf(context));
 }
 

@@ -2,7 +2,7 @@ import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { toNumericId, unpackPosition } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
-import { Edge, connectionOf, pageRange } from '../../../../gateway/connections.ts';
+import { Edge, toConnection, pageRange } from '../../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
@@ -52,7 +52,7 @@ export async function listConversations(context: Context, input: InboxInput & Pa
   viewerOf(context);
   await waitForAtLeast(context, ['network'], input.atLeast);
   const page = await pageConversations(context, input.requests ?? false, pageRange(input, 'conversations', logId));
-  return connectionOf(page, logId, (row) => new Edge('conversations', row.position, row.id, row));
+  return toConnection(page, logId, (row) => new Edge('conversations', row.position, row.id, row));
 }
 
 /** Like `listConversations`, for callers that paginate by position. */

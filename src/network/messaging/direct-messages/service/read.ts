@@ -2,7 +2,7 @@ import DataLoader from 'dataloader';
 import { streamOwner } from '../../../../events/ids.ts';
 import { unpackPosition, parseNumericId } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
-import { Edge, connectionOf, pageRange } from '../../../../gateway/connections.ts';
+import { Edge, toConnection, pageRange } from '../../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
@@ -47,7 +47,7 @@ export async function listMessages(context: Context, id: ConversationId, input: 
   const { logId } = context.services;
   const kind = `messages/${id}`;
   const page = await pageMessages(context, id, pageRange(input, kind, logId));
-  return connectionOf(page, logId, (row) => new Edge(kind, row.position, row.id, row));
+  return toConnection(page, logId, (row) => new Edge(kind, row.position, row.id, row));
 }
 
 /** Like `listMessages`, for callers that paginate by position. */
