@@ -34,7 +34,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
   const { loadNetworkApi } = await built('dist/api/graphql/api.js');
   const { Operators } = await built('dist/gateway/operators.js');
   const { createPasswords } = await built('dist/gateway/sessions/passwords.js');
-  const { connectionOf } = await built('dist/gateway/connections.js');
+  const { toConnection } = await built('dist/gateway/connections.js');
   const { postEdge } = await built('dist/network/model/edges.js');
 
   const { log, clock } = node;
@@ -95,7 +95,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
   return {
     port,
     setPage(page) {
-      const { edges, pageInfo } = connectionOf(page, log.id, (row) => postEdge('home', row));
+      const { edges, pageInfo } = toConnection(page, log.id, (row) => postEdge('home', row));
       connection = { edges: edges.map(({ cursor, node: post }) => ({ cursor, node: post })), pageInfo: { ...pageInfo } };
       payload = { commandId: 'bench-0123456789abcdef', position: pageInfo.position, userErrors: [], post: page.rows[0] };
     },
