@@ -1,15 +1,15 @@
 import { apiUrl } from './urls.ts';
 import { site } from './site.ts';
-import { stored } from './storage.ts';
+import { storedSignal } from './storage.ts';
 import { loadAllTexts, t, translateServerMessage } from './texts.ts';
 import type { Operation, NoVariables } from './operation.ts';
 import type { ServerMessage } from '../../src/i18n/server-message.ts';
 
 /** The session token, or null when logged out. */
-export const token = stored<string | null>('token', null);
+export const token = storedSignal<string | null>('token', null);
 
 /** Clears a token that the server rejected, unless it has been replaced in the meantime. */
-export function sessionEnded(rejectedToken: string | null): void {
+export function clearRejectedToken(rejectedToken: string | null): void {
   if (token.peek() === rejectedToken) token.value = null;
 }
 
@@ -55,21 +55,21 @@ export async function execute<T>(query: string, variables: unknown = {}, signal?
   // Error messages need their translations, and a mutation's data may contain user errors.
   if (errors || query.startsWith('mutation')) await loadAllTexts();
   if (errors?.[0] || !data) {
-    const error = apiErrorOf(errors?.[0]);
-    if (error.code === 'UNAUTHENTICATED') sessionEnded(requestToken);
+    const error = toApiError(errors?.[0]);
+    if (error.code === 'UNAUTHENTICATED') clearRejectedToken(requestToken);
     throw error;
   }
   return data;
 }
 
-export function apiErrorOf(error?: GraphqlError): ApiError {
+export function toApiError(error?: GraphqlError): ApiError {
   // While a cluster is upgraded, a gateway may be older than this page.
   if (error?.message.startsWith('Cannot query field')) return new ApiError(t('connection.upgrading', { site: site.name }), 'UPGRADING');
   const { code = 'INTERNAL', retryAfterMs } = error?.extensions ?? {};
   return new ApiError(error ? { ...error.extensions, message: error.message } : t('connection.noResponse'), code, retryAfterMs);
 }
 
-export const unreachable = (): ApiError => new ApiError(t('connection.unreachable', { site: site.name }), 'OFFLINE');
+export const unreachableError = (): ApiError => new ApiError(t('connection.unreachable', { site: site.name }), 'OFFLINE');
 
 async function send<T>(request: RequestInit): Promise<GraphqlResponse<T>> {
   try {
@@ -78,6 +78,6 @@ async function send<T>(request: RequestInit): Promise<GraphqlResponse<T>> {
   } catch (cause) {
     if (request.signal?.aborted) throw cause;
     // There is no connection, or a proxy returned its own error page.
-    throw unreachable();
+    throw unreachableError();
   }
 }

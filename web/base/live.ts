@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import { createClient } from 'graphql-ws';
 import type { Client } from 'graphql-ws';
 import { liveUrl } from './urls.ts';
-import { ApiError, apiErrorOf, sessionEnded, token } from './api.ts';
+import { ApiError, toApiError, clearRejectedToken, token } from './api.ts';
 import type { GraphqlError } from './api.ts';
 import { t } from './texts.ts';
 import type { WithVariables, Operation } from './operation.ts';
@@ -21,7 +21,7 @@ export type Subscription<T, Variables> = WithVariables<Variables, () => NoInfer<
 
 const backoffMsMin = 500;
 const backoffMsMax = 10_000;
-const pongMsMax = 5_000;
+const pongTimeoutMs = 5_000;
 const sessionEndedCode = 4403;
 
 const sleepers = new Set<() => void>();
@@ -52,7 +52,7 @@ export function subscribe<T, Variables extends object>(subscription: Subscriptio
       });
       unsubscribe();
       if (stopped) return;
-      const error = permanentErrorOf(outcome);
+      const error = findPermanentError(outcome);
       if (error) {
         subscription.onError?.(error);
         return;
@@ -75,9 +75,9 @@ export function subscribe<T, Variables extends object>(subscription: Subscriptio
 }
 
 /** Returns the server's error, unless subscribing again may succeed. */
-function permanentErrorOf(outcome: unknown): ApiError | undefined {
+function findPermanentError(outcome: unknown): ApiError | undefined {
   if (Array.isArray(outcome)) {
-    const error = apiErrorOf((outcome as GraphqlError[])[0]);
+    const error = toApiError((outcome as GraphqlError[])[0]);
     return error.isTransient || error.code === 'CONSUMER_TOO_SLOW' ? undefined : error;
   }
   const isEnded = outcome instanceof CloseEvent && outcome.code === sessionEndedCode;
@@ -101,7 +101,7 @@ function socket(): Client {
     keepAlive: 15_000,
     on: {
       ping: (received) => {
-        if (!received) pongTimer = setTimeout(() => opened.terminate(), pongMsMax);
+        if (!received) pongTimer = setTimeout(() => opened.terminate(), pongTimeoutMs);
       },
       pong: (received) => {
         if (received) clearTimeout(pongTimer);
@@ -109,7 +109,7 @@ function socket(): Client {
       connected: () => void (connection.value = 'live'),
       closed: (event) => {
         const code = event instanceof CloseEvent ? event.code : undefined;
-        if (code === sessionEndedCode) sessionEnded(sessionToken);
+        if (code === sessionEndedCode) clearRejectedToken(sessionToken);
         else if (client?.socket === opened && code !== 1000) connection.value = 'lost';
       },
     },

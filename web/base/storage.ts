@@ -6,7 +6,7 @@ import { rootUrl } from './urls.ts';
  * A signal that is stored in `localStorage` and shared between tabs. If storage is unavailable, the value lasts until the page closes. Keys
  * include the site's path, because two sites can share an origin.
  */
-export function stored<T>(name: string, initial: T): Signal<T> {
+export function storedSignal<T>(name: string, initial: T): Signal<T> {
   const key = `starling:${rootUrl.pathname}:${name}`;
   const value = signal(read(localStorageOrNone()?.getItem(key), initial));
   let written = value.peek();

@@ -3,11 +3,11 @@ import { loaders } from 'virtual:texts';
 import type { MessageId, MessageValues } from '../../src/i18n/catalogue.ts';
 import { directionOf, fill, languageOfTag, withWesternDigits } from '../../src/i18n/text.ts';
 import type { Language, Translation } from '../../src/i18n/text.ts';
-import { stored } from './storage.ts';
+import { storedSignal } from './storage.ts';
 import type { ServerMessage } from '../../src/i18n/server-message.ts';
 
 /** The language chosen in the settings. Empty means the browser's language. */
-export const chosenLanguage = stored('language', '');
+export const chosenLanguage = storedSignal('language', '');
 
 const page = document.documentElement;
 const preferred = [chosenLanguage.peek(), ...navigator.languages, page.lang].map(languageOfTag).find(Boolean) ?? 'en';

@@ -7,12 +7,12 @@ export const apiUrl = new URL('graphql', rootUrl).href;
 export const liveUrl = apiUrl.replace(/^http/, 'ws');
 
 /** Returns the URL for a site path such as `/@ada`. */
-export function to(path: string): string {
+export function siteUrl(path: string): string {
   return rootUrl.pathname + path.slice(1);
 }
 
 /** Returns the path within the site, or undefined for an external URL. */
-export function pathOf(url: URL): string | undefined {
+export function toSitePath(url: URL): string | undefined {
   if (url.origin !== rootUrl.origin || !url.pathname.startsWith(rootUrl.pathname)) return undefined;
   return `/${url.pathname.slice(rootUrl.pathname.length)}${url.search}`;
 }

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { stored } from '../base/storage.ts';
+import { storedSignal } from '../base/storage.ts';
 import { t } from '../base/texts.ts';
 import { Icon } from './icon.tsx';
 import './murmuration.css';
@@ -13,7 +13,7 @@ const slowdownSeconds = 1.5;
 const waveSeconds = 3;
 
 /** Pausing is remembered, and turns off autoplay. */
-const autoplay = stored('birds', true);
+const autoplay = storedSignal('birds', true);
 
 interface MurmurationProps {
   /** Whenever it changes, a wave runs through the flock. */

@@ -10,27 +10,30 @@ import { getAnyUserAt, getUserAt } from '../../network/identity/accounts/by-posi
 
 // Apps treat ids as 64-bit numbers and sort by them, so an id is a log position written as 18 digits.
 
-export const numberOfPlace = (place: string, { services }: Context): string => toNumericId(unpackPosition(services.logId, place));
+export const packedPositionToNumericId = (place: string, { services }: Context): string =>
+  toNumericId(unpackPosition(services.logId, place));
 
-export const userAt = byNumber(getUserAt);
+export const findUserByNumericId = byNumericId(getUserAt);
 /** Also finds suspended and deleted accounts. */
-export const anyUserAt = byNumber(getAnyUserAt);
+export const findAnyUserByNumericId = byNumericId(getAnyUserAt);
 /** A post, or a repost of it. */
-export const entryAt = byNumber(getEntryAt);
+export const findEntryByNumericId = byNumericId(getEntryAt);
 
 /** The id of a repost resolves to the original post. */
-export async function postAt(number: string, context: Context): Promise<PostRow | null> {
-  const entry = await entryAt(number, context);
+export async function findPostByNumericId(numericId: string, context: Context): Promise<PostRow | null> {
+  const entry = await findEntryByNumericId(numericId, context);
   return entry && context.loaders.posts.load(entry.id);
 }
 
 /** Loads the entity in the route's `:id` parameter. @throws {MastodonError} */
-export const requireUser = async ({ params, context }: Call): Promise<UserRow> => orNotFound(await userAt(params.required('id'), context));
-export const requirePost = async ({ params, context }: Call): Promise<PostRow> => orNotFound(await postAt(params.required('id'), context));
+export const requireUser = async ({ params, context }: Call): Promise<UserRow> =>
+  orNotFound(await findUserByNumericId(params.required('id'), context));
+export const requirePost = async ({ params, context }: Call): Promise<PostRow> =>
+  orNotFound(await findPostByNumericId(params.required('id'), context));
 
-function byNumber<Row>(get: (context: Context, position: Position) => Promise<Row | null>) {
-  return async (number: string, context: Context): Promise<Row | null> => {
-    const position = parseNumericId(context.services.logId, number);
+function byNumericId<Row>(get: (context: Context, position: Position) => Promise<Row | null>) {
+  return async (numericId: string, context: Context): Promise<Row | null> => {
+    const position = parseNumericId(context.services.logId, numericId);
     return position ? get(context, position) : null;
   };
 }

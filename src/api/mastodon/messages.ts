@@ -5,8 +5,8 @@ import type { Context } from '../../network/model/context.ts';
 import { fromPages } from './readers.ts';
 import type { Reader } from './readers.ts';
 
-export async function messageAt(number: string, context: Context): Promise<MessageRow | undefined> {
-  const position = parseNumericId(context.services.logId, number);
+export async function findMessageByNumericId(numericId: string, context: Context): Promise<MessageRow | undefined> {
+  const position = parseNumericId(context.services.logId, numericId);
   return position && context.viewerId ? loadMessage(context, position) : undefined;
 }
 
@@ -16,7 +16,7 @@ export function notifyingMessages(context: Context): Reader<MessageRow> {
 }
 
 /** Finds a message only if it is among the viewer's notifications. */
-export async function notifyingMessageAt(number: string, context: Context): Promise<MessageRow | undefined> {
-  const position = parseNumericId(context.services.logId, number);
+export async function findNotifyingMessage(numericId: string, context: Context): Promise<MessageRow | undefined> {
+  const position = parseNumericId(context.services.logId, numericId);
   return position && loadNotifyingMessage(context, position);
 }

@@ -3,9 +3,9 @@ import type { Position } from '../../events/position.ts';
 import { startOfLog } from '../../gateway/connections.ts';
 import type { Call } from './route.ts';
 import { lastPositionBefore } from '../../network/content/posts/service/positions.ts';
-import { timeOfId } from './time-ids.ts';
+import { parseTimeId } from './time-ids.ts';
 import { MastodonError } from './transport/errors.ts';
-import { positionIn, filterReader } from './readers.ts';
+import { rowPosition, filterReader } from './readers.ts';
 import type { Reader, Positioned } from './readers.ts';
 
 interface Listing<Row> {
@@ -24,8 +24,10 @@ export async function respondWithPage<Row extends Positioned>(
   { read, serialize, size, isTimeline }: Listing<Row>,
 ): Promise<object[]> {
   const hasMinId = call.params.has('min_id');
-  const { rows, continuesAt } = await (await boundedByIds(read, call))({ take: hasMinId ? 'last' : 'first', count: limitOf(call, size) });
-  const [newest, oldest] = [rows[0], rows.at(-1)].map((row) => row && positionIn(row));
+  const { rows, continuesAt } = await (
+    await boundedByIds(read, call)
+  )({ take: hasMinId ? 'last' : 'first', count: parseLimit(call, size) });
+  const [newest, oldest] = [rows[0], rows.at(-1)].map((row) => row && rowPosition(row));
   const next = hasMinId ? oldest : (continuesAt ?? (isTimeline ? oldest : undefined));
   const previous = (hasMinId ? continuesAt : undefined) ?? newest;
   // The toot client finds `next` only if it comes first.
@@ -41,7 +43,7 @@ export async function boundedByIds<Row extends Positioned>(read: Reader<Row>, ca
     context: { services },
   } = call;
   const lower = params.has('min_id') ? 'min_id' : 'since_id';
-  const [until, since] = await Promise.all([timeOfId(params.text('max_id'), services), timeOfId(params.text(lower), services)]);
+  const [until, since] = await Promise.all([parseTimeId(params.text('max_id'), services), parseTimeId(params.text(lower), services)]);
   const newest = until === undefined ? undefined : await lastPositionBefore(until, services);
   const after = newest ? { ...newest, index: newest.index + 1 } : parseBound('max_id', call);
   const before = since === undefined ? parseBound(lower, call) : await lastPositionBefore(since, services);
@@ -57,7 +59,7 @@ export async function awaitNonNull<Row>(rows: readonly Promise<Row | null | unde
 }
 
 /** A limit above the maximum is clamped. */
-export const limitOf = ({ params }: Call, size: number, max = 2 * size): number => Math.min(params.count('limit') || size, max);
+export const parseLimit = ({ params }: Call, size: number, max = 2 * size): number => Math.min(params.count('limit') || size, max);
 
 /** Parses a pagination bound. It need not be the id of anything, or even look like our ids. @throws {MastodonError} */
 export function parseBound(name: string, { params, context: { services } }: Call): Position | undefined {

@@ -21,16 +21,19 @@ export interface Positioned {
   readonly entry?: { readonly position: Position };
 }
 
-/** The most reads for one filtered page. After that the page stays short, and its link continues after the last row examined. */
+/**
+ * The maximum number of reads for one filtered page. After that, a short page is returned, whose `next` link continues after the last row
+ * examined.
+ */
 const readsMax = 20;
 
-export const positionIn = ({ entry, position }: Positioned) => entry?.position ?? position;
+export const rowPosition = ({ entry, position }: Positioned) => entry?.position ?? position;
 
 export function fromPages<Row extends Positioned>(read: (range: PageRange) => Promise<Page<Row>>): Reader<Row> {
   return async (range) => {
     const { rows, hasNextPage, hasPreviousPage } = await read(range);
     const last = range.take === 'first' ? hasNextPage && rows.at(-1) : hasPreviousPage && rows[0];
-    return { rows, continuesAt: last ? positionIn(last) : undefined };
+    return { rows, continuesAt: last ? rowPosition(last) : undefined };
   };
 }
 
@@ -57,7 +60,7 @@ export function filterReader<Row extends Positioned>(read: Reader<Row>, isWanted
       rows.push(...inReadingOrder(slice.rows.filter(isWanted)));
     }
     const page = rows.slice(0, range.count);
-    return { rows: inReadingOrder(page), continuesAt: rows.length > page.length ? positionIn(page.at(-1)!) : slice.continuesAt };
+    return { rows: inReadingOrder(page), continuesAt: rows.length > page.length ? rowPosition(page.at(-1)!) : slice.continuesAt };
   };
 }
 
@@ -68,13 +71,15 @@ export function mergeReaders<Row extends Positioned>(readers: readonly Reader<Ro
 
 function mergeSlices<Row extends Positioned>(slices: readonly Slice<Row>[], { take, count }: PageRange): Slice<Row> {
   const order = (a: Position, b: Position) => (take === 'first' ? comparePositions(b, a) : comparePositions(a, b));
-  const byPosition = (a: Row, b: Row) => order(positionIn(a), positionIn(b));
+  const byPosition = (a: Row, b: Row) => order(rowPosition(a), rowPosition(b));
   // Beyond this position, one of the lists has unread entries.
   const [end] = slices.flatMap(({ continuesAt }) => continuesAt ?? []).toSorted(order);
   const all = slices
     .flatMap(({ rows }) => rows)
     .toSorted(byPosition)
-    .filter((row, at, sorted) => (at === 0 || byPosition(sorted[at - 1]!, row) !== 0) && (!end || order(positionIn(row), end) <= 0));
+    .filter(
+      (row, index, sorted) => (index === 0 || byPosition(sorted[index - 1]!, row) !== 0) && (!end || order(rowPosition(row), end) <= 0),
+    );
   const rows = all.slice(0, count);
-  return { rows: take === 'first' ? rows : rows.toReversed(), continuesAt: all.length > count ? positionIn(rows.at(-1)!) : end };
+  return { rows: take === 'first' ? rows : rows.toReversed(), continuesAt: all.length > count ? rowPosition(rows.at(-1)!) : end };
 }

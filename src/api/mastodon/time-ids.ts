@@ -1,8 +1,9 @@
 import { packPosition, parseNumericId } from '../../events/position.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
 
-// Mastodon's status ids are milliseconds shifted left by 16 bits, so clients such as Mastodon.py paginate by date with ids that they compute. Starling's ids
-// count up from 10^17, which as a time is 9 May 2018. An id far from those that the log has reached is therefore a time.
+// Mastodon's status ids are milliseconds shifted left by 16 bits, so clients such as Mastodon.py paginate by date with ids that they
+// compute. Starling's ids count up from 10^17, which corresponds to 9 May 2018. An id far outside the range of this log's ids is therefore
+// treated as a timestamp.
 
 /** Smaller numbers, such as 0 and 1, just mean "from the start". */
 const earliestTime = Date.UTC(1971, 0);
@@ -10,11 +11,11 @@ const earliestTime = Date.UTC(1971, 0);
 const unambiguousPositionMax = 2n ** 40n;
 
 /** The time that a pagination id stands for, in milliseconds since the epoch. Undefined for Starling's own ids. */
-export async function timeOfId(id: string | undefined, services: NetworkServices): Promise<number | undefined> {
+export async function parseTimeId(id: string | undefined, services: NetworkServices): Promise<number | undefined> {
   if (id === undefined || !/^\d{1,18}$/.test(id)) return undefined;
   const position = parseNumericId(services.logId, id);
   if (position && packPosition(position) < unambiguousPositionMax) return undefined;
-  // Twice the tail, which may have been read from a server that is behind.
+  // Allow twice the end of the log, because the end may have been read from a lagging server.
   if (position && position.commit <= 2 * ((await services.logTail())?.commit ?? 0)) return undefined;
   const time = Number(BigInt(id) >> 16n);
   return time >= earliestTime && time <= services.clock.now() ? time : undefined;

@@ -8,28 +8,28 @@ import { getAppByToken, registerThroughApp } from '../../network/identity/oauth/
 import type { Context } from '../../network/model/context.ts';
 import type { UserError, UserErrorCode } from '../../network/model/user-errors.ts';
 import { route } from '../mastodon/route.ts';
-import { bearerOf } from '../mastodon/transport/bearer.ts';
+import { readAccessToken } from '../mastodon/transport/bearer.ts';
 import type { Params } from '../mastodon/transport/params.ts';
 import { invalid, invalidToken, MastodonError } from '../mastodon/transport/errors.ts';
-import { tokenOf } from './token-routes.ts';
+import { toTokenResponse } from './token-routes.ts';
 
 /** Routes that an app uses before a user has authorized it. */
 export const appRoutes = [
   route('POST apps', null, async ({ context, params }) => {
     const app = await registerApp(context, parseApp(params));
-    return { ...(await applicationOf(app, context)), client_id: app.id, client_secret: app.secret, client_secret_expires_at: 0 };
+    return { ...(await toApplication(app, context)), client_id: app.id, client_secret: app.secret, client_secret_expires_at: 0 };
   }),
 
   route('GET apps/verify_credentials', null, async (call) => {
     const { context } = call;
-    const app = await getAppByToken(context, bearerOf(call));
+    const app = await getAppByToken(context, readAccessToken(call));
     if (!app) throw invalidToken();
-    return applicationOf(app, context);
+    return toApplication(app, context);
   }),
 
   route('POST accounts', null, async (call) => {
     const { context, params } = call;
-    const app = await findAppToken(context, bearerOf(call));
+    const app = await findAppToken(context, readAccessToken(call));
     if (!app) throw invalidToken();
     if (!covers(app.scopes, 'write:accounts'))
       throw new MastodonError(403, 'This action is outside the authorized scopes: it needs "write:accounts".');
@@ -44,7 +44,7 @@ export const appRoutes = [
     };
     const result = await registerThroughApp(context, app, input);
     if (!result.ok) throw registrationError(result.error);
-    return tokenOf({ token: (await result.session).token!, scopes: app.scopes }, context);
+    return toTokenResponse({ token: (await result.session).token!, scopes: app.scopes }, context);
   }),
 ];
 
@@ -66,7 +66,7 @@ function parseApp(params: Params): Omit<App, 'id'> {
   return { name, website, redirectUris, scopes };
 }
 
-async function applicationOf({ id, name, website, scopes, redirectUris }: App, { services }: Context) {
+async function toApplication({ id, name, website, scopes, redirectUris }: App, { services }: Context) {
   const redirects = { redirect_uris: redirectUris, redirect_uri: redirectUris.join('\n') };
   return { id, name, website, scopes, ...redirects, vapid_key: await services.webPush.publicKey() };
 }

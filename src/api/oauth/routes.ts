@@ -1,6 +1,6 @@
 import { viewerOf } from '../../gateway/context.ts';
 import { loadViewer } from '../../network/model/viewer.ts';
-import { accountOf } from '../mastodon/entities/account.ts';
+import { toAccount } from '../mastodon/entities/account.ts';
 import { route } from '../mastodon/route.ts';
 import { orNotFound } from '../mastodon/transport/errors.ts';
 import { appRoutes } from './app-routes.ts';
@@ -13,7 +13,7 @@ export const oauthRoutes = [
   ...tokenRoutes,
   route('GET /oauth/userinfo', 'profile', async ({ context }) => {
     const viewer = orNotFound(await loadViewer({ ...context, viewerId: viewerOf(context) }));
-    const { uri, url, avatar } = await accountOf(viewer, context);
+    const { uri, url, avatar } = await toAccount(viewer, context);
     return {
       iss: `${context.clientInfo.publicUrl}/`,
       sub: uri,

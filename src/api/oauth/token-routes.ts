@@ -13,8 +13,8 @@ import { MastodonError } from '../mastodon/transport/errors.ts';
 export const tokenRoutes = [
   route('POST /oauth/token', null, async (call) => {
     const type = call.params.text('grant_type');
-    if (type === 'authorization_code') return tokenOf(await grantByCode(call, await authenticate(call)), call.context);
-    if (type === 'client_credentials') return tokenOf(await grantToApp(call, await authenticate(call)), call.context);
+    if (type === 'authorization_code') return toTokenResponse(await grantByCode(call, await authenticate(call)), call.context);
+    if (type === 'client_credentials') return toTokenResponse(await grantToApp(call, await authenticate(call)), call.context);
     throw oauthError(400, 'unsupported_grant_type', '"grant_type" must be authorization_code or client_credentials.');
   }),
 
@@ -28,7 +28,7 @@ export const tokenRoutes = [
   }),
 ];
 
-export function tokenOf({ token, scopes }: IssuedToken, { services }: Context) {
+export function toTokenResponse({ token, scopes }: IssuedToken, { services }: Context) {
   return { access_token: token, token_type: 'Bearer', scope: scopes.join(' '), created_at: Math.floor(services.clock.now() / 1_000) };
 }
 

@@ -5,7 +5,7 @@ import { html } from '../../platform/html.ts';
 import type { Content } from '../../platform/html.ts';
 import { linkedText } from '../../network/model/linked-text.ts';
 import type { PageContent } from './site-page.ts';
-import { shortened } from './text.ts';
+import { truncateForPreview } from './text.ts';
 import type { About } from '../../network/instance/about/about.ts';
 
 // Server-rendered information pages, for visitors without JavaScript and for link previews.
@@ -14,7 +14,7 @@ export function frontPage({ name, description, language }: About): PageContent {
   const t = translatorOf(language);
   return {
     title: name,
-    description: shortened(description) || t('about.defaultDescription'),
+    description: truncateForPreview(description) || t('about.defaultDescription'),
     body: html`<h1>${name}</h1>
       ${paragraph(description)}
       <p>${t('page.needsJavaScript')}</p>`,
@@ -39,7 +39,7 @@ export function aboutPage(about: About): PageContent {
           </ol>`,
         )
       }
-      ${contactOf(about)}`,
+      ${renderContact(about)}`,
   };
 }
 
@@ -49,11 +49,11 @@ export function privacyPage(about: About): PageContent {
   return {
     title: `${t('privacy.title')} · ${about.name}`,
     body: html`<h1>${t('privacy.title')}</h1>
-      ${paragraph(about.privacy)} ${section(t('privacy.heading'), policy)} ${contactOf(about)}`,
+      ${paragraph(about.privacy)} ${section(t('privacy.heading'), policy)} ${renderContact(about)}`,
   };
 }
 
-function contactOf({ contact, language }: About): Content {
+function renderContact({ contact, language }: About): Content {
   const mailto = mailtoOf(contact);
   return (
     contact &&

@@ -8,15 +8,15 @@ import { postTime } from '../../network/model/post-id.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
 import { html } from '../../platform/html.ts';
 import type { Html } from '../../platform/html.ts';
-import { avatarOf, image } from './images.ts';
+import { renderAvatar, renderImage } from './images.ts';
 import { isolatedName, isolateMentions } from './text.ts';
 
 /** Renders the posts concurrently, so that their reads are batched. */
-export function articles(context: Context, language: Language, posts: readonly PostRow[]): Promise<Html[]> {
-  return Promise.all(posts.map((post) => article(context, language, post)));
+export function renderArticles(context: Context, language: Language, posts: readonly PostRow[]): Promise<Html[]> {
+  return Promise.all(posts.map((post) => renderArticle(context, language, post)));
 }
 
-async function article(context: Context, language: Language, post: PostRow): Promise<Html> {
+async function renderArticle(context: Context, language: Language, post: PostRow): Promise<Html> {
   const t = translatorOf(language);
   const { author, contentWarning, edited, entry } = post;
   const [quote, repostedBy] = await Promise.all([
@@ -32,7 +32,7 @@ async function article(context: Context, language: Language, post: PostRow): Pro
     quoted && html`<p>❝ <a href="${quoted}" dir="ltr">${quoted}</a></p>`,
   ];
   const images = media.map(
-    (each) => html`<a href="${imageUrl(context, each, 'original')}">${image(context, each, 'small', t('media.undescribed'))}</a>`,
+    (each) => html`<a href="${imageUrl(context, each, 'original')}">${renderImage(context, each, 'small', t('media.undescribed'))}</a>`,
   );
   const warning = contentWarning ?? (post.sensitive && media.length > 0 ? t('posts.sensitive') : null);
   // Links in the page are relative.
@@ -40,9 +40,9 @@ async function article(context: Context, language: Language, post: PostRow): Pro
   return html`<article>
     ${repostedBy && html`<p>${t('posts.reposted', { names: `\u2068${repostedBy.name}\u2069`, count: 1 })}</p>`}
     <p>
-      ${avatarOf(context, author)} <a href="./@${author.handle}">${isolatedName(author)}</a> ·
-      <a href="./${path}"><time datetime="${createdAt.toISOString()}">${timeOf(createdAt, language)}</time></a>
-      ${edited && html`· ${t('edits.edited')} ${timeOf(edited.at, language)}`}
+      ${renderAvatar(context, author)} <a href="./@${author.handle}">${isolatedName(author)}</a> ·
+      <a href="./${path}"><time datetime="${createdAt.toISOString()}">${formatTime(createdAt, language)}</time></a>
+      ${edited && html`· ${t('edits.edited')} ${formatTime(edited.at, language)}`}
     </p>
     ${contentWarning === null && text}
     ${
@@ -59,7 +59,7 @@ async function article(context: Context, language: Language, post: PostRow): Pro
 /** Cached, because they are slow to create. */
 const timeFormats: Partial<Record<Language, Intl.DateTimeFormat>> = {};
 
-function timeOf(at: Date | number, language: Language): string {
+function formatTime(at: Date | number, language: Language): string {
   const format = (timeFormats[language] ??= new Intl.DateTimeFormat(language, {
     dateStyle: 'medium',
     timeStyle: 'short',

@@ -6,23 +6,25 @@ import type { UserRow } from '../../network/model/user-row.ts';
 import { html } from '../../platform/html.ts';
 import type { Html } from '../../platform/html.ts';
 import type { PreviewImage } from './site-page.ts';
-import { nameOf } from './text.ts';
+import { formatUserName } from './text.ts';
 
-export function image(context: Context, attachment: Attachment, variant: Variant, fallbackAlt: string): Html {
+export function renderImage(context: Context, attachment: Attachment, variant: Variant, fallbackAlt: string): Html {
   const { width, height, description } = attachment;
   const source = imageUrl(context, attachment, variant);
   return html`<img src="${source}" width="${width}" height="${height}" alt="${description || fallbackAlt}" />`;
 }
 
-export function avatarOf(context: Context, { avatar }: UserRow): Html | null {
+export function renderAvatar(context: Context, { avatar }: UserRow): Html | null {
   return avatar ? html`<img class="author-avatar" src="${imageUrl(context, avatar, 'small')}" width="32" height="32" alt="" />` : null;
 }
 
-export function previewOf(context: Context, attachment: Attachment): PreviewImage {
+export function toPreviewImage(context: Context, attachment: Attachment): PreviewImage {
   const { width, height, description = null } = attachment;
   return { url: imageUrl(context, attachment, 'original'), width, height, description };
 }
 
 export function avatarPreview(context: Context, user: UserRow): PreviewImage | undefined {
-  return user.avatar ? { ...previewOf(context, user.avatar), description: user.avatar.description || nameOf(user) } : undefined;
+  return user.avatar
+    ? { ...toPreviewImage(context, user.avatar), description: user.avatar.description || formatUserName(user) }
+    : undefined;
 }

@@ -6,10 +6,10 @@ import { getLine, listAncestors, listDescendants } from '../../network/content/t
 import type { Context } from '../../network/model/context.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
 import { html } from '../../platform/html.ts';
-import { articles } from './article.ts';
-import { avatarPreview, previewOf } from './images.ts';
+import { renderArticles } from './article.ts';
+import { avatarPreview, toPreviewImage } from './images.ts';
 import type { PageContent } from './site-page.ts';
-import { isolatedName, nameOf, shortened } from './text.ts';
+import { isolatedName, formatUserName, truncateForPreview } from './text.ts';
 
 const repliesMax = 100;
 
@@ -18,15 +18,15 @@ export async function postPage(context: Context, language: Language, url: string
   const post = await getPostByUrl(context, { url });
   if (post === null) return null;
   const [ancestors, replies] = await Promise.all([listAncestors(context, post), listShownReplies(context, post)]);
-  const [above, chosen, below] = await Promise.all([ancestors, [post], replies].map((posts) => articles(context, language, posts)));
+  const [above, chosen, below] = await Promise.all([ancestors, [post], replies].map((posts) => renderArticles(context, language, posts)));
   const t = translatorOf(language);
   const media = attachmentsOf(post);
   // A link preview cannot hide an image behind a content warning.
   const shown = post.sensitive || post.contentWarning !== null ? undefined : media[0];
   return {
-    title: nameOf(post.author),
-    description: shortened(post.contentWarning ?? (post.text || shown?.description || t('media.count', { count: media.length }))),
-    image: shown ? { ...previewOf(context, shown), isLarge: true } : avatarPreview(context, post.author),
+    title: formatUserName(post.author),
+    description: truncateForPreview(post.contentWarning ?? (post.text || shown?.description || t('media.count', { count: media.length }))),
+    image: shown ? { ...toPreviewImage(context, shown), isLarge: true } : avatarPreview(context, post.author),
     url: postUrl(context, post),
     kind: 'article',
     unlisted: visibilityOf(post) === 'UNLISTED',

@@ -5,10 +5,10 @@ import { getUser } from '../../network/identity/accounts/service/profile.ts';
 import type { Context } from '../../network/model/context.ts';
 import { profileUrl } from '../../network/model/user-row.ts';
 import { html } from '../../platform/html.ts';
-import { articles } from './article.ts';
-import { avatarOf, avatarPreview, image } from './images.ts';
+import { renderArticles } from './article.ts';
+import { renderAvatar, avatarPreview, renderImage } from './images.ts';
 import type { PageContent } from './site-page.ts';
-import { isolatedName, nameOf, shortened, isolateMentions } from './text.ts';
+import { isolatedName, formatUserName, truncateForPreview, isolateMentions } from './text.ts';
 
 const pageSize = 20;
 
@@ -17,7 +17,7 @@ export async function profilePage(context: Context, language: Language, handle: 
   const user = await getUser(context, { handle });
   if (user === null) return null;
   const posts = await getUserTimeline(context, user.id, { first: pageSize, after });
-  const timeline = await articles(
+  const timeline = await renderArticles(
     context,
     language,
     posts.edges.map(({ node }) => node),
@@ -31,13 +31,13 @@ export async function profilePage(context: Context, language: Language, handle: 
   });
   const { hasNextPage, endCursor } = posts.pageInfo;
   return {
-    title: nameOf(user),
-    description: shortened(bio) || counts,
+    title: formatUserName(user),
+    description: truncateForPreview(bio) || counts,
     url: profileUrl(context.clientInfo.publicUrl, user),
     kind: 'profile',
     image: avatarPreview(context, user),
-    body: html`${header && image(context, header, 'original', '')}
-      <h1>${avatarOf(context, user)} ${isolatedName(user)}</h1>
+    body: html`${header && renderImage(context, header, 'original', '')}
+      <h1>${renderAvatar(context, user)} ${isolatedName(user)}</h1>
       ${bio && html`<p class="text" dir="auto">${isolateMentions(bio)}</p>`}
       <p>${counts}</p>
       ${timeline} ${hasNextPage && html`<p><a href="./@${user.handle}?after=${endCursor}">${t('profile.olderPosts')}</a></p>`}`,

@@ -149,11 +149,8 @@ export async function addSiteRoutes(
     try {
       content = await page(context, language);
     } catch (error) {
-      // The site's scripts retry, and show the error.
-      return send(request, reply, httpStatusOf(maskError(error).extensions?.['code']), (site) => ({
-        ...notFoundPage(site),
-        title: site.name,
-      }));
+      // Still serve the app, which retries the request and shows the error.
+      return send(request, reply, httpStatusOf(maskError(error).extensions?.['code']), (site) => ({ ...notFoundPage(site), title: site.name, }));
     }
     return send(request, reply, content === null ? 404 : 200, (site) => content ?? notFoundPage(site));
   }
@@ -162,11 +159,11 @@ export async function addSiteRoutes(
     request: FastifyRequest,
     reply: FastifyReply,
     status: number,
-    contentOf: (site: About) => PageContent,
+    renderContent: (site: About) => PageContent,
   ): Promise<FastifyReply> {
     const site = await siteFor(request);
     void reply.header('vary', 'Origin, Accept-Language');
-    return sendPage(reply, status, renderPage(pathOf(request), contentOf(site), publicUrlOf(request.raw, publicUrl), site), policy);
+    return sendPage(reply, status, renderPage(pathOf(request), renderContent(site), publicUrlOf(request.raw, publicUrl), site), policy);
   }
 
   /** Uses the visitor's preferred language, or else the site's default. Browsers list languages in order of preference. */

@@ -36,25 +36,25 @@ export function createSitePage(index: string): (path: string, content: PageConte
     const depth = path.split('/').length - 2;
     // Without `<base>`, relative URLs such as the icon's would change with client-side navigation.
     const base = html`<base href="${'../'.repeat(depth) || './'}" />`.markup;
-    const noscript = html`<noscript><main class="plain">${content.body}${footerOf(site)}</main></noscript>`.markup;
+    const noscript = html`<noscript><main class="plain">${content.body}${renderFooter(site)}</main></noscript>`.markup;
     const image = content.image ?? {
       url: `${publicUrl}/preview.png`,
       description: translatorOf(site.language)('page.previewAlt'),
     };
     return index
       .replace('<html lang="en"', `<html lang="${site.language}" dir="${directionOf(site.language)}"`)
-      .replace(title, () => headOf(content, image, site).markup)
+      .replace(title, () => renderHead(content, image, site).markup)
       .replace('<head>', (head) => head + base)
       .replace('<body>', (body) => body + noscript);
   };
 }
 
-function footerOf({ name, language }: About): Html {
+function renderFooter({ name, language }: About): Html {
   const t = translatorOf(language);
   return html`<footer><a href="./about">${t('about.title', { site: name })}</a> · <a href="./privacy">${t('privacy.title')}</a></footer>`;
 }
 
-function headOf({ title, description, url, kind, unlisted }: PageContent, image: PreviewImage, site: About): Html {
+function renderHead({ title, description, url, kind, unlisted }: PageContent, image: PreviewImage, site: About): Html {
   const properties: [string, Content][] = [
     ['og:site_name', site.name],
     ['og:title', title],

@@ -3,7 +3,7 @@ import { html } from '../../platform/html.ts';
 import type { Content, Html } from '../../platform/html.ts';
 import { textParts } from '../../text/text-parts.ts';
 
-export const nameOf = ({ name, handle }: UserRow): string => (name === handle ? `@${handle}` : `${name} (@${handle})`);
+export const formatUserName = ({ name, handle }: UserRow): string => (name === handle ? `@${handle}` : `${name} (@${handle})`);
 
 /** A name may have a different text direction than the page and the handle. */
 export const isolatedName = ({ name, handle }: UserRow): Html =>
@@ -14,7 +14,7 @@ export const isolateMentions = (text: string): Content =>
 
 const previewMax = 200;
 
-export function shortened(text: string): string {
+export function truncateForPreview(text: string): string {
   const plain = text.replaceAll(/\s+/g, ' ').trim();
   return plain.length <= previewMax ? plain : `${plain.slice(0, previewMax).replace(/\s?\S*$/, '')} …`;
 }

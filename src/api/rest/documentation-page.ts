@@ -21,39 +21,38 @@ export function createDocumentationPage(site: string): { readonly html: string; 
 <h1>Starling REST API</h1>
 <p>Send request bodies as JSON or forms. Responses are JSON. Log in to get a bearer token. An <code>Idempotency-Key</code> header makes a request safe to retry.
 Errors have a <code>status</code>, a stable <code>code</code> and a <code>message</code>. For a machine-readable description, see <a href="openapi.json">the OpenAPI document</a>.</p>
-${endpoints.map((endpoint) => sectionOf(endpoint, site)).join('\n')}
+${endpoints.map((endpoint) => renderSection(endpoint, site)).join('\n')}
 ${uploadSection(site)}
 </html>`,
     policy: `default-src 'none'; style-src 'sha256-${createHash('sha256').update(style).digest('base64')}'; base-uri 'none'; frame-ancestors 'none'`,
   };
 }
 
-function sectionOf(endpoint: Endpoint, site: string): string {
+function renderSection(endpoint: Endpoint, site: string): string {
   const { method, path, description, isList, example } = endpoint;
   const shown = JSON.stringify(isList ? [example] : example, undefined, 2);
   return `<h2><span>${method}</span> <code>/rest${path}</code></h2>
-<p>${escaped(description)}</p>
-<pre>${escaped(`${curlOf(endpoint, site)}\n\n${shown}`)}</pre>`;
+<p>${escapeHtml(description)}</p>
+<pre>${escapeHtml(`${buildCurlExample(endpoint, site)}\n\n${shown}`)}</pre>`;
 }
 
 function uploadSection(site: string): string {
   const curl = `curl ${site}/media -H "Authorization: Bearer $TOKEN" -F file=@dusk.jpg -F 'description=${mediaExample.description}'`;
   return `<h2><span>POST</span> <code>/media</code></h2>
-<p>${escaped(`${upload.description} ${upload.fields.file.description}`)}</p>
-<pre>${escaped(`${curl}\n\n${JSON.stringify(mediaExample, undefined, 2)}`)}</pre>`;
+<p>${escapeHtml(`${upload.description} ${upload.fields.file.description}`)}</p>
+<pre>${escapeHtml(`${curl}\n\n${JSON.stringify(mediaExample, undefined, 2)}`)}</pre>`;
 }
 
-/** Builds an example curl command. */
-function curlOf({ method, path, loggedIn, input = {} }: Endpoint, site: string): string {
-  const given = Object.entries(input)
+function buildCurlExample({ method, path, requiresLogin, input = {} }: Endpoint, site: string): string {
+  const requiredFields = Object.entries(input)
     .filter(([, { required }]) => required)
     .map(([name, { example }]) => `${name}=${example}`);
-  const data = given.map((each) => ` --data-urlencode '${each}'`).join('');
+  const data = requiredFields.map((each) => ` --data-urlencode '${each}'`).join('');
   const methodOption = method === 'GET' ? (data === '' ? '' : ' -G') : ` -X ${method}`;
-  const token = loggedIn ? ' -H "Authorization: Bearer $TOKEN"' : '';
+  const token = requiresLogin ? ' -H "Authorization: Bearer $TOKEN"' : '';
   return `curl${methodOption} ${site}/rest${path.replaceAll(/:\w+/g, 'ada')}${token}${data}`;
 }
 
-function escaped(text: string): string {
+function escapeHtml(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }

@@ -7,8 +7,8 @@ export interface Endpoint {
   /** `:name` marks a path parameter. */
   readonly path: string;
   readonly description: string;
-  /** For the documentation. The use case enforces it. */
-  readonly loggedIn: boolean;
+  /** Whether the endpoint requires a token. This is only documentation: the use case enforces it. */
+  readonly requiresLogin: boolean;
   /** Clients may still send their old token when they log in or register. */
   readonly ignoresInvalidToken?: true;
   readonly input?: Inputs;
@@ -17,7 +17,7 @@ export interface Endpoint {
   /** A list accepts `limit` and `after`, and links to its next page. */
   readonly isList?: true;
   /** `Idempotency-Key` has no effect, because each request opens a new session or ends its own. */
-  readonly ignoresKey?: true;
+  readonly ignoresIdempotencyKey?: true;
   /** Returns the response body, or a `RestPage`. */
   run(context: Context, call: Call): Promise<object>;
 }

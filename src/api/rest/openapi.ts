@@ -30,7 +30,7 @@ export function createOpenApiDocument(site: string): object {
     },
     // With `.`, some clients would request `/rest//user`.
     servers: [{ url: '../rest', description: 'This server.' }],
-    paths: { ...pathsOf(endpoints), '/media': uploadPath(site) },
+    paths: { ...buildPaths(endpoints), '/media': uploadPath(site) },
     components: {
       securitySchemes: { token: { type: 'http', scheme: 'bearer', description: 'A token from POST /session.' } },
       schemas: { Error: errorSchema },
@@ -38,11 +38,11 @@ export function createOpenApiDocument(site: string): object {
   };
 }
 
-function pathsOf(all: readonly Endpoint[]): Readonly<Record<string, object>> {
+function buildPaths(all: readonly Endpoint[]): Readonly<Record<string, object>> {
   const paths: Record<string, Record<string, object>> = {};
   for (const endpoint of all) {
     const path = endpoint.path.replaceAll(/:(\w+)/g, '{$1}');
-    (paths[path] ??= {})[endpoint.method.toLowerCase()] = operationOf(endpoint);
+    (paths[path] ??= {})[endpoint.method.toLowerCase()] = buildOperation(endpoint);
   }
   return { ...paths, '/status': { get: statusOperation } };
 }
@@ -57,7 +57,7 @@ function uploadPath(site: string): object {
       summary: upload.description,
       security: [{ token: [] }],
       requestBody: { required: true, content: { 'multipart/form-data': { schema } } },
-      responses: { 200: response('Success.', schemaOf(mediaExample)), default: response('An error.', schemaOf(upload.errorExample)) },
+      responses: { 200: response('Success.', inferSchema(mediaExample)), default: response('An error.', inferSchema(upload.errorExample)) },
     },
   };
 }
@@ -71,34 +71,34 @@ const statusOperation = {
       type: 'object',
       properties: { status: { type: 'string', example: 'not ready' } },
     }),
-    default: errorOf(),
+    default: errorResponse(),
   },
 };
 
-function operationOf(endpoint: Endpoint): object {
-  const { method, path, description, loggedIn, isList, example } = endpoint;
+function buildOperation(endpoint: Endpoint): object {
+  const { method, path, description, requiresLogin, isList, example } = endpoint;
   const inputs = Object.entries(endpoint.input ?? {});
-  const row = schemaOf(example);
+  const row = inferSchema(example);
   const names = [...path.matchAll(/:(\w+)/g)].map(([, name]) => parameter(name!, name === 'tweet_id' ? tweetInPath : userInput, 'path'));
   const bodyInputs = method === 'POST' ? inputs : inputs.filter(([, { secret }]) => secret);
   const queryInputs = method === 'POST' ? [] : inputs.filter(([, { secret }]) => !secret);
   return {
     operationId: `${method.toLowerCase()}${path.split('/')[1]!.replace(/^./, (letter) => letter.toUpperCase())}`,
     summary: description,
-    ...(loggedIn && { security: [{ token: [] }] }),
+    ...(requiresLogin && { security: [{ token: [] }] }),
     parameters: [
       ...names,
       ...queryInputs.map(([name, input]) => parameter(name, input, 'query')),
       ...(isList ? listParameters : []),
-      ...(method === 'GET' || endpoint.ignoresKey ? [] : [idempotencyKey]),
+      ...(method === 'GET' || endpoint.ignoresIdempotencyKey ? [] : [idempotencyKey]),
     ],
-    ...(bodyInputs.length > 0 && { requestBody: bodyOf(bodyInputs) }),
+    ...(bodyInputs.length > 0 && { requestBody: buildRequestBody(bodyInputs) }),
     responses: {
       200: response(
         isList ? 'A page of results. The Link header points to the next page.' : 'Success.',
         isList ? { type: 'array', items: row } : row,
       ),
-      default: errorOf(),
+      default: errorResponse(),
     },
   };
 }
@@ -120,7 +120,7 @@ function parameter(name: string, { description, required, example }: Input, loca
   return { name, in: location, required: required ?? false, description, schema: { type: 'string', example } };
 }
 
-function bodyOf(inputs: readonly (readonly [string, Input])[]): object {
+function buildRequestBody(inputs: readonly (readonly [string, Input])[]): object {
   const required = inputs.filter(([, input]) => input.required && !input.unless).map(([name]) => name);
   const properties = Object.fromEntries(
     inputs.map(([name, { description, example, isList }]) => [
@@ -132,15 +132,15 @@ function bodyOf(inputs: readonly (readonly [string, Input])[]): object {
   return { required: true, content: { 'application/json': { schema }, 'application/x-www-form-urlencoded': { schema } } };
 }
 
-/** Response fields, at any depth. */
+/** These names apply to response fields at any depth. */
 const optionalFields = new Set(['answer', 'avatar_url', 'header_url']);
 const nullableFields = new Set(['description', 'focus']);
 
-function schemaOf(example: Example[string], name = ''): object {
-  if (Array.isArray(example)) return { type: 'array', items: schemaOf(example[0] as Example) };
+function inferSchema(example: Example[string], name = ''): object {
+  if (Array.isArray(example)) return { type: 'array', items: inferSchema(example[0] as Example) };
   const type = nullableFields.has(name) ? [typeof example, 'null'] : typeof example;
   if (typeof example !== 'object') return { type, example };
-  const properties = Object.fromEntries(Object.entries(example).map(([field, value]) => [field, schemaOf(value, field)]));
+  const properties = Object.fromEntries(Object.entries(example).map(([field, value]) => [field, inferSchema(value, field)]));
   return { type, required: Object.keys(example).filter((field) => !optionalFields.has(field)), properties };
 }
 
@@ -148,6 +148,6 @@ function response(description: string, schema: object): object {
   return { description, content: { 'application/json': { schema } } };
 }
 
-function errorOf(): object {
+function errorResponse(): object {
   return response('An error.', { $ref: '#/components/schemas/Error' });
 }

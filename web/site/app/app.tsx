@@ -7,7 +7,7 @@ import { route } from '../navigation/router.ts';
 import { isNewRoute, restoreScroll } from '../navigation/scroll.ts';
 import { Shell } from './shell.tsx';
 import { useShortcuts } from './shortcuts.ts';
-import { viewOf } from './routes.tsx';
+import { renderRoute } from './routes.tsx';
 
 export function App() {
   const { path, key } = route.value;
@@ -22,7 +22,7 @@ export function App() {
     if (field || key !== firstKey) (field ?? main)?.focus({ preventScroll: true });
   }, [key, isLoggingIn.value]);
   if (isLoggingIn.value) return <LoggingIn />;
-  return <Shell key={viewer.value?.handle ?? ''}>{viewOf(path)}</Shell>;
+  return <Shell key={viewer.value?.handle ?? ''}>{renderRoute(path)}</Shell>;
 }
 
 /** Shown until the server has identified the session's user. */

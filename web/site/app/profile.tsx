@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { to } from '../../base/urls.ts';
+import { siteUrl } from '../../base/urls.ts';
 import { ApiError, execute } from '../../base/api.ts';
 import { locale, rich, t } from '../../base/texts.ts';
 import { Spinner } from '../../ui/spinner.tsx';
@@ -12,7 +12,7 @@ import { timelineOf } from '../feeds/timelines/timeline.ts';
 import type { Profile as ProfileData } from '../model/fragments.generated.ts';
 import { isViewer, viewer } from '../model/viewer.ts';
 import { UserAvatar, ProfileHeader } from '../components/user-avatar.tsx';
-import { Head } from '../components/head.tsx';
+import { PageHeader } from '../components/page-header.tsx';
 import { FollowButton, RelationButton } from '../graph/relationships/user-row.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
 import { relationshipMenuItems } from '../graph/relationships/menu-items.ts';
@@ -35,20 +35,20 @@ const EditProfile = lazy(async () => (await import('../identity/accounts/edit-pr
 
 export function Profile({ handle }: { readonly handle: string }) {
   const error = useProfile(handle);
-  const person = userOf(handle).value;
-  if (person?.createdAt === undefined) {
+  const user = userOf(handle).value;
+  if (user?.createdAt === undefined) {
     return (
       <>
-        <Head title={person?.name ?? `@${handle}`} hasBack />
+        <PageHeader title={user?.name ?? `@${handle}`} hasBack />
         {error ? <Missing handle={handle} error={error} /> : <Spinner />}
       </>
     );
   }
   return (
     <>
-      <Head title={person.name} hasBack />
-      <ProfileCard profile={person as ProfileData} />
-      <PostsOf handle={handle} />
+      <PageHeader title={user.name} hasBack />
+      <ProfileCard profile={user as ProfileData} />
+      <ProfilePosts handle={handle} />
     </>
   );
 }
@@ -82,7 +82,7 @@ const countValues = (count: number) => ({ count, number: <b dir="auto">{compact.
 function ProfileCard({ profile }: { readonly profile: ProfileData }) {
   const { handle, name, bio, createdAt, followerCount, followingCount, postCount, followsViewer, viewerMutes } = profile;
   const [isEditing, setEditing] = useState(false);
-  const [isListing, setListing] = useState(false);
+  const [isListsDialogOpen, setListsDialogOpen] = useState(false);
   const isOwn = isViewer(handle);
   return (
     <section class="profile">
@@ -99,14 +99,19 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
             label={t('common.moreOptions', { name })}
             items={() => [
               ...relationshipMenuItems(handle),
-              ...(profile.viewerFollows ? [{ icon: 'list', text: t('lists.addTo'), run: () => setListing(true) } as const] : []),
+              ...(profile.viewerFollows ? [{ icon: 'list', text: t('lists.addTo'), run: () => setListsDialogOpen(true) } as const] : []),
               ...moderatorItems(handle),
               { icon: 'flag', text: t('reports.report'), run: () => report({ handle }, t('reports.user', { handle })) },
             ]}
           />
         )}
         {!isOwn && viewer.value && !profile.viewerBlocks && (
-          <a class="button small" href={to(conversationPath([handle]))} aria-label={t('messages.message')} title={t('messages.message')}>
+          <a
+            class="button small"
+            href={siteUrl(conversationPath([handle]))}
+            aria-label={t('messages.message')}
+            title={t('messages.message')}
+          >
             <Icon name="letter" />
           </a>
         )}
@@ -133,45 +138,45 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
       )}
       {bio !== '' && <LongText key={bio} text={bio} />}
       <p class="profile-counts">
-        <a href={to(`/@${handle}/following`)}>{rich('profile.followingCount', countValues(followingCount))}</a>
-        <a href={to(`/@${handle}/followers`)}>{rich('profile.followerCount', countValues(followerCount))}</a>
+        <a href={siteUrl(`/@${handle}/following`)}>{rich('profile.followingCount', countValues(followingCount))}</a>
+        <a href={siteUrl(`/@${handle}/followers`)}>{rich('profile.followerCount', countValues(followerCount))}</a>
         <span>{rich('profile.postCount', countValues(postCount))}</span>
         <span>{rich('profile.joined', { month: <bdi>{monthFormat.format(new Date(createdAt))}</bdi> })}</span>
       </p>
       {!isOwn && viewer.value && <PrivateNote handle={handle} />}
       {isOwn && (
         <nav class="profile-own" aria-label={t('profile.ownPages')}>
-          <a class="button small" href={to('/bookmarks')}>
+          <a class="button small" href={siteUrl('/bookmarks')}>
             <Icon name="bookmark" /> {t('posts.bookmarks')}
           </a>
-          <a class="button small" href={to('/likes')}>
+          <a class="button small" href={siteUrl('/likes')}>
             <Icon name="heart" /> {t('posts.likes')}
           </a>
-          <a class="button small" href={to('/lists')}>
+          <a class="button small" href={siteUrl('/lists')}>
             <Icon name="list" /> {t('lists.title')}
           </a>
-          <a class="button small" href={to('/settings')}>
+          <a class="button small" href={siteUrl('/settings')}>
             <Icon name="settings" /> {t('settings.title')}
           </a>
         </nav>
       )}
-      {isListing && <ListsDialog handle={handle} onClose={() => setListing(false)} />}
+      {isListsDialogOpen && <ListsDialog handle={handle} onClose={() => setListsDialogOpen(false)} />}
       {isEditing && <EditProfile profile={profile} onClose={() => setEditing(false)} />}
     </section>
   );
 }
 
-function PostsOf({ handle }: { readonly handle: string }) {
+function ProfilePosts({ handle }: { readonly handle: string }) {
   const [hasReplies, setReplies] = useHistoryState('replies', false);
   const { key } = route.value;
-  const person = userOf(handle).value;
+  const user = userOf(handle).value;
   const timeline = useMemo(
     () => timelineOf(`@${handle} ${hasReplies} ${key}`, { query: userTimelineQuery, variables: { handle, replies: hasReplies } }),
     [handle, hasReplies, key],
   );
-  if (person?.viewerBlocks) return <Empty title={t('profile.blocked', { handle })} text={t('profile.blockedHint')} />;
+  if (user?.viewerBlocks) return <Empty title={t('profile.blocked', { handle })} text={t('profile.blockedHint')} />;
   // The count includes posts that the viewer cannot see.
-  const hasNoPosts = person?.postCount === 0;
+  const hasNoPosts = user?.postCount === 0;
   const visitorHint = hasNoPosts ? t('profile.empty', { handle }) : t('profile.noVisiblePosts');
   const empty = (
     <Empty title={hasNoPosts ? t('common.empty') : t('profile.noPosts')} text={isViewer(handle) ? t('profile.emptyOwn') : visitorHint} />
@@ -186,7 +191,7 @@ function PostsOf({ handle }: { readonly handle: string }) {
           {t('profile.withReplies')}
         </button>
       </div>
-      {!hasReplies && person?.pinnedPosts?.map(({ id }) => <PostRow key={id} id={id} isPinned showsMuted />)}
+      {!hasReplies && user?.pinnedPosts?.map(({ id }) => <PostRow key={id} id={id} isPinned showsMuted />)}
       <TimelineView key={String(hasReplies)} label={t('profile.timeline', { handle })} timeline={timeline} empty={empty} showsMuted />
     </>
   );

@@ -3,7 +3,7 @@ import { normalizeHandle } from '../../../src/text/handles.ts';
 import { t } from '../../base/texts.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { viewer } from '../model/viewer.ts';
-import { Head } from '../components/head.tsx';
+import { PageHeader } from '../components/page-header.tsx';
 import { pass } from '../model/suspension-pass.ts';
 import { registerRoutes } from '../navigation/router.ts';
 import { Empty } from '../components/empty.tsx';
@@ -31,7 +31,7 @@ const publicRoutes: Routes = {
   '/link': lazy(async () => (await import('../identity/accounts/login-link.tsx')).LoginLink),
   '/oauth/authorize': lazy(async () => (await import('../identity/oauth/authorize.tsx')).Authorize),
   '/provider': lazy(async () => (await import('../identity/oidc/callback.tsx')).ProviderCallback),
-  '/standing': () => (viewer.value || pass.value ? <AccountStatusPage /> : viewOf('/login')),
+  '/standing': () => (viewer.value || pass.value ? <AccountStatusPage /> : renderRoute('/login')),
   '/everyone': Everyone,
   '/join': lazy(async () => (await import('../identity/registration/join.tsx')).Join),
   '/about': lazy(async () => (await import('../instance/about/about.tsx')).AboutPage),
@@ -59,17 +59,17 @@ const loggedInRoutes: Routes = {
 registerRoutes(Object.keys({ ...publicRoutes, ...loggedInRoutes }));
 
 /** Returns the view for a site path. */
-export function viewOf(path: string): ComponentChildren {
+export function renderRoute(path: string): ComponentChildren {
   const View = loggedInRoutes[path] && !viewer.value ? publicRoutes['/login'] : (loggedInRoutes[path] ?? publicRoutes[path]);
   if (View) return <View key={path} />;
   const [, first = '', second] = path.split('/');
-  if (first === 'lists' && second) return viewer.value ? <ListPage key={second} id={second} /> : viewOf('/login');
+  if (first === 'lists' && second) return viewer.value ? <ListPage key={second} id={second} /> : renderRoute('/login');
   if (first === 'tags' && second) return <Hashtag key={second} tag={second} />;
-  if (first === 'messages') return viewOf('/messages');
+  if (first === 'messages') return renderRoute('/messages');
   if (!first.startsWith('@'))
     return (
       <>
-        <Head title={t('page.notFound')} hasBack />
+        <PageHeader title={t('page.notFound')} hasBack />
         <Empty title={t('page.unavailable')} text={t('page.checkUrl')} />
       </>
     );

@@ -5,7 +5,7 @@ import { SiteSettings } from '../instance/about/settings.tsx';
 import { ExportData } from '../reporting/export/export.tsx';
 import { LoginSettings } from '../identity/accounts/login-settings.tsx';
 import { viewer } from '../model/viewer.ts';
-import { Head } from '../components/head.tsx';
+import { PageHeader } from '../components/page-header.tsx';
 import { PrivateAccountSettings } from '../graph/follow-requests/settings.tsx';
 import { ModerationLinks } from '../moderation/account-status/settings.tsx';
 import { EmailSettings } from '../identity/email/settings.tsx';
@@ -27,7 +27,7 @@ export function Settings() {
   const [changes, setChanges] = useState(0);
   return (
     <>
-      <Head title={t('settings.title')} />
+      <PageHeader title={t('settings.title')} />
       <div class="settings">
         <OwnProfile />
         <SiteSettings />

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { to } from '../../base/urls.ts';
+import { siteUrl } from '../../base/urls.ts';
 import { t } from '../../base/texts.ts';
 import { Icon } from '../../ui/icon.tsx';
 import type { IconName } from '../../ui/icon.tsx';
@@ -56,8 +56,8 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
 
 export function Brand() {
   return (
-    <a class="brand" href={to('/')} aria-label={t('nav.brand', { site: site.name })}>
-      <img src={new URL('icon.svg', new URL(to('/'), location.origin)).href} alt="" width="36" height="36" />
+    <a class="brand" href={siteUrl('/')} aria-label={t('nav.brand', { site: site.name })}>
+      <img src={new URL('icon.svg', new URL(siteUrl('/'), location.origin)).href} alt="" width="36" height="36" />
       <span translate={false} dir="auto">
         {site.name}
       </span>
@@ -70,10 +70,10 @@ function TopBar() {
     <header class="top-bar">
       <Brand />
       <LanguageButton />
-      <a class="button small" href={to('/login')}>
+      <a class="button small" href={siteUrl('/login')}>
         {t('login.logIn')}
       </a>
-      <a class="button main small" href={to('/join')}>
+      <a class="button main small" href={siteUrl('/join')}>
         {t('signUp.submit')}
       </a>
     </header>
@@ -96,7 +96,7 @@ function Rail({ handle }: { readonly handle: string }) {
       <RailLink icon="list" text={t('lists.title')} path="/lists" isMinor />
       {role.value && <RailLink icon="flag" text={t('moderation.title')} path="/moderation" count={queueLength.value} isMinor />}
       <RailLink icon="settings" text={t('settings.title')} path="/settings" isMinor />
-      <a class="rail-link" href={to(`/@${handle}`)} aria-current={route.value.path === `/@${handle}` ? 'page' : undefined}>
+      <a class="rail-link" href={siteUrl(`/@${handle}`)} aria-current={route.value.path === `/@${handle}` ? 'page' : undefined}>
         <UserAvatar handle={handle} size="s" />
         <span>{t('profile.title')}</span>
       </a>
@@ -120,7 +120,7 @@ interface RailLinkProps {
 function RailLink({ icon, text, path, count = 0, isMinor = false }: RailLinkProps) {
   const isCurrent = route.value.path === path;
   return (
-    <a class={`rail-link${isMinor ? ' minor' : ''}`} href={to(path)} aria-current={isCurrent ? 'page' : undefined}>
+    <a class={`rail-link${isMinor ? ' minor' : ''}`} href={siteUrl(path)} aria-current={isCurrent ? 'page' : undefined}>
       <Icon name={icon} filled={isCurrent && !unfilled.has(icon)} />
       <span>{text}</span>
       {count > 0 && (

@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks';
-import { stored } from '../../base/storage.ts';
+import { storedSignal } from '../../base/storage.ts';
 import { t } from '../../base/texts.ts';
 import { react } from '../content/reactions/react.ts';
 import { openComposer } from '../content/posts/composer/open.ts';
@@ -18,7 +18,7 @@ export const shortcuts: readonly (readonly [key: string, label: string])[] = [
 ];
 
 /** Shortcuts can be turned off, because speech input or stray key presses can trigger them. */
-export const hasShortcuts = stored('shortcuts', true);
+export const hasShortcuts = storedSignal('shortcuts', true);
 
 /** Shortcuts do not apply in forms, menus and dialogs. */
 function isTyping({ target, isComposing }: KeyboardEvent): boolean {

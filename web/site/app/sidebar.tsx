@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { to } from '../../base/urls.ts';
+import { siteUrl } from '../../base/urls.ts';
 import { execute } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
 import { Murmuration } from '../../ui/murmuration.tsx';
@@ -24,8 +24,8 @@ export function Sidebar() {
       <SuggestedUsers />
       <footer>
         <SiteLinks />
-        <a href={to('/graphiql')}>API</a>
-        {canViewDashboard && <a href={to('/machine-room')}>{t('dashboard.title')}</a>}
+        <a href={siteUrl('/graphiql')}>API</a>
+        {canViewDashboard && <a href={siteUrl('/machine-room')}>{t('dashboard.title')}</a>}
       </footer>
     </aside>
   );

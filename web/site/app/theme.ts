@@ -1,3 +1,3 @@
-import { stored } from '../../base/storage.ts';
+import { storedSignal } from '../../base/storage.ts';
 
-export const theme = stored<'auto' | 'light' | 'dark'>('theme', 'auto');
+export const theme = storedSignal<'auto' | 'light' | 'dark'>('theme', 'auto');

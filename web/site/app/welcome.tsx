@@ -1,9 +1,9 @@
-import { to } from '../../base/urls.ts';
+import { siteUrl } from '../../base/urls.ts';
 import { t } from '../../base/texts.ts';
 import { Murmuration } from '../../ui/murmuration.tsx';
 import { SiteLinks } from '../instance/about/links.tsx';
 import { identity } from '../../base/site.ts';
-import { useTitle } from '../components/head.tsx';
+import { useTitle } from '../components/page-header.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
 import { DemoUsers } from '../identity/accounts/demo-users.tsx';
 import { Empty } from '../components/empty.tsx';
@@ -22,7 +22,7 @@ export function Welcome() {
         <div>
           <h1 dir="auto">{name === 'Starling' ? t('welcome.headline') : name}</h1>
           <p dir="auto">{description || t('welcome.tagline')}</p>
-          <a class="button main" href={to('/join')}>
+          <a class="button main" href={siteUrl('/join')}>
             {t('welcome.createAccount')}
           </a>
           <div class="site-links">

@@ -2,7 +2,7 @@ import { t } from '../../base/texts.ts';
 import { showToast } from '../../ui/toast.tsx';
 
 /** Copies text to the clipboard. The Clipboard API needs HTTPS and permission, so this falls back to copying a selection. */
-export async function copy(text: string): Promise<void> {
+export async function copyToClipboard(text: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text);
   } catch {

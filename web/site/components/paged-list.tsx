@@ -16,12 +16,12 @@ interface PagedListProps<T> {
     more(): Promise<void>;
   };
   readonly keyOf: (item: T) => string;
-  readonly show: (item: T) => ComponentChildren;
+  readonly renderItem: (item: T) => ComponentChildren;
   readonly empty: ComponentChildren;
 }
 
 /** An infinitely scrolling list. */
-export function PagedList<T>({ label, list, keyOf, show, empty }: PagedListProps<T>) {
+export function PagedList<T>({ label, list, keyOf, renderItem, empty }: PagedListProps<T>) {
   const end = useRef<HTMLDivElement>(null);
   const pages = list.pages.value.filter((page) => page.length > 0);
   const state = list.state.value;
@@ -39,7 +39,7 @@ export function PagedList<T>({ label, list, keyOf, show, empty }: PagedListProps
       <div role={pages.length > 0 ? 'feed' : undefined} aria-label={pages.length > 0 ? label : undefined} aria-busy={state === 'loading'}>
         {pages.map((page) => (
           <Windowed key={keyOf(page.at(-1)!)} name={keyOf(page.at(-1)!)}>
-            {() => page.map(show)}
+            {() => page.map(renderItem)}
           </Windowed>
         ))}
       </div>

@@ -1,6 +1,6 @@
 import { textParts } from '../../../src/text/text-parts.ts';
 import type { TextPart } from '../../../src/text/text-parts.ts';
-import { to } from '../../base/urls.ts';
+import { siteUrl } from '../../base/urls.ts';
 import { isUnknownHandle } from '../model/unknown-handles.ts';
 import { shortLink } from './short-link.ts';
 
@@ -30,13 +30,13 @@ function Part({ part }: { readonly part: TextPart }) {
     case 'mention':
       if (isUnknownHandle(part.handle)) return <bdi dir="ltr">{part.text}</bdi>;
       return (
-        <a href={to(`/@${part.handle}`)} dir="ltr" translate={false}>
+        <a href={siteUrl(`/@${part.handle}`)} dir="ltr" translate={false}>
           {part.text}
         </a>
       );
     case 'hashtag':
       return (
-        <a href={to(`/tags/${encodeURIComponent(part.tag)}`)} dir="auto">
+        <a href={siteUrl(`/tags/${encodeURIComponent(part.tag)}`)} dir="auto">
           {part.text}
         </a>
       );

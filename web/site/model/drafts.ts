@@ -1,5 +1,5 @@
 import { untracked } from '@preact/signals';
-import { stored } from '../../base/storage.ts';
+import { storedSignal } from '../../base/storage.ts';
 import { postOf } from './posts.ts';
 import { viewer } from './viewer.ts';
 import type { WhoMayAnswer, PollInput } from './operations.generated.ts';
@@ -48,7 +48,7 @@ export const emptyDraft: Draft = {
   without: [],
 };
 
-export const drafts = stored<Readonly<Record<string, Draft>>>('drafts', {});
+export const drafts = storedSignal<Readonly<Record<string, Draft>>>('drafts', {});
 
 /** `draftKey` is, for example, the id of the parent post, the `commandId` of a rejected post, or "new". */
 export function draftOf(draftKey: string): Draft {

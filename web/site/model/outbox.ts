@@ -1,5 +1,5 @@
 import { computed } from '@preact/signals';
-import { stored } from '../../base/storage.ts';
+import { storedSignal } from '../../base/storage.ts';
 import { viewer } from './viewer.ts';
 import { emptyDraft, drafts, draftOf, saveDraft, isEmpty, draftsOf } from './drafts.ts';
 import type { Attachment } from './drafts.ts';
@@ -16,7 +16,7 @@ export interface PendingPost {
   /** Why the post failed. The author can then edit or discard it. */
   readonly refusal?: string;
 }
-export const pendingPosts = stored<readonly PendingPost[]>('outbox', []);
+export const pendingPosts = storedSignal<readonly PendingPost[]>('outbox', []);
 
 /** The viewer's pending posts. */
 export const outbox = computed(() => pendingPosts.value.filter(({ author }) => author === viewer.value?.handle));

@@ -1,6 +1,6 @@
 import { computed, effect, signal } from '@preact/signals';
 import { execute, token } from '../../base/api.ts';
-import { stored } from '../../base/storage.ts';
+import { storedSignal } from '../../base/storage.ts';
 import { clearViewCache } from '../navigation/view-cache.ts';
 import { clearUsers, storeUser } from './users.ts';
 import { clearPosts } from './posts.ts';
@@ -9,7 +9,7 @@ import type { Profile } from './fragments.generated.ts';
 import { viewerQuery } from './operations.generated.ts';
 
 /** The profile that belongs to a token. It is stored so that the site renders immediately after a reload, even without a connection. */
-const storedViewer = stored<{ readonly token: string; readonly profile: Profile } | null>('viewer', null);
+const storedViewer = storedSignal<{ readonly token: string; readonly profile: Profile } | null>('viewer', null);
 
 /** The logged-in user, or null. */
 export const viewer = computed(() =>

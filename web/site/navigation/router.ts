@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { rootUrl, pathOf, to } from '../../base/urls.ts';
+import { rootUrl, toSitePath, siteUrl } from '../../base/urls.ts';
 import { closeTopOverlay } from '../../base/overlays.ts';
 import { saveScroll, persistScroll } from './scroll.ts';
 
@@ -50,8 +50,8 @@ export function go(path: string, { replace = false } = {}): void {
   saveScroll(previous.key);
   if (!loginPaths.includes(previous.path)) returnPath = `${previous.path}${location.search}`;
   const entry: Entry = { key: newKey(), depth: replace ? previous.depth : previous.depth + 1 };
-  if (replace) history.replaceState(entry, '', to(path));
-  else history.pushState(entry, '', to(path));
+  if (replace) history.replaceState(entry, '', siteUrl(path));
+  else history.pushState(entry, '', siteUrl(path));
   route.value = read();
 }
 
@@ -79,7 +79,7 @@ document.addEventListener('click', (event) => {
   if (event.defaultPrevented || event.button !== 0 || isForNewTab(event) || event.altKey) return;
   const link = event.composedPath().find((node) => node instanceof HTMLAnchorElement);
   if (!link || link.hash || link.target || link.hasAttribute('download')) return;
-  const path = pathOf(new URL(link.href));
+  const path = toSitePath(new URL(link.href));
   if (path === undefined || !isClientRoute(path.replace(/\?.*/, ''))) return;
   event.preventDefault();
   if (path !== `${route.peek().path}${location.search}`) go(path);
@@ -93,7 +93,7 @@ export function cardLinkProps(path: string) {
     !event.composedPath().some((node) => node instanceof Element && node.matches('a, button, [role=menu]'));
   const open = (event: MouseEvent) => {
     if (!isBackground(event) || getSelection()?.isCollapsed === false) return;
-    if (event.button === 1 || (event.button === 0 && isForNewTab(event))) window.open(to(path), '_blank', 'noopener');
+    if (event.button === 1 || (event.button === 0 && isForNewTab(event))) window.open(siteUrl(path), '_blank', 'noopener');
     else if (event.button === 0) go(path);
   };
   return {

@@ -4,8 +4,8 @@ import { privacyParagraphs } from '../../../i18n/privacy.ts';
 import { mailtoOf } from '../../../text/contact.ts';
 import type { About } from '../../../network/instance/about/about.ts';
 import { pollSecondsMax, pollSecondsMin } from '../../../network/model/poll.ts';
-import { htmlOf } from '../entities/html.ts';
-import { timeOf } from '../entities/time.ts';
+import { textToHtml } from '../entities/html.ts';
+import { formatTime } from '../entities/time.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { readSiteInfo } from './site-info.ts';
@@ -135,12 +135,12 @@ function emailOf({ about }: SiteInfo): string {
 /** Apps require `updated_at`. `About` has no timestamp, so the current time is used. */
 function pageHandler(paragraphsOf: (about: About) => string[]) {
   return async ({ context: { services, clientInfo } }: Call) => ({
-    content: htmlOf(
+    content: textToHtml(
       paragraphsOf(await services.about.read())
         .join('\n\n')
         .trim(),
       clientInfo.publicUrl,
     ),
-    updated_at: timeOf(services.clock.now()),
+    updated_at: formatTime(services.clock.now()),
   });
 }

@@ -8,11 +8,11 @@ import { getUser } from '../../../network/identity/accounts/service/profile.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { PostId } from '../../../network/model/post-id.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
-import { accountOf } from '../entities/account.ts';
-import { relationshipOf } from '../entities/relationship.ts';
-import { timeOrNull } from '../entities/time.ts';
-import { requirePost, userAt, requireUser } from '../ids.ts';
-import { respondWithPage, limitOf, awaitNonNull } from '../pagination.ts';
+import { toAccount } from '../entities/account.ts';
+import { toRelationship } from '../entities/relationship.ts';
+import { formatTimeOrNull } from '../entities/time.ts';
+import { requirePost, findUserByNumericId, requireUser } from '../ids.ts';
+import { respondWithPage, parseLimit, awaitNonNull } from '../pagination.ts';
 import { fromPages } from '../readers.ts';
 import { publicRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
@@ -23,12 +23,12 @@ type Serializer = (user: UserRow, context: Context) => Promise<object>;
 const requireViewer = async ({ context }: Call) => ({ id: viewerOf(context) });
 
 export const accountRoutes = [
-  publicRoute('GET accounts/:id', 'read:accounts', async (call) => accountOf(await requireUser(call), call.context)),
+  publicRoute('GET accounts/:id', 'read:accounts', async (call) => toAccount(await requireUser(call), call.context)),
   publicRoute('GET accounts/lookup', 'read:accounts', async ({ params, context }) =>
-    accountOf(orNotFound(await getUser(context, { handle: withoutHost(params.required('acct'), context) })), context),
+    toAccount(orNotFound(await getUser(context, { handle: withoutHost(params.required('acct'), context) })), context),
   ),
-  publicRoute('GET accounts', 'read:accounts', byIdsHandler(40, accountOf)),
-  route('GET accounts/relationships', 'read:follows', byIdsHandler(200, relationshipOf)),
+  publicRoute('GET accounts', 'read:accounts', byIdsHandler(40, toAccount)),
+  route('GET accounts/relationships', 'read:follows', byIdsHandler(200, toRelationship)),
   route('GET accounts/familiar_followers', 'read:follows', ({ params }) => params.list('id').map((id) => ({ id, accounts: [] }))),
   publicRoute('GET accounts/:id/followers', 'read:accounts', userListHandler('followers', requireUser)),
   publicRoute('GET accounts/:id/following', 'read:accounts', userListHandler('following', requireUser)),
@@ -57,7 +57,7 @@ export function parseIds({ params }: Call, max: number, name = 'id'): string[] {
 
 function byIdsHandler(max: number, serialize: Serializer) {
   return async (call: Call) => {
-    const known = await awaitNonNull(parseIds(call, max).map((id) => userAt(id, call.context)));
+    const known = await awaitNonNull(parseIds(call, max).map((id) => findUserByNumericId(id, call.context)));
     return Promise.all(known.map((user) => serialize(user, call.context)));
   };
 }
@@ -65,7 +65,7 @@ function byIdsHandler(max: number, serialize: Serializer) {
 function userListHandler(
   list: UserList,
   requireOwner: (call: Call) => Promise<{ readonly id: UserId | PostId }>,
-  serialize: Serializer = accountOf,
+  serialize: Serializer = toAccount,
 ) {
   return async (call: Call) => {
     const { id } = await requireOwner(call);
@@ -75,7 +75,7 @@ function userListHandler(
 }
 
 async function toMutedAccount(user: UserRow, context: Context) {
-  return { ...(await accountOf(user, context)), mute_expires_at: timeOrNull(await getMuteExpiry(context, user.id)) };
+  return { ...(await toAccount(user, context)), mute_expires_at: formatTimeOrNull(await getMuteExpiry(context, user.id)) };
 }
 
 const sources = {
@@ -87,6 +87,6 @@ const sources = {
 async function suggested(call: Call) {
   const { context, params } = call;
   const offset = params.count('offset') ?? 0;
-  const all = await listSuggestions(context, { first: Math.min(offset + limitOf(call, 40), 80) });
-  return Promise.all(all.slice(offset).map(async ({ user, reason }) => ({ ...sources[reason], account: await accountOf(user, context) })));
+  const all = await listSuggestions(context, { first: Math.min(offset + parseLimit(call, 40), 80) });
+  return Promise.all(all.slice(offset).map(async ({ user, reason }) => ({ ...sources[reason], account: await toAccount(user, context) })));
 }

@@ -14,10 +14,10 @@ import { pageInbox, pageMessages } from '../../../network/messaging/direct-messa
 import { deleteMessage, likeMessage, unlikeMessage } from '../../../network/messaging/direct-messages/service/write.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { PageRange } from '../../../projections/pages.ts';
-import { accountOf } from '../entities/account.ts';
-import { conversationOf, directStatusOf } from '../entities/direct.ts';
+import { toAccount } from '../entities/account.ts';
+import { toConversation, toDirectStatus } from '../entities/direct.ts';
 import { numericIdToHex } from '../../../network/model/numeric-ids.ts';
-import { messageAt } from '../messages.ts';
+import { findMessageByNumericId } from '../messages.ts';
 import { respondWithPage } from '../pagination.ts';
 import { fromPages, mergeReaders } from '../readers.ts';
 import { route } from '../route.ts';
@@ -33,7 +33,7 @@ export const conversationRoutes = [
   route('POST conversations/:id/read', 'write:conversations', async (call) => {
     const [{ context }, id] = [call, await requireConversationId(call)];
     await completeWrite(context, markConversationRead(context, { id }));
-    const read = await conversationOf(orNotFound(await loadConversation(context, id)), context);
+    const read = await toConversation(orNotFound(await loadConversation(context, id)), context);
     return canRead(context) ? read : { ...read, last_status: null };
   }),
   route('DELETE conversations/:id', 'write:conversations', async (call) => {
@@ -46,11 +46,11 @@ export const conversationRoutes = [
 const messageHandlers: Readonly<Record<string, (message: MessageRow, context: Context) => unknown>> = {
   'GET /context': thread,
   'GET /source': async (message, context) => ({
-    id: (await directStatusOf(message, context)).id,
+    id: (await toDirectStatus(message, context)).id,
     text: message.text,
     spoiler_text: message.contentWarning ?? '',
   }),
-  'GET /history': async (message, context) => [await directStatusOf(message, context)],
+  'GET /history': async (message, context) => [await toDirectStatus(message, context)],
   'GET /favourited_by': likers,
   'GET /reblogged_by': () => [],
   'GET /quotes': () => [],
@@ -69,7 +69,8 @@ export function withMessageFallback(declared: Route): Route {
     try {
       return await declared.run(call);
     } catch (error) {
-      const message = (error as { status?: number }).status === 404 && (await messageAt(call.params.required('id'), call.context));
+      const message =
+        (error as { status?: number }).status === 404 && (await findMessageByNumericId(call.params.required('id'), call.context));
       if (!message || !canRead(call.context)) throw error;
       const handler = messageHandlers[`${declared.method} ${suffix}`];
       if (handler === undefined) throw unsupported('boosting, bookmarking, pinning or editing direct messages');
@@ -89,14 +90,14 @@ function list(call: Call) {
   return respondWithPage<ListedConversation>(call, {
     read: mergeReaders(readers),
     size: 20,
-    serialize: (row) => conversationOf(row, context),
+    serialize: (row) => toConversation(row, context),
   });
 }
 
 function timeline(call: Call) {
   const { context } = call;
   const read = fromPages((range) => pageInbox(context, 'accepted', range));
-  return respondWithPage(call, { read, size: 20, isTimeline: true, serialize: (row) => directStatusOf(row, context) });
+  return respondWithPage(call, { read, size: 20, isTimeline: true, serialize: (row) => toDirectStatus(row, context) });
 }
 
 async function requireConversationId({ params, context }: Call): Promise<ConversationId> {
@@ -116,7 +117,7 @@ async function thread(message: MessageRow, context: Context) {
     read({ take: 'first', after: message.position }),
     read({ take: 'last', before: message.position }),
   ]);
-  const all = await Promise.all([...older, message, ...newer].map((each) => directStatusOf(each, context)));
+  const all = await Promise.all([...older, message, ...newer].map((each) => toDirectStatus(each, context)));
   const chain = all.map((status, index) => ({
     ...status,
     in_reply_to_id: all[index - 1]?.id ?? status.in_reply_to_id,
@@ -127,23 +128,23 @@ async function thread(message: MessageRow, context: Context) {
 
 async function likers({ likerIds }: MessageRow, context: Context) {
   const { available } = await loadMembers(context, likerIds);
-  return Promise.all(available.map((user) => accountOf(user, context)));
+  return Promise.all(available.map((user) => toAccount(user, context)));
 }
 
 async function favourite(liked: boolean, message: MessageRow, context: Context) {
   await completeWrite(context, (liked ? likeMessage : unlikeMessage)(context, { id: message.id }));
   const others = message.likerIds.filter((id) => id !== context.viewerId);
-  return directStatusOf({ ...message, likerIds: liked ? [...others, viewerOf(context)] : others }, context);
+  return toDirectStatus({ ...message, likerIds: liked ? [...others, viewerOf(context)] : others }, context);
 }
 
 async function mute(muted: boolean, message: MessageRow, context: Context) {
   await completeWrite(context, muteConversation(context, { id: message.conversationId, muted }));
-  return directStatusOf(message, context);
+  return toDirectStatus(message, context);
 }
 
 async function remove(message: MessageRow, context: Context) {
   if (message.sender.id !== context.viewerId) throw notFound();
-  const status = await directStatusOf(message, context);
+  const status = await toDirectStatus(message, context);
   await completeWrite(context, deleteMessage(context, { id: message.id }));
   return { ...status, text: message.text, media_attachments: await attachmentsForRedraft(message.media, context) };
 }

@@ -5,7 +5,7 @@ import { areFilterContexts, filterContexts, isFilterAction } from '../../../netw
 import type { Filter, FilterContext, Keyword } from '../../../network/graph/filters/filter.ts';
 import { toPattern } from '../../../network/graph/filters/patterns.ts';
 import { createFilter, deleteFilter, updateFilter, getFilters } from '../../../network/graph/filters/service/manage.ts';
-import { filterOf, keywordOf, v1FilterOf } from '../entities/filter.ts';
+import { toFilter, toKeyword, toV1Filter } from '../entities/filter.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
@@ -18,22 +18,22 @@ type FilterAndKeyword = readonly [Filter, Keyword];
 const expiryToleranceMs = 60_000;
 
 export const filterRoutes = [
-  route('GET /api/v2/filters', 'read:filters', async (call) => (await loadFilters(call)).map(filterOf)),
-  route('POST /api/v2/filters', 'write:filters', async (call) => filterOf(await create(call, readFilter(call.params)))),
-  route('GET /api/v2/filters/:id', 'read:filters', async (call) => filterOf(await requireFilter(call))),
+  route('GET /api/v2/filters', 'read:filters', async (call) => (await loadFilters(call)).map(toFilter)),
+  route('POST /api/v2/filters', 'write:filters', async (call) => toFilter(await create(call, readFilter(call.params)))),
+  route('GET /api/v2/filters/:id', 'read:filters', async (call) => toFilter(await requireFilter(call))),
   route('PUT /api/v2/filters/:id', 'write:filters', async (call) =>
-    filterOf(await update(call, call.params.required('id'), readFilter(call.params))),
+    toFilter(await update(call, call.params.required('id'), readFilter(call.params))),
   ),
   route('DELETE /api/v2/filters/:id', 'write:filters', (call) => remove(call, call.params.required('id'))),
-  route('GET /api/v2/filters/:id/keywords', 'read:filters', async (call) => (await requireFilter(call)).keywords.map(keywordOf)),
+  route('GET /api/v2/filters/:id/keywords', 'read:filters', async (call) => (await requireFilter(call)).keywords.map(toKeyword)),
   route('POST /api/v2/filters/:id/keywords', 'write:filters', async (call) => saveKeyword(call, await requireFilter(call))),
-  route('GET /api/v2/filters/keywords/:id', 'read:filters', async (call) => keywordOf((await requireKeyword(call))[1])),
+  route('GET /api/v2/filters/keywords/:id', 'read:filters', async (call) => toKeyword((await requireKeyword(call))[1])),
   route('PUT /api/v2/filters/keywords/:id', 'write:filters', async (call) => saveKeyword(call, ...(await requireKeyword(call)))),
   route('DELETE /api/v2/filters/keywords/:id', 'write:filters', async (call) => removeKeyword(call, ...(await requireKeyword(call)))),
 
-  route('GET filters', 'read:filters', async (call) => (await loadKeywords(call)).map((pair) => v1FilterOf(...pair))),
+  route('GET filters', 'read:filters', async (call) => (await loadKeywords(call)).map((pair) => toV1Filter(...pair))),
   route('POST filters', 'write:filters', createV1),
-  route('GET filters/:id', 'read:filters', async (call) => v1FilterOf(...(await requireKeyword(call)))),
+  route('GET filters/:id', 'read:filters', async (call) => toV1Filter(...(await requireKeyword(call)))),
   route('PUT filters/:id', 'write:filters', updateV1),
   route('DELETE filters/:id', 'write:filters', async (call) => {
     const [filter, keyword] = await requireKeyword(call);
@@ -68,7 +68,7 @@ async function remove({ context }: Call, id: string): Promise<object> {
 
 async function saveKeyword(call: Call, filter: Filter, oldKeyword?: Keyword): Promise<object> {
   const keyword = readKeyword(call.params, 'keyword', oldKeyword);
-  return keywordOf(findSaved(await update(call, filter.id, { keywords: [keyword] }), keyword));
+  return toKeyword(findSaved(await update(call, filter.id, { keywords: [keyword] }), keyword));
 }
 
 async function removeKeyword(call: Call, filter: Filter, { id }: Keyword): Promise<object> {
@@ -84,7 +84,7 @@ function findSaved({ keywords }: Filter, input: KeywordInput): Keyword {
 async function createV1(call: Call): Promise<object> {
   const keyword = readKeyword(call.params, 'phrase');
   const filter = await create(call, { ...readV1Settings(call), title: keyword.keyword, keywords: [keyword] });
-  return v1FilterOf(filter, findSaved(filter, keyword));
+  return toV1Filter(filter, findSaved(filter, keyword));
 }
 
 async function updateV1(call: Call): Promise<object> {
@@ -94,7 +94,7 @@ async function updateV1(call: Call): Promise<object> {
     throw invalid('These settings apply to several keywords. Change them on the website or in a newer app.');
   const title = oldFilter.title === oldKeyword.keyword ? keyword.keyword : undefined;
   const filter = await update(call, oldFilter.id, { ...settings, title, keywords: [keyword] });
-  return v1FilterOf(filter, findSaved(filter, keyword));
+  return toV1Filter(filter, findSaved(filter, keyword));
 }
 
 function changesSettings(filter: Filter, { action, contexts, seconds }: FilterInput, now: number): boolean {

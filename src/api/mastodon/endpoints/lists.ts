@@ -13,8 +13,8 @@ import {
 import { getListTimeline, getLists, listMembers } from '../../../network/feeds/lists/service/read.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
-import { accountOf } from '../entities/account.ts';
-import { userAt, requireUser } from '../ids.ts';
+import { toAccount } from '../entities/account.ts';
+import { findUserByNumericId, requireUser } from '../ids.ts';
 import { respondWithPage } from '../pagination.ts';
 import { fromConnection, fromPages } from '../readers.ts';
 import { route } from '../route.ts';
@@ -82,12 +82,14 @@ async function members(call: Call) {
   const list = await requireList(call);
   const whole = params.count('limit') === 0 && { count: limits.listMembersMax };
   const read = fromPages((range) => listMembers(context, list, { ...range, ...whole }));
-  return respondWithPage(call, { read, size: 40, serialize: ({ user }) => accountOf(user, context) });
+  return respondWithPage(call, { read, size: 40, serialize: ({ user }) => toAccount(user, context) });
 }
 
 async function changeMembers(useCase: typeof addToList, call: Call) {
   const { id } = await requireList(call);
-  const users = await Promise.all(parseIds(call, limits.pageSizeMax, 'account_ids').map((numericId) => userAt(numericId, call.context)));
+  const users = await Promise.all(
+    parseIds(call, limits.pageSizeMax, 'account_ids').map((numericId) => findUserByNumericId(numericId, call.context)),
+  );
   for (const { handle } of users.map(orNotFound)) await completeWrite(call.context, useCase(call.context, { id, handle }));
   return {};
 }

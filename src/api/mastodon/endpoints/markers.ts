@@ -2,13 +2,13 @@ import { comparePositions, toNumericId } from '../../../events/position.ts';
 import { getReadMarker, markNotificationsRead } from '../../../network/feeds/notifications/service.ts';
 import { createAppStateStore } from '../../../network/identity/oauth/app-state.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { timeOf } from '../entities/time.ts';
+import { formatTime } from '../entities/time.ts';
 import { parseBound } from '../pagination.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 
 /** The default marker. Elk fails if one is missing. */
-const neverRead = { last_read_id: '0', version: 0, updated_at: timeOf(0) };
+const neverRead = { last_read_id: '0', version: 0, updated_at: formatTime(0) };
 const markers = createAppStateStore<typeof neverRead>('marker');
 const timelines = ['home', 'notifications'];
 
@@ -38,7 +38,7 @@ async function saveMarkers(call: Call) {
     const position = tail && comparePositions(mark, tail) > 0 ? tail : mark;
     if (name === 'notifications') await markNotificationsRead(context, position);
     const version = (stored.get(name)?.version ?? 0) + 1;
-    await markers.set(context, name, { last_read_id: toNumericId(position), version, updated_at: timeOf(services.clock.now()) });
+    await markers.set(context, name, { last_read_id: toNumericId(position), version, updated_at: formatTime(services.clock.now()) });
   }
   return loadMarkers(requested, context);
 }

@@ -8,7 +8,7 @@ import type { MediaInput } from '../../../network/instance/media/service/claim.t
 import { isImageId } from '../../../network/model/image.ts';
 import type { Image, Purpose } from '../../../network/model/image.ts';
 import { uploadImage, deleteUpload, describeUpload, getUpload, keepForRedraft } from '../../../network/instance/media/service/uploads.ts';
-import { attachmentOf, redraftAttachmentOf } from '../entities/attachment.ts';
+import { toAttachment, toRedraftAttachment } from '../entities/attachment.ts';
 import { numericIdToHex, hexToNumericId } from '../../../network/model/numeric-ids.ts';
 import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
@@ -25,7 +25,7 @@ export const mediaRoutes = [
     onFile: imageUploadHandler({ file: 'post' }),
   })),
   route('GET media/:id', 'write:media', async (call) => serializeUpload(await requireUpload(call), call.context)),
-  route('PUT media/:id', 'write:media', async (call) => describe(await requireUpload(call), call)),
+  route('PUT media/:id', 'write:media', async (call) => updateCaption(await requireUpload(call), call)),
   route('DELETE media/:id', 'write:media', async (call) => {
     await completeWrite(call.context, deleteUpload(call.context, await requireUpload(call)));
     return {};
@@ -50,10 +50,11 @@ export function imageUploadHandler(purposes: Readonly<Record<string, Purpose>>):
 export function resolveMedia(call: Call, attached: readonly Image[] = []): Promise<MediaInput[]> {
   const captions = call.params.records('media_attributes');
   return Promise.all(
-    parseIds(call, limits.mediaPerPostMax, 'media_ids').map(async (number) => {
-      const image = attached.find(({ id }) => hexToNumericId(id) === number) ?? (await uploadAt(number, call.context))?.picture;
+    parseIds(call, limits.mediaPerPostMax, 'media_ids').map(async (numericId) => {
+      const image =
+        attached.find(({ id }) => hexToNumericId(id) === numericId) ?? (await findUploadByNumericId(numericId, call.context))?.picture;
       if (image === undefined) throw invalid(mediaErrors['media-not-found'].message);
-      const caption = captions.find((each) => each.text('id') === number);
+      const caption = captions.find((each) => each.text('id') === numericId);
       return { id: image.id, ...(caption && parseCaptionParams(caption, image)) };
     }),
   );
@@ -62,10 +63,10 @@ export function resolveMedia(call: Call, attached: readonly Image[] = []): Promi
 async function upload(call: Call) {
   const id = call.params.text('file') ?? '';
   if (!isImageId(id)) throw new MediaError('media-file-missing');
-  return describe(orNotFound(await uploadAt(hexToNumericId(id), call.context)), call);
+  return updateCaption(orNotFound(await findUploadByNumericId(hexToNumericId(id), call.context)), call);
 }
 
-async function describe(before: Upload, { params, context }: Call) {
+async function updateCaption(before: Upload, { params, context }: Call) {
   return serializeUpload(
     await completeWrite(context, describeUpload(context, before, parseCaptionParams(params, before.picture))),
     context,
@@ -75,11 +76,11 @@ async function describe(before: Upload, { params, context }: Call) {
 /** The attachments of a deleted status, ready to be posted again. */
 export async function attachmentsForRedraft(images: readonly Image[], context: Context): Promise<object[]> {
   await keepForRedraft(context, images);
-  return images.map((image) => redraftAttachmentOf(image, context));
+  return images.map((image) => toRedraftAttachment(image, context));
 }
 
 function serializeUpload({ picture: image, isShown, wasShown }: Upload, context: Context): object {
-  return wasShown && !isShown ? redraftAttachmentOf(image, context) : attachmentOf({ ...image, signed: true }, context);
+  return wasShown && !isShown ? toRedraftAttachment(image, context) : toAttachment({ ...image, signed: true }, context);
 }
 
 function parseCaptionParams(params: Params, before: Image) {
@@ -87,9 +88,9 @@ function parseCaptionParams(params: Params, before: Image) {
   return { description: params.raw('description') ?? before.description, focus: x === undefined ? before.focus : { x, y } };
 }
 
-const requireUpload = async ({ params, context }: Call) => orNotFound(await uploadAt(params.required('id'), context));
+const requireUpload = async ({ params, context }: Call) => orNotFound(await findUploadByNumericId(params.required('id'), context));
 
-async function uploadAt(number: string, context: Context): Promise<Upload | undefined> {
-  const idPrefix = numericIdToHex(number);
+async function findUploadByNumericId(numericId: string, context: Context): Promise<Upload | undefined> {
+  const idPrefix = numericIdToHex(numericId);
   return idPrefix === undefined ? undefined : getUpload(context, idPrefix);
 }

@@ -7,11 +7,11 @@ import { createAppStateStore } from '../../../network/identity/oauth/app-state.t
 import { changePrivacySettings, getPrivacySettings } from '../../../network/identity/privacy/service.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { directNotificationOf } from '../entities/direct.ts';
-import { notificationOf } from '../entities/notification.ts';
-import { userAt } from '../ids.ts';
-import { notifyingMessageAt, notifyingMessages } from '../messages.ts';
-import { respondWithPage, limitOf } from '../pagination.ts';
+import { toDirectNotification } from '../entities/direct.ts';
+import { toNotification } from '../entities/notification.ts';
+import { findUserByNumericId } from '../ids.ts';
+import { findNotifyingMessage, notifyingMessages } from '../messages.ts';
+import { respondWithPage, parseLimit } from '../pagination.ts';
 import { fromPages, mergeReaders, filterReader } from '../readers.ts';
 import type { Reader } from '../readers.ts';
 import { route } from '../route.ts';
@@ -33,7 +33,7 @@ const fixedPolicy = {
 
 export const notificationRoutes = [
   route('GET notifications', 'read:notifications', async (call) =>
-    respondWithPage(call, { read: await readerOf(call), size: 40, isTimeline: true, serialize: (row) => serialize(row, call.context) }),
+    respondWithPage(call, { read: await createReader(call), size: 40, isTimeline: true, serialize: (row) => serialize(row, call.context) }),
   ),
   route('GET notifications/:id', 'read:notifications', requireNotification),
   route('GET notifications/unread_count', 'read:notifications', countUnread),
@@ -42,19 +42,22 @@ export const notificationRoutes = [
     return {};
   }),
   route('POST notifications/clear', 'write:notifications', clear),
-  route('GET /api/v2/notifications/policy', 'read:notifications', ({ context }) => policyOf(context)),
+  route('GET /api/v2/notifications/policy', 'read:notifications', ({ context }) => loadPolicy(context)),
   route('PATCH /api/v2/notifications/policy', 'write:notifications', changePolicy),
   route('PUT /api/v2/notifications/policy', 'write:notifications', changePolicy),
 ];
 
 const serialize = (row: NotificationSource, context: Context) =>
-  'sender' in row ? directNotificationOf(row, context) : notificationOf(row, context);
+  'sender' in row ? toDirectNotification(row, context) : toNotification(row, context);
 
-async function readerOf({ params, context }: Call): Promise<Reader<NotificationSource>> {
+async function createReader({ params, context }: Call): Promise<Reader<NotificationSource>> {
   const { logId } = context.services;
   const [only, except, from] = [params.list('types'), params.list('exclude_types'), params.text('account_id')];
   const types = Object.values(mastodonTypeByKind).filter((type) => (only.length === 0 || only.includes(type)) && !except.includes(type));
-  const [dismissed, actor] = await Promise.all([dismissals.read(context), from === undefined ? undefined : userAt(from, context)]);
+  const [dismissed, actor] = await Promise.all([
+    dismissals.read(context),
+    from === undefined ? undefined : findUserByNumericId(from, context),
+  ]);
   if (types.length === 0 || actor === null) return mergeReaders([]);
   const list = types.every((type) => type === 'mention') ? 'MENTIONS' : 'ALL';
   const lists = params.flag('include_filtered') ? ([list, 'STRANGERS'] as const) : ([list] as const);
@@ -74,13 +77,13 @@ async function requireNotification({ params, context }: Call) {
   const id = params.required('id');
   const dismissed = await dismissals.read(context);
   if (dismissed.has(id) || id <= (dismissed.get('all') ?? '')) throw notFound();
-  const row = (await getNotification(context, `${id}-${context.viewerId}`)) ?? (await notifyingMessageAt(id, context));
+  const row = (await getNotification(context, `${id}-${context.viewerId}`)) ?? (await findNotifyingMessage(id, context));
   return orNotFound(row && (await serialize(row, context)));
 }
 
 async function countUnread(call: Call) {
-  const [read, before] = await Promise.all([readerOf(call), getReadMarker(call.context)]);
-  return { count: (await read({ take: 'first', count: limitOf(call, limits.pageSizeMax, limits.pageSizeMax), before })).rows.length };
+  const [read, before] = await Promise.all([createReader(call), getReadMarker(call.context)]);
+  return { count: (await read({ take: 'first', count: parseLimit(call, limits.pageSizeMax, limits.pageSizeMax), before })).rows.length };
 }
 
 async function clear({ context }: Call) {
@@ -91,7 +94,7 @@ async function clear({ context }: Call) {
   return {};
 }
 
-async function policyOf(context: Context) {
+async function loadPolicy(context: Context) {
   const summary = { pending_requests_count: 0, pending_notifications_count: 0 };
   return { for_not_following: (await getPrivacySettings(context)).strangersApart ? 'filter' : 'accept', ...fixedPolicy, summary };
 }
@@ -103,5 +106,5 @@ async function changePolicy({ params, context }: Call) {
     throw unsupported('notification policies other than filtering people you do not follow');
   const choices = { strangersApart: policy === 'filter' };
   if (policy) await completeWrite(context, changePrivacySettings(context, choices));
-  return policyOf(context);
+  return loadPolicy(context);
 }

@@ -1,4 +1,4 @@
-import { pollOf } from '../entities/poll.ts';
+import { toPoll } from '../entities/poll.ts';
 import { requirePost } from '../ids.ts';
 import { isOutsideScopes } from '../redaction.ts';
 import { publicRoute, route } from '../route.ts';
@@ -8,7 +8,7 @@ import { completeWrite } from '../complete-write.ts';
 import { voteInPoll } from '../../../network/content/polls/service.ts';
 
 export const pollRoutes = [
-  publicRoute('GET polls/:id', 'read:statuses', async (call) => orNotFound(await pollOf(await requirePost(call), call.context))),
+  publicRoute('GET polls/:id', 'read:statuses', async (call) => orNotFound(await toPoll(await requirePost(call), call.context))),
   route('POST polls/:id/votes', 'write:statuses', vote),
 ];
 
@@ -22,6 +22,6 @@ async function vote(call: Call) {
   if (choices.length > 1 && !multiple)
     throw invalid('You have already voted on this poll in the same request. It allows one choice, so nothing was counted.');
   await completeWrite(context, voteInPoll(context, { id: post.id, choices }));
-  const poll = orNotFound(await pollOf(post, context));
+  const poll = orNotFound(await toPoll(post, context));
   return isOutsideScopes(post, context) ? { ...poll, options: [] } : poll;
 }

@@ -1,16 +1,16 @@
 import type { Context } from '../../../network/model/context.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
-import { originalOf } from '../entities/status.ts';
-import { postAt, requirePost } from '../ids.ts';
+import { toPostStatus } from '../entities/status.ts';
+import { findPostByNumericId, requirePost } from '../ids.ts';
 import { fromMastodonLanguage } from '../languages.ts';
-import { messageAt } from '../messages.ts';
+import { findMessageByNumericId } from '../messages.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { orNotFound, invalid, unsupported, notFound } from '../transport/errors.ts';
 import { deriveCommandId, completeWrite } from '../complete-write.ts';
 import { resolveMedia } from './media.ts';
-import { defaultsOf } from './profile.ts';
+import { loadPostingDefaults } from './profile.ts';
 import { sendDirect } from './send-direct.ts';
 import { editPost } from '../../../network/content/edits/service/edit.ts';
 import type { EditPostInput } from '../../../network/content/edits/service/edit.ts';
@@ -31,20 +31,22 @@ async function create(call: Call) {
   const { params, context } = call;
   if (params.has('scheduled_at')) throw unsupported('scheduled posts');
   const [repliedTo, quoted] = [params.text('in_reply_to_id'), params.text('quoted_status_id')];
-  const parent = repliedTo ? orNotFound((await postAt(repliedTo, context)) ?? (await messageAt(repliedTo, context))) : undefined;
+  const parent = repliedTo
+    ? orNotFound((await findPostByNumericId(repliedTo, context)) ?? (await findMessageByNumericId(repliedTo, context)))
+    : undefined;
   if (params.text('visibility') === 'direct' || (parent && 'sender' in parent)) return sendDirect(call, parseContent(params).text, parent);
   const input: CreatePostInput = {
     ...parseContent(params),
     inReplyTo: parent?.id ?? null,
-    visibility: await visibilityOf(params.text('visibility'), parent, context),
+    visibility: await resolveVisibility(params.text('visibility'), parent, context),
     media: await resolveMedia(call),
-    quote: quoted ? orNotFound(await postAt(quoted, context)).id : null,
+    quote: quoted ? orNotFound(await findPostByNumericId(quoted, context)).id : null,
     poll: parsePoll(params),
     commandId: deriveCommandId(call),
   };
   const { postId, position, isLate } = await completeWrite(context, createPost(context, input));
   const post = await (isLate && position ? getOwnPostFromLog(context, position) : context.loaders.posts.load(postId));
-  return originalOf(orNotFound(post), context);
+  return toPostStatus(orNotFound(post), context);
 }
 
 /** Apps send the whole post, so whatever they omit is removed. */
@@ -52,7 +54,7 @@ async function edit(call: Call) {
   const { params, context } = call;
   const post = await requirePost(call);
   if (post.author.id !== context.viewerId) throw notFound();
-  const before = await originalOf(post, context);
+  const before = await toPostStatus(post, context);
   if ((params.text('visibility') ?? before.visibility) !== before.visibility)
     throw unsupported("changing a post's visibility. Delete and redraft the post instead");
   const poll = parsePoll(params);
@@ -70,7 +72,7 @@ async function edit(call: Call) {
   };
   const { isLate } = await completeWrite(context, editPost(context, input));
   const { text, contentWarning } = content;
-  return originalOf(isLate ? { ...post, text, contentWarning } : orNotFound(await context.loaders.posts.load(post.id)), context);
+  return toPostStatus(isLate ? { ...post, text, contentWarning } : orNotFound(await context.loaders.posts.load(post.id)), context);
 }
 
 function parseContent(params: Params) {
@@ -92,10 +94,10 @@ function parsePoll(params: Params) {
   };
 }
 
-/** Null leaves the default to `createPost`. */
-async function visibilityOf(requested: string | undefined, parent: PostRow | undefined, context: Context) {
+/** Returns null to let `createPost` choose the default. */
+async function resolveVisibility(requested: string | undefined, parent: PostRow | undefined, context: Context) {
   if (requested !== undefined && !visibilities.has(requested)) throw invalid('"visibility" must be public, unlisted, private or direct.');
   if (requested !== undefined || parent?.followersOnly) return visibilities.get(requested) ?? null;
-  const { privacy } = await defaultsOf(context);
+  const { privacy } = await loadPostingDefaults(context);
   return privacy === 'public' ? null : visibilities.get(privacy)!;
 }

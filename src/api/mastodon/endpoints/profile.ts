@@ -7,7 +7,7 @@ import { chooseDefaultVisibility, readDefaultVisibility } from '../../../network
 import type { DefaultVisibility } from '../../../network/identity/privacy/events.ts';
 import { changePrivacySettings, getPrivacySettings } from '../../../network/identity/privacy/service.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { accountOf } from '../entities/account.ts';
+import { toAccount } from '../entities/account.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
@@ -19,7 +19,7 @@ import { imageUploadHandler } from './media.ts';
 const postingDefaults = createAppStateStore<string | boolean | null>('posting');
 
 export const profileRoutes = [
-  route('GET accounts/verify_credentials', 'profile', ({ context }) => credentialsOf(context)),
+  route('GET accounts/verify_credentials', 'profile', ({ context }) => loadCredentialAccount(context)),
   {
     ...route('PATCH accounts/update_credentials', 'write:accounts', update),
     onFile: imageUploadHandler({ avatar: 'avatar', header: 'header' }),
@@ -27,11 +27,11 @@ export const profileRoutes = [
   ...['avatar', 'header'].map((kind) =>
     route(`DELETE profile/${kind}`, 'write:accounts', async ({ context }) => {
       await completeWrite(context, updateProfile(context, { [kind]: null }));
-      return credentialsOf(context);
+      return loadCredentialAccount(context);
     }),
   ),
   route('GET preferences', 'read:accounts', async ({ context }) => {
-    const defaults = await defaultsOf(context);
+    const defaults = await loadPostingDefaults(context);
     return {
       'posting:default:visibility': defaults.privacy,
       'posting:default:sensitive': defaults.sensitive,
@@ -44,11 +44,11 @@ export const profileRoutes = [
 
 export const loadOwnUser = async (context: Context) => orNotFound(await getViewer(context));
 
-async function credentialsOf(context: Context) {
+async function loadCredentialAccount(context: Context) {
   const user = await loadOwnUser(context);
   const [account, defaults, { notSuggested }, requests] = await Promise.all([
-    accountOf(user, context),
-    defaultsOf(context),
+    toAccount(user, context),
+    loadPostingDefaults(context),
     getPrivacySettings(context),
     ownUserConnection(context, 'requests', { first: limits.pageSizeMax }),
   ]);
@@ -71,7 +71,7 @@ async function credentialsOf(context: Context) {
   };
 }
 
-export async function defaultsOf(context: Context) {
+export async function loadPostingDefaults(context: Context) {
   const [chosen, { locked }] = await Promise.all([postingDefaults.read(context), context.loaders.relations.load(context.viewerId!)]);
   const visibility = await readDefaultVisibility(context, locked);
   return {
@@ -84,7 +84,7 @@ export async function defaultsOf(context: Context) {
 /** Apps send the whole form, so only changed values are applied. */
 async function update({ params, context }: Call) {
   rejectUnsupported(params);
-  const before = await credentialsOf(context);
+  const before = await loadCredentialAccount(context);
   const [locked = before.locked, discoverable = before.discoverable] = [params.flag('locked'), params.flag('discoverable')];
   const defaults = parseDefaults(params);
   const [avatar, header] = [params.text('avatar'), params.text('header')];
@@ -101,7 +101,7 @@ async function update({ params, context }: Call) {
     const value = defaults[name];
     if (value !== undefined && value !== before.source[name]) await postingDefaults.set(context, name, value === '' ? null : value);
   }
-  return credentialsOf(context);
+  return loadCredentialAccount(context);
 }
 
 function parseDefaults(params: Params) {

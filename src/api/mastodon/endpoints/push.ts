@@ -5,7 +5,7 @@ import type { AppAlerts } from '../../../network/feeds/web-push/subscriptions.ts
 import type { Context } from '../../../network/model/context.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
-import { bearerOf } from '../transport/bearer.ts';
+import { readAccessToken } from '../transport/bearer.ts';
 import type { Params } from '../transport/params.ts';
 import { orNotFound, invalid } from '../transport/errors.ts';
 
@@ -33,28 +33,28 @@ export const pushRoutes = [
         types: [],
         policy: 'all',
         standard: params.flag('subscription[standard]') ?? false,
-        sealedToken: sealedTokenOf(call),
+        sealedToken: sealRequestToken(call),
       }),
     });
-    return subscriptionOf(context);
+    return loadPushSubscription(context);
   }),
 
   route('GET push/subscription', 'push', async (call) => {
     const { context } = call;
-    // This repairs subscriptions from before the site had its current key: apps check theirs more often than they replace it.
-    const sealedToken = sealedTokenOf(call);
+    // Repair subscriptions that predate the site's current key here, because apps fetch their subscription more often than they replace it.
+    const sealedToken = sealRequestToken(call);
     if (sealedToken) await replaceSealedToken(context, sealedToken);
-    return subscriptionOf(context);
+    return loadPushSubscription(context);
   }),
 
   route('PUT push/subscription', 'push', async (call) => {
     const { context, params } = call;
-    const before = await read(context);
+    const before = await requireSubscription(context);
     await subscribeToPush(context, {
       ...before,
-      app: parseAlerts(params, { ...before.app, sealedToken: sealedTokenOf(call) ?? before.app.sealedToken }),
+      app: parseAlerts(params, { ...before.app, sealedToken: sealRequestToken(call) ?? before.app.sealedToken }),
     });
-    return subscriptionOf(context);
+    return loadPushSubscription(context);
   }),
 
   route('DELETE push/subscription', 'push', async ({ context }) => {
@@ -63,8 +63,8 @@ export const pushRoutes = [
   }),
 ];
 
-const sealedTokenOf = (call: Call): string | undefined =>
-  sealAccessToken(call.context.services.siteKey, call.context.session!, bearerOf(call));
+const sealRequestToken = (call: Call): string | undefined =>
+  sealAccessToken(call.context.services.siteKey, call.context.session!, readAccessToken(call));
 
 function parseAlerts(params: Params, before: AppAlerts): AppAlerts {
   const requested = params.text('data[policy]') ?? params.text('policy') ?? before.policy;
@@ -79,10 +79,10 @@ function parseAlerts(params: Params, before: AppAlerts): AppAlerts {
 
 const keyOf = ({ session }: Context) => Buffer.from(session!.sessionId, 'base64url');
 
-const read = async (context: Context) => orNotFound(await getAppSubscription(context));
+const requireSubscription = async (context: Context) => orNotFound(await getAppSubscription(context));
 
-async function subscriptionOf(context: Context) {
-  const { endpoint, app } = await read(context);
+async function loadPushSubscription(context: Context) {
+  const { endpoint, app } = await requireSubscription(context);
   return {
     // Apps parse this as a signed 32-bit integer, and never send it back.
     id: keyOf(context).readUInt32BE() >>> 1,

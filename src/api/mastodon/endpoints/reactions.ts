@@ -1,6 +1,6 @@
 import { parseNumericId } from '../../../events/position.ts';
-import { originalOf, repostOf } from '../entities/status.ts';
-import { postAt, requirePost } from '../ids.ts';
+import { toPostStatus, toRepostStatus } from '../entities/status.ts';
+import { findPostByNumericId, requirePost } from '../ids.ts';
 import { assertCanAddToList, redactStatus } from '../redaction.ts';
 import { route } from '../route.ts';
 import type { Call, Scope } from '../route.ts';
@@ -45,17 +45,17 @@ export const reactionRoutes = [
 function react(action: PostAction, outcome: object, listScope?: Scope) {
   return async (call: Call) => {
     const { post, isLate } = await change(action, call, listScope);
-    return redactStatus({ ...(await originalOf(post, call.context)), ...(isLate && outcome) }, post, call.context);
+    return redactStatus({ ...(await toPostStatus(post, call.context)), ...(isLate && outcome) }, post, call.context);
   };
 }
 
 /** Apps expect a status in the response. If the viewer cannot see the quoting post, they get the quoted one instead. */
 async function revoke(call: Call) {
   const { context, params } = call;
-  if (await postAt(params.required('id'), context)) return react(revokeQuote, { quote: { state: 'revoked' } })(call);
-  const quoted = await postAt(params.required('quoted'), context);
+  if (await findPostByNumericId(params.required('id'), context)) return react(revokeQuote, { quote: { state: 'revoked' } })(call);
+  const quoted = await findPostByNumericId(params.required('quoted'), context);
   // Followers-only posts cannot be quoted, and a write scope must not reveal them.
-  const status = await originalOf(orNotFound(quoted?.followersOnly ? null : quoted), context);
+  const status = await toPostStatus(orNotFound(quoted?.followersOnly ? null : quoted), context);
   const position = orNotFound(parseNumericId(context.services.logId, params.required('id')));
   await completeWrite(context, revokeQuoteAt(context, position));
   return status;
@@ -67,7 +67,7 @@ async function reblog(call: Call) {
   if (!['public', 'unlisted'].includes(params.text('visibility') ?? 'public')) throw unsupported('followers-only boosts');
   const { post, position } = await change(repost, call);
   const entry = { position: (await getOwnRepostPosition(context, post)) ?? position!, repostedBy: context.viewerId };
-  const status = orNotFound(await repostOf({ ...post, entry }, context));
+  const status = orNotFound(await toRepostStatus({ ...post, entry }, context));
   return { ...status, reblogged: true, reblog: { ...status.reblog, reblogged: true } };
 }
 

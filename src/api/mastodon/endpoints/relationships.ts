@@ -3,9 +3,9 @@ import { acceptFollower, removeFollower } from '../../../network/graph/follow-re
 import { followUser, unfollowUser } from '../../../network/graph/follows/service.ts';
 import { setPrivateNote } from '../../../network/graph/private-notes/service.ts';
 import type { ChangeRelationship } from '../../../network/graph/relationships/service.ts';
-import { accountOf } from '../entities/account.ts';
-import { relationshipOf } from '../entities/relationship.ts';
-import { anyUserAt, requireUser } from '../ids.ts';
+import { toAccount } from '../entities/account.ts';
+import { toRelationship } from '../entities/relationship.ts';
+import { findAnyUserByNumericId, requireUser } from '../ids.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { orNotFound, unsupported } from '../transport/errors.ts';
@@ -30,16 +30,16 @@ export const relationshipRoutes = [
 /** `outcome` goes into the response if the read model is behind. */
 function change(useCase: ChangeRelationship, outcome: object) {
   return async (call: Call) => {
-    const user = orNotFound(await anyUserAt(call.params.required('id'), call.context));
+    const user = orNotFound(await findAnyUserByNumericId(call.params.required('id'), call.context));
     const { isLate } = await completeWrite(call.context, useCase(call.context, { handle: user.handle }));
-    return { ...(await relationshipOf(user, call.context)), ...(isLate && outcome) };
+    return { ...(await toRelationship(user, call.context)), ...(isLate && outcome) };
   };
 }
 
 async function follow(call: Call) {
   const { params, context } = call;
   const user = await requireUser(call);
-  const [{ locked }, relation] = await Promise.all([accountOf(user, context), context.loaders.relations.load(user.id)]);
+  const [{ locked }, relation] = await Promise.all([toAccount(user, context), context.loaders.relations.load(user.id)]);
   // On a new follow, these options are just the app's defaults. On an existing follow, the user chose them and should see an error.
   if (relation.follows && (params.flag('reblogs') === false || params.flag('notify') || params.has('languages')))
     throw unsupported('per-follow settings. Following an account shows all its posts and boosts, without notifications');
@@ -47,9 +47,9 @@ async function follow(call: Call) {
 }
 
 async function setNote({ params, context }: Call) {
-  const user = orNotFound(await anyUserAt(params.required('id'), context));
+  const user = orNotFound(await findAnyUserByNumericId(params.required('id'), context));
   const { text } = await completeWrite(context, setPrivateNote(context, { handle: user.handle, text: params.text('comment') ?? '' }));
-  return { ...(await relationshipOf(user, context)), note: text };
+  return { ...(await toRelationship(user, context)), note: text };
 }
 
 function mute(call: Call) {

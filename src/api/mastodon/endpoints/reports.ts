@@ -2,9 +2,9 @@ import { toNumericId, parseNumericId } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { reportItems } from '../../../network/moderation/reports/service/file.ts';
 import type { ReportedItem } from '../../../network/moderation/reports/service/file.ts';
-import { accountOf } from '../entities/account.ts';
-import { timeOf } from '../entities/time.ts';
-import { anyUserAt, postAt } from '../ids.ts';
+import { toAccount } from '../entities/account.ts';
+import { formatTime } from '../entities/time.ts';
+import { findAnyUserByNumericId, findPostByNumericId } from '../ids.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
@@ -18,10 +18,10 @@ export const reportRoutes = [route('POST reports', 'write:reports', report)];
 
 async function report(call: Call) {
   const { params, context } = call;
-  const user = orNotFound(await anyUserAt(params.required('account_id'), context));
-  const [numbers, rules, comment = ''] = [parseIds(call, statusesMax, 'status_ids'), params.list('rule_ids'), params.text('comment')];
+  const user = orNotFound(await findAnyUserByNumericId(params.required('account_id'), context));
+  const [statusIds, rules, comment = ''] = [parseIds(call, statusesMax, 'status_ids'), params.list('rule_ids'), params.text('comment')];
   const category = ['spam', 'legal', 'violation'].find((each) => each === params.text('category')) ?? 'other';
-  const items = await Promise.all(numbers.map((number) => itemAt(number, context)));
+  const items = await Promise.all(statusIds.map((numericId) => resolveReportedItem(numericId, context)));
   const filing = reportItems(context, {
     handle: user.handle,
     items: items.filter((item) => item !== undefined),
@@ -36,14 +36,14 @@ async function report(call: Call) {
     category,
     comment,
     forwarded: false,
-    created_at: timeOf(context.services.clock.now()),
-    status_ids: numbers.filter((_, at) => reported.some((item) => item === items[at])),
+    created_at: formatTime(context.services.clock.now()),
+    status_ids: statusIds.filter((_, index) => reported.some((item) => item === items[index])),
     rule_ids: rules,
-    target_account: await accountOf(user, context),
+    target_account: await toAccount(user, context),
   };
 }
 
 /** A status that is not a visible post may be a message, or a post that was deleted or hidden since. */
-async function itemAt(number: string, context: Context): Promise<ReportedItem | undefined> {
-  return (await postAt(number, context))?.id ?? parseNumericId(context.services.logId, number);
+async function resolveReportedItem(numericId: string, context: Context): Promise<ReportedItem | undefined> {
+  return (await findPostByNumericId(numericId, context))?.id ?? parseNumericId(context.services.logId, numericId);
 }

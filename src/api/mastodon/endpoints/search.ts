@@ -9,11 +9,11 @@ import type { Context } from '../../../network/model/context.ts';
 import { parseHandleInput } from '../../../network/model/lookups.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
-import { accountOf } from '../entities/account.ts';
-import { statusOf } from '../entities/status.ts';
-import { tagOf } from '../entities/tag.ts';
-import { userAt } from '../ids.ts';
-import { boundedByIds, limitOf, awaitNonNull } from '../pagination.ts';
+import { toAccount } from '../entities/account.ts';
+import { toStatus } from '../entities/status.ts';
+import { toTag } from '../entities/tag.ts';
+import { findUserByNumericId } from '../ids.ts';
+import { boundedByIds, parseLimit, awaitNonNull } from '../pagination.ts';
 import { fromConnection } from '../readers.ts';
 import { isOutsideScopes } from '../redaction.ts';
 import { publicRoute, route } from '../route.ts';
@@ -29,7 +29,7 @@ export const searchRoutes = [
   route('GET accounts/search', 'read:accounts', async (call) => {
     const users = await findUsers(call.params.text('q')?.trim() ?? '', call);
     const offset = call.params.count('offset') ?? 0;
-    return Promise.all(users.slice(offset, offset + limitOf(call, 40)).map((user) => accountOf(user, call.context)));
+    return Promise.all(users.slice(offset, offset + parseLimit(call, 40)).map((user) => toAccount(user, call.context)));
   }),
 ];
 
@@ -38,7 +38,7 @@ async function searchAll(call: Call) {
   const [text, type] = [params.text('q')?.trim() ?? '', params.text('type')];
   const offset = type ? (params.count('offset') ?? 0) : 0;
   if (offset > 0 && context.viewerId === null) throw new MastodonError(401, 'Log in to see more results.');
-  const end = offset + limitOf(call, 20);
+  const end = offset + parseLimit(call, 20);
 
   async function results<Row>(
     name: string,
@@ -51,16 +51,16 @@ async function searchAll(call: Call) {
 
   const findTags = async () => (isUrl(text) ? [] : (await topResults(searchForHashtags, text, context)).map(({ tag }) => tag));
   const [accounts, statuses, hashtags] = await Promise.all([
-    results('accounts', () => findUsers(text, call), accountOf),
-    results('statuses', () => findPosts(text, end, call), statusOf),
-    results('hashtags', findTags, tagOf),
+    results('accounts', () => findUsers(text, call), toAccount),
+    results('statuses', () => findPosts(text, end, call), toStatus),
+    results('hashtags', findTags, toTag),
   ]);
   return { accounts, statuses, hashtags };
 }
 
 async function findUsers(text: string, { params, context }: Call): Promise<readonly UserRow[]> {
   if (isUrl(text)) {
-    const [, handle = ''] = /^\/(?:@|users\/)(\w+)$/.exec(ownPathOf(text, context)) ?? [];
+    const [, handle = ''] = /^\/(?:@|users\/)(\w+)$/.exec(toLocalPath(text, context)) ?? [];
     return awaitNonNull([getUser(context, { handle })]);
   }
   const name = withoutHost(text, context);
@@ -75,14 +75,14 @@ async function findUsers(text: string, { params, context }: Call): Promise<reado
 async function findPosts(query: string, count: number, call: Call): Promise<readonly PostRow[]> {
   const { params, context } = call;
   if (isUrl(query)) {
-    const url = ownPathOf(query, context);
+    const url = toLocalPath(query, context);
     const [, id] = /^\/objects\/(.+)/.exec(url) ?? [];
     const post = await (id ? getPost(context, { id }) : getPostByUrl(context, { url }));
     return post && !isOutsideScopes(post, context) ? [post] : [];
   }
   const author = params.text('account_id');
   const local = query.replaceAll(/(?<=from:)\S+/g, (handle) => withoutHost(handle, context));
-  const text = author ? `${local} from:@${orNotFound(await userAt(author, context)).handle}` : local;
+  const text = author ? `${local} from:@${orNotFound(await findUserByNumericId(author, context)).handle}` : local;
   const matches = fromConnection(searchCursorKind('POSTS', text), (args) => searchForPosts(context, { ...args, text }));
   const read = await boundedByIds(matches, call);
   const rows: PostRow[] = [];
@@ -106,6 +106,6 @@ async function topResults<Row>(find: (context: Context, input: SearchInput) => P
 const isUrl = (text: string) => /^https?:\/\/\S+$/.test(text);
 
 /** Returns an empty string for external URLs, which are never fetched. */
-function ownPathOf(url: string, { clientInfo: { publicUrl } }: Context): string {
+function toLocalPath(url: string, { clientInfo: { publicUrl } }: Context): string {
   return url.startsWith(`${publicUrl}/`) ? url.slice(publicUrl.length).replace(/\/?(?:[?#].*)?$/, '') : '';
 }

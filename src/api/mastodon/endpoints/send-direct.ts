@@ -8,7 +8,7 @@ import type { Context } from '../../../network/model/context.ts';
 import { findUserId } from '../../../network/model/lookups.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import { extractEntities } from '../../../text/entities.ts';
-import { directStatusOf } from '../entities/direct.ts';
+import { toDirectStatus } from '../entities/direct.ts';
 import { awaitNonNull } from '../pagination.ts';
 import type { Call } from '../route.ts';
 import { orNotFound, invalid, unsupported } from '../transport/errors.ts';
@@ -24,7 +24,7 @@ export async function sendDirect(call: Call, input: string, parent: PostRow | Me
   const media = await resolveMedia(call);
   if (params.has('poll') || params.has('quoted_status_id')) throw unsupported('polls or quotes in direct messages');
   const { handles } = extractEntities(normalizeText(input, context));
-  const recipients = await (parent && 'sender' in parent ? recipientsOfReply(handles, parent, context) : mentioned(handles, context));
+  const recipients = await (parent && 'sender' in parent ? resolveReplyRecipients(handles, parent, context) : resolveMentionedRecipients(handles, context));
   // A message is not part of a thread, so it links to the post that it replies to.
   const text = parent && 'author' in parent ? `${input}\n\n${postUrl(context, parent)}` : input;
   const sending = sendMessage(context, {
@@ -37,17 +37,17 @@ export async function sendDirect(call: Call, input: string, parent: PostRow | Me
     commandId: deriveCommandId(call),
   });
   const { position, isLate, messageId } = await completeWrite(context, sending);
-  return isLate ? statusInLog(position!, context) : directStatusOf(orNotFound(await loadMessage(context, messageId)), context);
+  return isLate ? loadStatusFromLog(position!, context) : toDirectStatus(orNotFound(await loadMessage(context, messageId)), context);
 }
 
-async function mentioned(handles: readonly string[], context: Context) {
+async function resolveMentionedRecipients(handles: readonly string[], context: Context) {
   if (handles.length === 0) throw invalid('Mention at least one recipient in your direct message.');
   for (const handle of handles) if (!(await findUserId(handle, context))) throw invalid(`There is no @${handle} on this server.`);
   return { to: [...handles] };
 }
 
 /** A mention in a reply adds no recipient, but removing a member's mention leaves that member out. */
-async function recipientsOfReply(handles: readonly string[], parent: MessageRow, context: Context) {
+async function resolveReplyRecipients(handles: readonly string[], parent: MessageRow, context: Context) {
   const { id, otherIds } = orNotFound(await loadMessageConversation(context, parent));
   const others = await awaitNonNull(otherIds.map((user) => context.loaders.users.load(user)));
   const to = others.map(({ handle }) => handle).filter((handle) => handles.includes(handle));
@@ -56,7 +56,7 @@ async function recipientsOfReply(handles: readonly string[], parent: MessageRow,
   return to.length > 0 && to.length < others.length ? { to } : { conversationId: id };
 }
 
-async function statusInLog(position: Position, context: Context) {
+async function loadStatusFromLog(position: Position, context: Context) {
   const { message, conversation } = orNotFound(await loadOwnMessageFromLog(context, position));
-  return directStatusOf({ ...message, sender: await loadOwnUser(context) }, context, conversation);
+  return toDirectStatus({ ...message, sender: await loadOwnUser(context) }, context, conversation);
 }

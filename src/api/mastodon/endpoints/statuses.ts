@@ -3,13 +3,13 @@ import { limits } from '../../../config/limits.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
-import { attachmentOf } from '../entities/attachment.ts';
-import { directStatusOf } from '../entities/direct.ts';
-import { htmlOf } from '../entities/html.ts';
-import { timeOf } from '../entities/time.ts';
-import { messageAt } from '../messages.ts';
-import { originalOf, statusOf } from '../entities/status.ts';
-import { entryAt, requirePost } from '../ids.ts';
+import { toAttachment } from '../entities/attachment.ts';
+import { toDirectStatus } from '../entities/direct.ts';
+import { textToHtml } from '../entities/html.ts';
+import { formatTime } from '../entities/time.ts';
+import { findMessageByNumericId } from '../messages.ts';
+import { toPostStatus, toStatus } from '../entities/status.ts';
+import { findEntryByNumericId, requirePost } from '../ids.ts';
 import { fromConnection } from '../readers.ts';
 import { awaitNonNull } from '../pagination.ts';
 import { redactStatus } from '../redaction.ts';
@@ -31,9 +31,9 @@ const threadMax = { loggedIn: [4_096, 4_096], loggedOut: [40, 60] } as const;
 
 export const statusRoutes = [
   publicRoute('GET statuses/:id', 'read:statuses', async ({ params, context }) =>
-    orNotFound(await statusAt(params.required('id'), context)),
+    orNotFound(await findStatus(params.required('id'), context)),
   ),
-  publicRoute('GET statuses', 'read:statuses', (call) => awaitNonNull(parseIds(call, 20).map((id) => statusAt(id, call.context)))),
+  publicRoute('GET statuses', 'read:statuses', (call) => awaitNonNull(parseIds(call, 20).map((id) => findStatus(id, call.context)))),
   publicRoute('GET statuses/:id/context', 'read:statuses', thread),
   route('GET statuses/:id/source', 'read:statuses', source),
   publicRoute('GET statuses/:id/history', 'read:statuses', history),
@@ -45,11 +45,11 @@ export const statusRoutes = [
   route('DELETE statuses/:id', 'write:statuses', remove),
 ];
 
-async function statusAt(number: string, context: Context): Promise<object | null> {
-  const entry = await entryAt(number, context);
-  if (entry) return statusOf(entry, context);
-  const message = await messageAt(number, context);
-  return message ? directStatusOf(message, context) : null;
+async function findStatus(numericId: string, context: Context): Promise<object | null> {
+  const entry = await findEntryByNumericId(numericId, context);
+  if (entry) return toStatus(entry, context);
+  const message = await findMessageByNumericId(numericId, context);
+  return message ? toDirectStatus(message, context) : null;
 }
 
 async function thread(call: Call) {
@@ -57,13 +57,13 @@ async function thread(call: Call) {
   const post = await requirePost(call);
   const [ancestorsMax, descendantsMax] = context.viewerId ? threadMax.loggedIn : threadMax.loggedOut;
   const parts = await Promise.all([listAncestors(context, post, ancestorsMax), listDescendants(context, post, { first: descendantsMax })]);
-  const [ancestors, descendants] = await Promise.all(parts.map((rows) => Promise.all(rows.map((row) => threadStatusOf(row, context)))));
+  const [ancestors, descendants] = await Promise.all(parts.map((rows) => Promise.all(rows.map((row) => toThreadStatus(row, context)))));
   return { ancestors, descendants };
 }
 
 /** A content warning is the only way to make every app collapse a hidden reply. */
-async function threadStatusOf(post: PostRow, context: Context) {
-  const [status, { hidden }] = await Promise.all([originalOf(post, context), getLine(context, post.id)]);
+async function toThreadStatus(post: PostRow, context: Context) {
+  const [status, { hidden }] = await Promise.all([toPostStatus(post, context), getLine(context, post.id)]);
   if (!hidden) return status;
   const t = translatorOf((await context.services.about.read()).language);
   return { ...status, sensitive: true, spoiler_text: `${t('threads.hiddenReply')}${status.spoiler_text && `: ${status.spoiler_text}`}` };
@@ -78,25 +78,25 @@ async function source(call: Call) {
 async function history(call: Call) {
   const { context } = call;
   const post = await requirePost(call);
-  const { content, spoiler_text, sensitive, created_at, account, media_attachments, emojis, poll } = await originalOf(post, context);
+  const { content, spoiler_text, sensitive, created_at, account, media_attachments, emojis, poll } = await toPostStatus(post, context);
   const unchanged = { account, emojis, ...(poll && { poll }) };
   if (!post.edited) return [{ ...unchanged, content, spoiler_text, sensitive, created_at, media_attachments }];
   return (await listPostVersions(context, post, { first: limits.pageSizeMax })).toReversed().map((version) => ({
     ...unchanged,
-    content: htmlOf(version.text, context.clientInfo.publicUrl),
+    content: textToHtml(version.text, context.clientInfo.publicUrl),
     spoiler_text: version.contentWarning ?? '',
     sensitive: version.sensitive,
     ...(poll && { poll: { ...poll, options: version.pollOptions.map((title, at) => ({ ...poll.options[at], title })) } }),
-    created_at: timeOf(version.createdAt),
-    media_attachments: version.media.map((image) => attachmentOf(image, context)),
+    created_at: formatTime(version.createdAt),
+    media_attachments: version.media.map((image) => toAttachment(image, context)),
   }));
 }
 
 /** The response includes `text`, for "delete and redraft". */
 async function remove({ params, context }: Call) {
-  const post = orNotFound(await entryAt(params.required('id'), context));
+  const post = orNotFound(await findEntryByNumericId(params.required('id'), context));
   if ((post.entry?.repostedBy ?? post.author.id) !== context.viewerId) throw notFound();
-  const status = await statusOf(post, context);
+  const status = await toStatus(post, context);
   if (post.entry) {
     await completeWrite(context, undoRepost(context, { id: post.id }));
     return { ...status, text: '' };

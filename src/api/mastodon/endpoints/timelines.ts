@@ -2,9 +2,9 @@ import { extractEntities, parseHashtag } from '../../../text/entities.ts';
 import type { Hashtag } from '../../../text/entities.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import { getHashtagTimeline, getHomeTimeline, getPublicTimeline, getUserTimeline } from '../../../network/feeds/timelines/service.ts';
-import { statusOf } from '../entities/status.ts';
+import { toStatus } from '../entities/status.ts';
 import { requireUser } from '../ids.ts';
-import { respondWithPage, limitOf, awaitNonNull } from '../pagination.ts';
+import { respondWithPage, parseLimit, awaitNonNull } from '../pagination.ts';
 import { fromConnection, mergeReaders, filterReader } from '../readers.ts';
 import type { Reader } from '../readers.ts';
 import { publicRoute, route } from '../route.ts';
@@ -28,7 +28,7 @@ export const timelineRoutes = [
 export async function respondWithStatuses(call: Call, all: Reader<PostRow>, isTimeline = true): Promise<object[]> {
   if (call.params.flag('remote')) return [];
   const read = call.params.flag('only_media') ? filterReader(all, ({ media }) => Boolean(media?.length)) : all;
-  return respondWithPage(call, { read, size: 20, isTimeline, serialize: (row) => statusOf(row, call.context) });
+  return respondWithPage(call, { read, size: 20, isTimeline, serialize: (row) => toStatus(row, call.context) });
 }
 
 function home(call: Call) {
@@ -57,8 +57,8 @@ async function profile(call: Call) {
   const isWanted = (post: PostRow) => tags.every((tag) => hasTag(post, tag));
   if (params.flag('pinned')) {
     // Pinned posts have their own order and are not paginated.
-    const pinned = params.has('max_id') ? [] : (await listPinnedPosts(context, user.id)).slice(0, limitOf(call, 20));
-    return awaitNonNull(pinned.filter(isWanted).map((post) => statusOf(post, context)));
+    const pinned = params.has('max_id') ? [] : (await listPinnedPosts(context, user.id)).slice(0, parseLimit(call, 20));
+    return awaitNonNull(pinned.filter(isWanted).map((post) => toStatus(post, context)));
   }
   const isOwnOnly = params.flag('exclude_reblogs') || params.flag('only_media') || tags.length > 0;
   const replies = params.flag('exclude_replies') ? 'to-self' : true;

@@ -7,7 +7,7 @@ import type { Attachment } from '../../../network/instance/media/urls.ts';
 /** Pixels on the longer side of `Media.previewUrl`. */
 const previewSideMax = 640;
 
-export function attachmentOf(image: Attachment, context: Context) {
+export function toAttachment(image: Attachment, context: Context) {
   const { id, width, height, description = null, focus = { x: 0, y: 0 }, blurhash } = image;
   const shrunk = (side: number) => Math.max(1, Math.round(side * Math.min(1, previewSideMax / Math.max(width, height))));
   return {
@@ -23,9 +23,9 @@ export function attachmentOf(image: Attachment, context: Context) {
   };
 }
 
-/** For the owner of an image whose post was deleted. All other URLs of the image have stopped working by then. */
-export function redraftAttachmentOf(image: Image, context: Context) {
-  const attachment = attachmentOf(image, context);
+/** Returns an attachment with signed URLs for the owner of a deleted post. The image's other URLs stop working when the post is deleted. */
+export function toRedraftAttachment(image: Image, context: Context) {
+  const attachment = toAttachment(image, context);
   const query = `?signature=${context.services.images.signatures.sign(redraftSigningInput(image.id))}`;
   return { ...attachment, url: attachment.url + query, preview_url: attachment.preview_url + query };
 }

@@ -6,36 +6,36 @@ import { loadMessageConversation, loadMembers } from '../../../network/messaging
 import { loadLastMessage, loadParent } from '../../../network/messaging/direct-messages/service/read.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
-import { numberOfPlace } from '../ids.ts';
+import { packedPositionToNumericId } from '../ids.ts';
 import { awaitNonNull } from '../pagination.ts';
 import { orNotFound } from '../transport/errors.ts';
-import { accountOf, unavailableAccountOf } from './account.ts';
-import { attachmentOf } from './attachment.ts';
-import { htmlOf } from './html.ts';
-import { mentionsOf } from './status.ts';
-import { timeOf } from './time.ts';
+import { toAccount, toUnavailableAccount } from './account.ts';
+import { toAttachment } from './attachment.ts';
+import { textToHtml } from './html.ts';
+import { toMentions } from './status.ts';
+import { formatTime } from './time.ts';
 
 /** A message as a status. It mentions exactly its recipients, because apps address a reply to the mentioned users. */
-export async function directStatusOf(message: MessageRow, context: Context, conversation?: ConversationRow) {
+export async function toDirectStatus(message: MessageRow, context: Context, conversation?: ConversationRow) {
   const root = context.clientInfo.publicUrl;
   const [account, { otherIds, muted }, parent] = await Promise.all([
-    accountOf(message.sender, context),
+    toAccount(message.sender, context),
     conversation ?? loadMessageConversation(context, message).then(orNotFound),
     loadParent(context, message),
   ]);
   const parentAuthor = parent && (await context.loaders.users.load(parent.authorId));
   const recipients = [viewerOf(context), ...otherIds].filter((user) => user !== message.sender.id);
-  const mentions = await mentionsOf(await awaitNonNull(recipients.map((user) => context.loaders.users.load(user))), context);
+  const mentions = await toMentions(await awaitNonNull(recipients.map((user) => context.loaders.users.load(user))), context);
   const [id, url] = [toNumericId(message.position), `${root}/messages/${message.conversationId}`];
   return {
     id,
-    created_at: timeOf(message.createdAt),
+    created_at: formatTime(message.createdAt),
     edited_at: null,
     account,
-    content: htmlOf(message.text, root, (handle) => mentions.some(({ acct }) => acct === handle)),
+    content: textToHtml(message.text, root, (handle) => mentions.some(({ acct }) => acct === handle)),
     reblog: null,
-    in_reply_to_id: parent && numberOfPlace(parent.place, context),
-    in_reply_to_account_id: parentAuthor && (await accountOf(parentAuthor, context)).id,
+    in_reply_to_id: parent && packedPositionToNumericId(parent.place, context),
+    in_reply_to_account_id: parentAuthor && (await toAccount(parentAuthor, context)).id,
     visibility: 'direct',
     sensitive: message.sensitive,
     spoiler_text: message.contentWarning ?? '',
@@ -50,7 +50,7 @@ export async function directStatusOf(message: MessageRow, context: Context, conv
     poll: null,
     quote: null,
     application: null,
-    media_attachments: message.media.map((image) => attachmentOf({ ...image, signed: true }, context)),
+    media_attachments: message.media.map((image) => toAttachment({ ...image, signed: true }, context)),
     emojis: [],
     mentions,
     tags: [],
@@ -62,13 +62,13 @@ export async function directStatusOf(message: MessageRow, context: Context, conv
   };
 }
 
-export async function directNotificationOf(message: MessageRow, context: Context) {
-  const status = await directStatusOf(message, context);
+export async function toDirectNotification(message: MessageRow, context: Context) {
+  const status = await toDirectStatus(message, context);
   const { id, created_at, account } = status;
   return { id, type: 'mention' as const, created_at, group_key: `ungrouped-${id}`, account, status };
 }
 
-export async function conversationOf(conversation: ConversationRow, context: Context) {
+export async function toConversation(conversation: ConversationRow, context: Context) {
   const [{ available: others, unavailableIds }, last] = await Promise.all([
     loadMembers(context, conversation.otherIds),
     loadLastMessage(context, conversation.id),
@@ -76,11 +76,11 @@ export async function conversationOf(conversation: ConversationRow, context: Con
   // Apps assume that `accounts` is not empty, so fall back to the viewer if all other members are inactive.
   const members = others.length > 0 ? others : await awaitNonNull([context.loaders.users.load(viewerOf(context))]);
   // Without placeholders, a group could look like a conversation of two.
-  const placeholders = conversation.otherIds.length > 1 ? unavailableIds.map((id) => unavailableAccountOf(id, context)) : [];
+  const placeholders = conversation.otherIds.length > 1 ? unavailableIds.map((id) => toUnavailableAccount(id, context)) : [];
   return {
     id: hexToNumericId(conversation.id),
     unread: conversation.unread > 0 && !conversation.muted,
-    accounts: await Promise.all([...members.map((user) => accountOf(user, context)), ...placeholders]),
-    last_status: last ? await directStatusOf(last, context) : null,
+    accounts: await Promise.all([...members.map((user) => toAccount(user, context)), ...placeholders]),
+    last_status: last ? await toDirectStatus(last, context) : null,
   };
 }

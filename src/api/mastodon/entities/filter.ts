@@ -1,27 +1,27 @@
 import type { Filter, Keyword } from '../../../network/graph/filters/filter.ts';
-import { timeOrNull } from './time.ts';
+import { formatTimeOrNull } from './time.ts';
 
-export const keywordOf = ({ id, keyword, wholeWord }: Keyword) => ({ id, keyword, whole_word: wholeWord });
+export const toKeyword = ({ id, keyword, wholeWord }: Keyword) => ({ id, keyword, whole_word: wholeWord });
 
-export const filterOf = (filter: Filter) => ({ ...settingsOf(filter), keywords: filter.keywords.map(keywordOf), statuses: [] });
+export const toFilter = (filter: Filter) => ({ ...toFilterSettings(filter), keywords: filter.keywords.map(toKeyword), statuses: [] });
 
 /** An entry of a status's `filtered`. `match` has only the keywords that matched. */
-export function filterResultOf(match: Filter) {
-  return { filter: settingsOf(match), keyword_matches: match.keywords.map(({ keyword }) => keyword), status_matches: [] };
+export function toFilterResult(match: Filter) {
+  return { filter: toFilterSettings(match), keyword_matches: match.keywords.map(({ keyword }) => keyword), status_matches: [] };
 }
 
 /** In version 1 of the API, each keyword is a filter of its own. */
-export function v1FilterOf({ contexts, expiresAt, action }: Filter, { id, keyword, wholeWord }: Keyword) {
+export function toV1Filter({ contexts, expiresAt, action }: Filter, { id, keyword, wholeWord }: Keyword) {
   return {
     id,
     phrase: keyword,
     context: contexts,
-    expires_at: timeOrNull(expiresAt),
+    expires_at: formatTimeOrNull(expiresAt),
     irreversible: action === 'hide',
     whole_word: wholeWord,
   };
 }
 
-function settingsOf({ id, title, contexts, expiresAt, action }: Filter) {
-  return { id, title, context: contexts, expires_at: timeOrNull(expiresAt), filter_action: action };
+function toFilterSettings({ id, title, contexts, expiresAt, action }: Filter) {
+  return { id, title, context: contexts, expires_at: formatTimeOrNull(expiresAt), filter_action: action };
 }

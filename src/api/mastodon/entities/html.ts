@@ -12,20 +12,20 @@ const escape = (text: string) => (/[&<>"']/.test(text) ? html`${text}`.markup : 
  * Converts plain text to HTML, with the classes that apps use to find mentions, hashtags and links. Only handles that pass `isKnown` are
  * linked.
  */
-export function htmlOf(text: string, root: string, isKnown: (handle: string) => boolean = () => true): string {
+export function textToHtml(text: string, root: string, isKnown: (handle: string) => boolean = () => true): string {
   if (text === '') return '';
   const parts = textParts(text.trim()).map((part) =>
-    part.type === 'text' || (part.type === 'mention' && !isKnown(part.handle)) ? escape(part.text) : anchorOf(part, root),
+    part.type === 'text' || (part.type === 'mention' && !isKnown(part.handle)) ? escape(part.text) : renderAnchor(part, root),
   );
   return `<p>${parts.join('').replaceAll(/\r?\n((?:\r?\n)*)/g, (_, more) => (more ? '</p><p>' : '<br />'))}</p>`;
 }
 
 /** A fallback link for apps without quote support. Other apps hide it by its class. */
-export function quoteLineOf(url: string): string {
-  return `<p class="quote-inline">RE: ${anchorOf({ type: 'link', text: url, href: url }, '')}</p>`;
+export function renderQuoteLink(url: string): string {
+  return `<p class="quote-inline">RE: ${renderAnchor({ type: 'link', text: url, href: url }, '')}</p>`;
 }
 
-function anchorOf(part: Exclude<TextPart, { type: 'text' }>, root: string): string {
+function renderAnchor(part: Exclude<TextPart, { type: 'text' }>, root: string): string {
   const href = escape(hrefOf(part, root));
   if (part.type === 'mention')
     return `<span class="h-card" translate="no"><a href="${href}" class="u-url mention">@<span>${part.handle}</span></a></span>`;

@@ -1,19 +1,19 @@
 import { toNumericId } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { NotificationRow } from '../../../network/feeds/notifications/notification.ts';
-import { accountOf } from './account.ts';
+import { toAccount } from './account.ts';
 import { mastodonTypeByKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
-import { originalOf } from './status.ts';
-import { timeOf } from './time.ts';
+import { toPostStatus } from './status.ts';
+import { formatTime } from './time.ts';
 
 /** Returns null if the post is no longer available, because apps fail on a notification without its status. */
-export async function notificationOf({ position, kind, createdAt, actor, postId }: NotificationRow, context: Context) {
+export async function toNotification({ position, kind, createdAt, actor, postId }: NotificationRow, context: Context) {
   const [account, status] = await Promise.all([
-    accountOf(actor, context),
-    postId === null ? undefined : context.loaders.posts.load(postId).then((post) => post && originalOf(post, context)),
+    toAccount(actor, context),
+    postId === null ? undefined : context.loaders.posts.load(postId).then((post) => post && toPostStatus(post, context)),
   ]);
   const id = toNumericId(position);
   return status === null
     ? null
-    : { id, type: mastodonTypeByKind[kind], created_at: timeOf(createdAt), group_key: `ungrouped-${id}`, account, status };
+    : { id, type: mastodonTypeByKind[kind], created_at: formatTime(createdAt), group_key: `ungrouped-${id}`, account, status };
 }

@@ -1,17 +1,17 @@
 import { toNumericId } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
-import { timeOf } from './time.ts';
+import { formatTime } from './time.ts';
 import { getPollResults } from '../../../network/content/polls/service.ts';
 
 /** A poll has the same id as its post. */
-export async function pollOf(post: PostRow, context: Context) {
+export async function toPoll(post: PostRow, context: Context) {
   const poll = await getPollResults(context, post);
   if (!poll) return null;
   const votes = poll.options.reduce((sum, { voteCount }) => sum + (voteCount ?? 0), 0);
   return {
     id: toNumericId(post.position),
-    expires_at: timeOf(poll.endsAt),
+    expires_at: formatTime(poll.endsAt),
     expired: poll.ended,
     multiple: poll.multiple,
     // While totals are hidden, only the number of voters is known.

@@ -3,14 +3,14 @@ import { getPrivateNote } from '../../../network/graph/private-notes/service.ts'
 import type { Context } from '../../../network/model/context.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
 import { hasScope } from '../transport/access.ts';
-import { accountOf } from './account.ts';
-import { timeOrNull } from './time.ts';
+import { toAccount } from './account.ts';
+import { formatTimeOrNull } from './time.ts';
 
-export async function relationshipOf(user: UserRow, context: Context) {
+export async function toRelationship(user: UserRow, context: Context) {
   // Writes also respond with a relationship, which must not reveal the note to a write-only token.
   const canReadNote = context.session !== null && hasScope(context.session, 'read:follows');
   const [{ id }, relation, mutedUntil, note] = await Promise.all([
-    accountOf(user, context),
+    toAccount(user, context),
     context.loaders.relations.load(user.id),
     getMuteExpiry(context, user.id),
     canReadNote ? getPrivateNote(context, user.id) : null,
@@ -27,7 +27,7 @@ export async function relationshipOf(user: UserRow, context: Context) {
     blocked_by: false,
     muting: relation.mutes,
     muting_notifications: relation.mutes,
-    muting_expires_at: timeOrNull(mutedUntil),
+    muting_expires_at: formatTimeOrNull(mutedUntil),
     requested: relation.requested,
     requested_by: relation.requestedBy,
     domain_blocking: false,

@@ -5,13 +5,13 @@ import { matchingFilters } from '../../../network/graph/filters/service/matches.
 import type { PostRow } from '../../../network/model/post-row.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
 import { toMastodonLanguage } from '../languages.ts';
-import { accountOf } from './account.ts';
-import { attachmentOf } from './attachment.ts';
-import { filterResultOf } from './filter.ts';
-import { htmlOf, quoteLineOf } from './html.ts';
-import { pollOf } from './poll.ts';
-import { timeOf, timeOrNull } from './time.ts';
-import { tagLinkOf } from './tag.ts';
+import { toAccount } from './account.ts';
+import { toAttachment } from './attachment.ts';
+import { toFilterResult } from './filter.ts';
+import { textToHtml, renderQuoteLink } from './html.ts';
+import { toPoll } from './poll.ts';
+import { formatTime, formatTimeOrNull } from './time.ts';
+import { toTagLink } from './tag.ts';
 import { attachmentsOf, postUrl } from '../../../network/content/posts/presentation.ts';
 import { listMentionedUsers, getPostSummary } from '../../../network/content/posts/service/read.ts';
 import { getQuote } from '../../../network/content/quotes/service.ts';
@@ -20,30 +20,30 @@ import { getPostPositions } from '../../../network/content/posts/service/positio
 import { getRepostTime } from '../../../network/content/reactions/service.ts';
 
 /** Serializes a visible post, or the repost in its `entry`. Returns null if the reposter is inactive. Queries are batched across a page. */
-export function statusOf(row: PostRow, context: Context): Promise<object | null> {
-  return row.entry?.repostedBy ? repostOf(row, context) : originalOf(row, context);
+export function toStatus(row: PostRow, context: Context): Promise<object | null> {
+  return row.entry?.repostedBy ? toRepostStatus(row, context) : toPostStatus(row, context);
 }
 
-export async function originalOf(post: PostRow, context: Context, isQuoted = false) {
+export async function toPostStatus(post: PostRow, context: Context, isQuoted = false) {
   const { viewerId, clientInfo } = context;
   const { handles, hashtags } = extractEntities(post.text);
   const [account, summary, parent, mentions, filters, poll, quoted] = await Promise.all([
-    accountOf(post.author, context),
+    toAccount(post.author, context),
     getPostSummary(context, post),
     post.inReplyTo && getPostPositions(context, post.inReplyTo),
-    handles.length === 0 ? [] : listMentionedUsers(context, post).then((users) => mentionsOf(users, context)),
+    handles.length === 0 ? [] : listMentionedUsers(context, post).then((users) => toMentions(users, context)),
     matchingFilters(post, context),
-    post.poll ? pollOf(post, context) : null,
-    post.quotedId ? quoteOf(post, context, isQuoted) : null,
+    post.poll ? toPoll(post, context) : null,
+    post.quotedId ? toQuote(post, context, isQuoted) : null,
   ]);
   const viewerState = viewerId && summary;
   const id = toNumericId(post.position);
   return {
     id,
-    created_at: timeOf(postTime(post.id, post.createdAt)),
-    edited_at: timeOrNull(post.edited?.at),
+    created_at: formatTime(postTime(post.id, post.createdAt)),
+    edited_at: formatTimeOrNull(post.edited?.at),
     account,
-    content: htmlOf(post.text, clientInfo.publicUrl, (handle) => mentions.some(({ acct }) => acct === handle)) + (quoted?.line ?? ''),
+    content: textToHtml(post.text, clientInfo.publicUrl, (handle) => mentions.some(({ acct }) => acct === handle)) + (quoted?.line ?? ''),
     reblog: null,
     in_reply_to_id: parent && toNumericId(parent.post),
     in_reply_to_account_id: parent && toNumericId(parent.author),
@@ -62,17 +62,17 @@ export async function originalOf(post: PostRow, context: Context, isQuoted = fal
     quote: quoted?.quote ?? null,
     quote_approval: post.followersOnly ? notQuotable : quotable,
     application: null,
-    media_attachments: attachmentsOf(post).map((image) => attachmentOf(image, context)),
+    media_attachments: attachmentsOf(post).map((image) => toAttachment(image, context)),
     emojis: [],
     mentions,
-    tags: hashtags.map(({ name }) => tagLinkOf(name, context)),
+    tags: hashtags.map(({ name }) => toTagLink(name, context)),
     // These must be omitted rather than null, or apps fail.
     favourited: viewerState?.liked,
     reblogged: viewerState?.reposted,
     bookmarked: viewerState?.bookmarked,
     muted: viewerState?.muted,
     pinned: post.author.id === viewerId ? viewerState?.pinned : undefined,
-    filtered: viewerState ? filters.map(filterResultOf) : undefined,
+    filtered: viewerState ? filters.map(toFilterResult) : undefined,
   };
 }
 
@@ -96,27 +96,27 @@ const quotable = { automatic: ['public'], manual: [], current_user: 'automatic' 
 const notQuotable = { automatic: [], manual: [], current_user: 'denied' };
 
 /** A nested quote is `shallow`, and contains only the quoted post's id. */
-async function quoteOf(post: PostRow, context: Context, shallow: boolean): Promise<{ readonly quote: object; readonly line?: string }> {
+async function toQuote(post: PostRow, context: Context, shallow: boolean): Promise<{ readonly quote: object; readonly line?: string }> {
   const { state, post: quoted } = (await getQuote(context, post))!;
   if (!quoted) return { quote: { state: state === 'REVOKED' ? 'revoked' : 'deleted', quoted_status: null } };
-  const shown = shallow ? { quoted_status_id: toNumericId(quoted.position) } : { quoted_status: await originalOf(quoted, context, true) };
-  return { quote: { state: 'accepted', ...shown }, line: quoteLineOf(postUrl(context, quoted)) };
+  const shown = shallow ? { quoted_status_id: toNumericId(quoted.position) } : { quoted_status: await toPostStatus(quoted, context, true) };
+  return { quote: { state: 'accepted', ...shown }, line: renderQuoteLink(postUrl(context, quoted)) };
 }
 
-export async function mentionsOf(users: readonly UserRow[], context: Context) {
-  const accounts = await Promise.all(users.map((user) => accountOf(user, context)));
+export async function toMentions(users: readonly UserRow[], context: Context) {
+  const accounts = await Promise.all(users.map((user) => toAccount(user, context)));
   return accounts.map(({ id, username, url, acct }) => ({ id, username, url, acct }));
 }
 
-export async function repostOf(row: PostRow, context: Context) {
+export async function toRepostStatus(row: PostRow, context: Context) {
   const { position, repostedBy } = row.entry!;
-  const [reblog, account, at] = await Promise.all([
-    originalOf(row, context),
-    context.loaders.users.load(repostedBy!).then((user) => user && accountOf(user, context)),
+  const [reblog, account, repostedAt] = await Promise.all([
+    toPostStatus(row, context),
+    context.loaders.users.load(repostedBy!).then((user) => user && toAccount(user, context)),
     getRepostTime(context, position),
   ]);
   const id = toNumericId(position);
   // A subscription event may be ahead of the read model.
-  const own = { id, account, created_at: timeOf(at ?? context.services.clock.now()), uri: `${reblog.uri}?repost=${id}` };
+  const own = { id, account, created_at: formatTime(repostedAt ?? context.services.clock.now()), uri: `${reblog.uri}?repost=${id}` };
   return account && { ...reblog, ...emptyContent, ...own, reblog, pinned: undefined };
 }

@@ -1,6 +1,6 @@
-/** Must have exactly three fractional digits. Ice Cubes parses any other format as the current time. */
-export const timeOf = (ms: number): string => new Date(ms).toISOString();
+/** A timestamp must have exactly three fractional digits. Ice Cubes parses any other format as the current time. */
+export const formatTime = (ms: number): string => new Date(ms).toISOString();
 
-export const timeOrNull = (ms: number | null | undefined): string | null => (typeof ms === 'number' ? timeOf(ms) : null);
+export const formatTimeOrNull = (ms: number | null | undefined): string | null => (typeof ms === 'number' ? formatTime(ms) : null);
 
-export const dayOf = (ms: number): string => timeOf(ms).slice(0, 10);
+export const formatDay = (ms: number): string => formatTime(ms).slice(0, 10);

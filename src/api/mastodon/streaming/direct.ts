@@ -3,7 +3,7 @@ import { loadConversation } from '../../../network/messaging/direct-messages/ser
 import { getMessagePosition, loadNotifyingMessage, watchMessages } from '../../../network/messaging/direct-messages/service/read.ts';
 import type { MessageChange } from '../../../network/messaging/direct-messages/watchers.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { conversationOf, directNotificationOf } from '../entities/direct.ts';
+import { toConversation, toDirectNotification } from '../entities/direct.ts';
 import { relay } from './sources.ts';
 import type { Listener } from './sources.ts';
 
@@ -11,12 +11,12 @@ import type { Listener } from './sources.ts';
 const payloads = {
   async conversation({ messageId, conversationId }: MessageChange, context: Context) {
     const conversation = messageId && conversationId && (await loadConversation(context, conversationId));
-    return conversation && conversationOf(conversation, context);
+    return conversation && toConversation(conversation, context);
   },
 
   async notification({ messageId }: MessageChange, context: Context) {
     const message = messageId && (await loadNotifyingMessage(context, messageId));
-    return message && directNotificationOf(message, context);
+    return message && toDirectNotification(message, context);
   },
 
   async delete({ deletedId }: MessageChange, context: Context) {

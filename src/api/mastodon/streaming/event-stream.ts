@@ -9,7 +9,7 @@ import { limits } from '../../../config/limits.ts';
 import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
 import { MastodonError } from '../transport/errors.ts';
-import { openStream, parseStream, scopeOfStream, streamKinds } from './streams.ts';
+import { openStream, parseStream, requiredStreamScope, streamKinds } from './streams.ts';
 
 /** Streaming over server-sent events, with one stream per request. Streams are aborted when `app` closes, or they would block shutdown. */
 export function eventStreamRoutes(app: Parameters<Routes>[0], siblings?: Siblings): Route[] {
@@ -33,7 +33,7 @@ export function eventStreamRoutes(app: Parameters<Routes>[0], siblings?: Sibling
   return [
     route('GET streaming/health', null, ({ reply }) => reply.type('text/plain; charset=utf-8').send('OK')),
     ...streamKinds.map((kind): Route => ({
-      ...route(`GET streaming/${kind.replaceAll(':', '/')}`, scopeOfStream(kind), serve(kind)),
+      ...route(`GET streaming/${kind.replaceAll(':', '/')}`, requiredStreamScope(kind), serve(kind)),
       isLongLived: true,
     })),
   ];

@@ -2,8 +2,8 @@ import { createNetworkContext } from '../../context.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { matchingFilters } from '../../../network/graph/filters/service/matches.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
-import { statusOf } from '../entities/status.ts';
-import { filterResultOf } from '../entities/filter.ts';
+import { toStatus } from '../entities/status.ts';
+import { toFilterResult } from '../entities/filter.ts';
 
 /** Keyed by the row, which all subscribers to a post share. */
 const cache = new WeakMap<PostRow, { readonly root: string; readonly status: Promise<object | null> }>();
@@ -11,13 +11,13 @@ const cache = new WeakMap<PostRow, { readonly root: string; readonly status: Pro
 const noReactions = { favourited: false, reblogged: false, bookmarked: false, muted: false };
 
 /** Renders a new post. If it looks the same to every viewer, it is rendered once and needs no query per viewer. */
-export async function newStatusOf(post: PostRow, context: Context): Promise<object | null> {
+export async function toStreamedStatus(post: PostRow, context: Context): Promise<object | null> {
   const { services, clientInfo, viewerId } = context;
-  const differsByReader =
+  const differsByViewer =
     post.entry?.repostedBy || post.inReplyTo || post.followersOnly || post.quotedId || post.poll || /[@＠]/.test(post.text);
-  if (differsByReader || post.author.id === viewerId) return statusOf(post, context);
+  if (differsByViewer || post.author.id === viewerId) return toStatus(post, context);
   if (cache.get(post)?.root !== clientInfo.publicUrl)
-    cache.set(post, { root: clientInfo.publicUrl, status: statusOf(post, createNetworkContext(services, null, clientInfo)) });
+    cache.set(post, { root: clientInfo.publicUrl, status: toStatus(post, createNetworkContext(services, null, clientInfo)) });
   const [status, filters] = await Promise.all([cache.get(post)!.status, matchingFilters(post, context)]);
-  return { ...status, ...noReactions, filtered: filters.map(filterResultOf) };
+  return { ...status, ...noReactions, filtered: filters.map(toFilterResult) };
 }

@@ -4,12 +4,12 @@ import { createNetworkContext } from '../../context.ts';
 import type { LiveStream, LiveItem } from '../../../gateway/live/live-stream.ts';
 import { waitForPosition } from '../../../network/model/read-your-writes.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { notificationOf } from '../entities/notification.ts';
-import { statusOf } from '../entities/status.ts';
+import { toNotification } from '../entities/notification.ts';
+import { toStatus } from '../entities/status.ts';
 import { PostItem } from '../../../network/feeds/timelines/subscriptions/post-item.ts';
 import type { FeedItem } from '../../../network/model/live/feed-item.ts';
 import { Removal } from '../../../network/feeds/timelines/subscriptions/items.ts';
-import { newStatusOf } from './new-status.ts';
+import { toStreamedStatus } from './new-status.ts';
 import { watchPostChanges } from '../../../network/content/edits/service/read.ts';
 import { watchNotifications } from '../../../network/feeds/notifications/service.ts';
 import { watchFilterChanges } from '../../../network/graph/filters/service/watch.ts';
@@ -36,21 +36,21 @@ export function relayPosts<Item extends FeedItem>(listener: Listener, field: str
   relay(listener, field, stream, async (item, context) => {
     if (item instanceof Removal) return [['delete', toNumericId(item.entry.position)]];
     const post = item instanceof PostItem && item.entry?.row;
-    return post && (!onlyMedia || post.media?.length) ? [['update', await newStatusOf(post, context)]] : [];
+    return post && (!onlyMedia || post.media?.length) ? [['update', await toStreamedStatus(post, context)]] : [];
   });
 }
 
 export async function relayEdits(listener: Listener): Promise<void> {
   const stream = await watchPostChanges(listener.context);
   relay(listener, 'postChanges', stream, async ({ postChanges: post }, context) => [
-    ['status.update', post && (await statusOf(post, context))],
+    ['status.update', post && (await toStatus(post, context))],
   ]);
 }
 
 export function relayNotifications(listener: Listener): void {
   const stream = watchNotifications(listener.context, {});
   relay(listener, 'notifications', stream, async ({ notifications: edge }, context) => [
-    ['notification', edge && (await notificationOf(edge.node, context))],
+    ['notification', edge && (await toNotification(edge.node, context))],
   ]);
 }
 
@@ -71,7 +71,7 @@ export function relay<Item extends LiveItem>(
   listener: Listener,
   field: string,
   stream: LiveStream<Item>,
-  eventsOf: (item: Item, context: Context) => Promise<Event[]>,
+  toEvents: (item: Item, context: Context) => Promise<Event[]>,
 ): void {
   const { signal } = listener;
   const { services, session, clientInfo } = listener.context;
@@ -81,7 +81,7 @@ export function relay<Item extends LiveItem>(
     whenWritable: () => listener.whenWritable(),
     async deliver(item, isWanted) {
       // Use a new context for each item, because loaders cache what they read.
-      for (const [name, payload] of await eventsOf(item, createNetworkContext(services, session, clientInfo))) {
+      for (const [name, payload] of await toEvents(item, createNetworkContext(services, session, clientInfo))) {
         if (!payload || !isWanted()) continue;
         listener.send(name, typeof payload === 'string' ? payload : JSON.stringify(payload));
         services.pushCounts.add(field);

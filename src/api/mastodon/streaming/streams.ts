@@ -42,9 +42,9 @@ const streams: Readonly<Record<string, Open>> = {
     return relayMessages(listener, ['notification']);
   },
   direct: (listener) => relayMessages(listener, ['conversation', 'delete']),
-  async list(listener, number) {
+  async list(listener, numericId) {
     const { context } = listener;
-    const { id } = orNotFound(await findListByNumericId(number, context));
+    const { id } = orNotFound(await findListByNumericId(numericId, context));
     relayPosts(listener, 'listTimeline', await watchListTimeline(context, { id }, true));
   },
   hashtag,
@@ -59,7 +59,7 @@ const streams: Readonly<Record<string, Open>> = {
 
 export const streamKinds = Object.keys(streams);
 
-export const scopeOfStream = (kind: string): 'read:notifications' | 'read:statuses' =>
+export const requiredStreamScope = (kind: string): 'read:notifications' | 'read:statuses' =>
   kind === 'user:notification' ? 'read:notifications' : 'read:statuses';
 
 /** @throws {MastodonError} */
@@ -72,7 +72,7 @@ export function parseStream(kind: string, params: Params): StreamName {
 
 /** Streams start at the present. Apps fetch what they missed over REST. @throws {MastodonError} */
 export async function openStream([kind, parameter = '']: StreamName, listener: Listener): Promise<void> {
-  const scope = scopeOfStream(kind);
+  const scope = requiredStreamScope(kind);
   if (!hasScope(listener.context.session!, scope))
     throw new MastodonError(403, `This stream is outside the authorized scopes: it needs "${scope}".`);
   await streams[kind]!(listener, parameter);

@@ -32,7 +32,7 @@ export async function readBody(request: IncomingMessage, onFile?: FileHandler): 
 }
 
 async function readMultipart(request: IncomingMessage, type: string, onFile: FileHandler | undefined): Promise<Field[]> {
-  const form = parserOf(type);
+  const form = createMultipartParser(type);
   const fields: Field[] = [];
   const files: Readable[] = [];
   const uploads: Promise<unknown>[] = [];
@@ -65,7 +65,7 @@ async function readMultipart(request: IncomingMessage, type: string, onFile: Fil
   }
 }
 
-function parserOf(type: string) {
+function createMultipartParser(type: string) {
   try {
     const bounds = { files: filesMax, parts: 64, fileSize: limits.mediaBytesMax, fieldSize: 2 * limits.mediaDescriptionBytesMax };
     return new Busboy({ headers: { 'content-type': type }, limits: bounds });

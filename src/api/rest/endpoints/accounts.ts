@@ -19,8 +19,8 @@ export const accountEndpoints: readonly Endpoint[] = [
     method: 'POST',
     path: '/session',
     description: 'Logs in and returns a token. Send it with other requests in the header "Authorization: Bearer TOKEN".',
-    ignoresKey: true,
-    loggedIn: false,
+    ignoresIdempotencyKey: true,
+    requiresLogin: false,
     ignoresInvalidToken: true,
     input: { name, password },
     example: { token: 'st_…', expires_at: '2027-01-17T17:05:00.000Z', ...userExample },
@@ -34,8 +34,8 @@ export const accountEndpoints: readonly Endpoint[] = [
     method: 'DELETE',
     path: '/session',
     description: 'Logs out and revokes the token.',
-    ignoresKey: true,
-    loggedIn: true,
+    ignoresIdempotencyKey: true,
+    requiresLogin: true,
     example: { ended: true },
     async run(context) {
       await unwrap(logout(context));
@@ -46,7 +46,7 @@ export const accountEndpoints: readonly Endpoint[] = [
     method: 'GET',
     path: '/user',
     description: 'Returns a user. All responses omit "avatar_url" and "header_url" if the user has no such image.',
-    loggedIn: false,
+    requiresLogin: false,
     input: { user_id: userInput },
     example: { ...userExample, display_name: 'Ada Lovelace', bio: '', header_url: 'https://example.org/media/e82a…/original' },
     async run(context, { input }) {
@@ -63,7 +63,7 @@ export const accountEndpoints: readonly Endpoint[] = [
     method: 'POST',
     path: '/user',
     description: 'Creates an account. To get a token, log in with POST /rest/session.',
-    loggedIn: false,
+    requiresLogin: false,
     ignoresInvalidToken: true,
     input: {
       name,
@@ -85,8 +85,8 @@ export const accountEndpoints: readonly Endpoint[] = [
     method: 'DELETE',
     path: '/user',
     description: 'Deletes your account. It disappears everywhere within a second, and its handle cannot be registered again.',
-    ignoresKey: true,
-    loggedIn: true,
+    ignoresIdempotencyKey: true,
+    requiresLogin: true,
     input: { password },
     example: { deleted: true },
     async run(context, { input, commandId }) {

@@ -15,7 +15,7 @@ export const followRequestEndpoints: readonly Endpoint[] = [
     method: 'GET',
     path: '/follow_requests',
     description: 'Lists pending requests to follow you, newest first.',
-    loggedIn: true,
+    requiresLogin: true,
     isList: true,
     example: { user_id: '5f0c2d4e-…', name: 'ada' },
     async run(context, { page }) {
@@ -32,7 +32,7 @@ function changeLock(method: 'POST' | 'DELETE', description: string): Endpoint {
     method,
     path: '/lock',
     description,
-    loggedIn: true,
+    requiresLogin: true,
     example: { locked },
     async run(context, { commandId }) {
       const { position } = await unwrap(setAccountLocked(context, { locked, commandId }));
@@ -47,7 +47,7 @@ function changeFollower(method: 'POST' | 'DELETE', change: ChangeRelationship, d
     method,
     path: '/followers',
     description,
-    loggedIn: true,
+    requiresLogin: true,
     input: { user_id: userInput },
     example: { follows: method === 'POST' },
     async run(context, { input, commandId }) {

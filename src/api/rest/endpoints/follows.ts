@@ -12,7 +12,7 @@ export const followEndpoints: readonly Endpoint[] = [
     method: 'GET',
     path: '/follow/:follower_id',
     description: 'Lists the accounts that a user follows, most recently followed first.',
-    loggedIn: false,
+    requiresLogin: false,
     isList: true,
     example: userExample,
     async run(context, { path, page }) {
@@ -33,7 +33,7 @@ function changeFollow(method: 'POST' | 'DELETE', change: ChangeRelationship, des
     method,
     path: '/follow/:follower_id',
     description,
-    loggedIn: true,
+    requiresLogin: true,
     input: { followee_id: userInput },
     example: userExample,
     async run(context, { path, input, commandId }) {

@@ -14,7 +14,7 @@ export const muteEndpoints: readonly Endpoint[] = [
     method: 'POST',
     path: '/mutes',
     description: 'Mutes a user, which hides their posts from your timeline.',
-    loggedIn: true,
+    requiresLogin: true,
     input: { user_id: userInput, seconds },
     example: { muted: true },
     async run(context, { input, commandId }) {
@@ -28,7 +28,7 @@ export const muteEndpoints: readonly Endpoint[] = [
     method: 'DELETE',
     path: '/mutes',
     description: 'Unmutes a user.',
-    loggedIn: true,
+    requiresLogin: true,
     input: { user_id: userInput },
     example: { muted: false },
     async run(context, { input, commandId }) {
@@ -42,7 +42,7 @@ export const muteEndpoints: readonly Endpoint[] = [
     method: 'POST',
     path: '/muted_words',
     description: 'Mutes a word, which hides posts that contain it from your timeline.',
-    loggedIn: true,
+    requiresLogin: true,
     input: { word, seconds: { ...seconds, check: readSeconds } },
     example: { muted: true },
     async run(context, { input, commandId }) {
@@ -55,7 +55,7 @@ export const muteEndpoints: readonly Endpoint[] = [
     method: 'DELETE',
     path: '/muted_words',
     description: 'Unmutes a word.',
-    loggedIn: true,
+    requiresLogin: true,
     input: { word },
     example: { muted: false },
     async run(context, { input, commandId }) {
@@ -68,7 +68,7 @@ export const muteEndpoints: readonly Endpoint[] = [
     method: 'GET',
     path: '/muted_words',
     description: 'Lists your muted words, newest first. "until" is omitted if the mute does not expire.',
-    loggedIn: true,
+    requiresLogin: true,
     example: { words: [{ word: 'spoiler', until: '2026-01-01T12:00:00.000Z' }] },
     async run(context) {
       const words = await listMutedWords(context);

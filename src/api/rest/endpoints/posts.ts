@@ -18,7 +18,7 @@ export const postEndpoints: readonly Endpoint[] = [
     method: 'GET',
     path: '/tweet/:user_id',
     description: "Lists a user's posts, newest first.",
-    loggedIn: false,
+    requiresLogin: false,
     isList: true,
     example: tweetExample,
     async run(context, { path, page }) {
@@ -32,7 +32,7 @@ export const postEndpoints: readonly Endpoint[] = [
     path: '/tweet/:user_id',
     description:
       'Creates a post. The text is optional if "media_ids" is set. Responses include "visibility" only for followers-only posts.',
-    loggedIn: true,
+    requiresLogin: true,
     input: {
       tweet: {
         description: 'The text, up to 500 characters. Required unless "media_ids" is set. A link counts as at most 23 characters.',
@@ -74,13 +74,13 @@ export const postEndpoints: readonly Endpoint[] = [
     method: 'DELETE',
     path: '/tweet/:user_id',
     description: 'Deletes one of your posts.',
-    loggedIn: true,
+    requiresLogin: true,
     input: { tweet_id: { description: 'The id of the post.', required: true, example: '0196a2…' } },
     example: { tweet_id: '0196a2…' },
     async run(context, { path, input, commandId }) {
       await requireSelf(context, path.user_id);
       const { deletedId, position } = await unwrap(deletePost(context, { id: input.tweet_id, commandId }));
-      // The post is deleted even if the read model is late, so that error is only counted.
+      // The deletion succeeded even if the read model is lagging, so a timeout here is only recorded in the metrics.
       await waitForAtLeast(context, ['network'], position).catch(context.services.maskError);
       return { tweet_id: deletedId };
     },
@@ -89,7 +89,7 @@ export const postEndpoints: readonly Endpoint[] = [
     method: 'GET',
     path: '/feed/:user_id',
     description: 'Lists posts from the accounts that you follow, newest first. Your own posts are excluded.',
-    loggedIn: true,
+    requiresLogin: true,
     isList: true,
     example: tweetExample,
     async run(context, { path, page }) {

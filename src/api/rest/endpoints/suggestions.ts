@@ -7,7 +7,7 @@ export const suggestionEndpoints: readonly Endpoint[] = [
     method: 'GET',
     path: '/suggestions',
     description: 'Suggests accounts to follow. There is only one page of results.',
-    loggedIn: true,
+    requiresLogin: true,
     isList: true,
     example: { user_id: '5f0c2d4e-…', name: 'ada', reason: 'FRIENDS' },
     async run(context, { page }) {

@@ -21,7 +21,7 @@ export const threadEndpoints: readonly Endpoint[] = [
     path: '/answers/:tweet_id',
     description:
       'Lists the replies to a post, each after its parent. "answer" contains the reply, and is omitted if it was deleted or you cannot see it.',
-    loggedIn: false,
+    requiresLogin: false,
     isList: true,
     example: { tweet_id: '0196a2…', in_reply_to: '0196a1…', deleted: false, hidden: false, answer: tweetExample },
     async run(context, { path, page }) {
@@ -38,7 +38,7 @@ export const threadEndpoints: readonly Endpoint[] = [
     method: 'POST',
     path: '/answers/:tweet_id',
     description: 'Changes who can reply in a thread that you started.',
-    loggedIn: true,
+    requiresLogin: true,
     input: { who_may_answer: { ...replyRuleInput, required: true, check: readReplyRule } },
     example: { tweet_id: '0196a2…' },
     async run(context, { path, input, commandId }) {
@@ -63,7 +63,7 @@ function changeHidden(method: 'POST' | 'DELETE', change: typeof hideReply, descr
     method,
     path: '/hidden_answer/:tweet_id',
     description,
-    loggedIn: true,
+    requiresLogin: true,
     example: { tweet_id: '0196a2…' },
     async run(context, { path, commandId }) {
       const { position } = await unwrap(change(context, { id: path.tweet_id, commandId }));

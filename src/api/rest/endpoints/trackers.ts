@@ -10,7 +10,7 @@ export const trackerEndpoints: readonly Endpoint[] = [
     method: 'POST',
     path: '/launch',
     description: 'Starts a tracker, which collects every new public post that contains one of the keywords.',
-    loggedIn: true,
+    requiresLogin: true,
     input: { track: { description: 'Words, phrases or hashtags.', required: true, isList: true, example: 'moth' } },
     example: { process_started: true },
     async run(context, { input, commandId }) {
@@ -22,16 +22,16 @@ export const trackerEndpoints: readonly Endpoint[] = [
     method: 'GET',
     path: '/statistics',
     description: 'Returns totals for all your trackers: messages collected, running time in seconds, and messages per second.',
-    loggedIn: true,
+    requiresLogin: true,
     example: { amount: 1_200, speed: 0.5, elapsed_time: 2_400 },
     async run(context) {
-      const { amount, seconds } = await sumOfTrackers(context);
+      const { amount, seconds } = await sumTrackers(context);
       return { amount, speed: seconds === 0 ? 0 : amount / seconds, elapsed_time: seconds };
     },
   }),
 ];
 
-async function sumOfTrackers(context: Context): Promise<{ amount: number; seconds: number }> {
+async function sumTrackers(context: Context): Promise<{ amount: number; seconds: number }> {
   const sum = { amount: 0, seconds: 0 };
   let after: string | null = null;
   for (;;) {

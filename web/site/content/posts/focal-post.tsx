@@ -1,4 +1,4 @@
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { fullTime } from '../../../ui/time.tsx';
 import { UserAvatar } from '../../components/user-avatar.tsx';
@@ -21,7 +21,7 @@ export function FocalPost({ post, joins, more }: { readonly post: Post; readonly
       aria-label={t('posts.by', { name: author.name })}
     >
       <header>
-        <a href={to(`/@${author.handle}`)}>
+        <a href={siteUrl(`/@${author.handle}`)}>
           <UserAvatar handle={author.handle} />
           <span translate={false}>
             <b>

@@ -1,12 +1,12 @@
 import { textParts } from '../../../../src/text/text-parts.ts';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import type { MenuItem } from '../../../ui/menu.tsx';
 import { isPinned, setPinned } from '../pins/pins.ts';
 import { pathOfPost } from '../../model/posts.ts';
 import { isViewer, viewer } from '../../model/viewer.ts';
 import { route } from '../../navigation/router.ts';
-import { copy } from '../../components/clipboard.ts';
+import { copyToClipboard } from '../../components/clipboard.ts';
 import { moderatorItems } from '../../identity/roles/role.ts';
 import { openPostDialog } from './open-dialog.ts';
 import { report } from '../../model/report-target.ts';
@@ -28,7 +28,7 @@ export function postMenuItems(post: Post): readonly MenuItem[] {
   const link: MenuItem = {
     icon: 'link',
     text: t('common.copyLink'),
-    run: () => void copy(new URL(to(pathOfPost(post)), location.origin).href),
+    run: () => void copyToClipboard(new URL(siteUrl(pathOfPost(post)), location.origin).href),
   };
   if (!viewer.peek()) return [link];
   if (viewer.peek()!.handle === handle) {

@@ -1,4 +1,4 @@
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
@@ -68,23 +68,23 @@ export function PostRow({
       {reposters.length > 0 && (
         <p class="post-reason">
           <Icon name="repost" />
-          <a href={to(`/@${reposters[0]!.handle}`)}>
+          <a href={siteUrl(`/@${reposters[0]!.handle}`)}>
             {rich('posts.reposted', { names: <Names of={reposters} />, count: reposters.length })}
           </a>
         </p>
       )}
-      <a class="post-avatar" href={to(`/@${author.handle}`)} tabIndex={-1} aria-hidden="true">
+      <a class="post-avatar" href={siteUrl(`/@${author.handle}`)} tabIndex={-1} aria-hidden="true">
         <UserAvatar handle={author.handle} />
       </a>
       <div class="post-body">
         <header>
-          <a class="post-author" translate={false} href={to(`/@${author.handle}`)}>
+          <a class="post-author" translate={false} href={siteUrl(`/@${author.handle}`)}>
             <bdi>{author.name}</bdi>{' '}
             <span>
               <bdi>@{author.handle}</bdi>
             </span>
           </a>
-          <a class="post-time" href={to(path)}>
+          <a class="post-time" href={siteUrl(path)}>
             <Time at={post.createdAt} />
           </a>
         </header>
@@ -92,13 +92,13 @@ export function PostRow({
         {folded > 0 && (
           <p class="post-context">
             <Icon name="up" />
-            <a href={to(path)}>{t('posts.earlier', { count: folded })}</a>
+            <a href={siteUrl(path)}>{t('posts.earlier', { count: folded })}</a>
           </p>
         )}
         {inReplyTo && !isInThread && folded === 0 && (
           <p class="post-context">
             <Icon name="reply" />
-            <a href={to(pathOfPost(inReplyTo))}>
+            <a href={siteUrl(pathOfPost(inReplyTo))}>
               {rich('posts.replyingTo', { name: <bdi>{inReplyTo.author.name}</bdi> })}
               {excerptedParent && (
                 <>

@@ -2,7 +2,7 @@ import { effect, untracked } from '@preact/signals';
 import { token } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { showToast } from '../../../ui/toast.tsx';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { newCommandId, send } from '../../model/mutate.ts';
 import { storePost, pathOfPost, recordReply } from '../../model/posts.ts';
@@ -40,7 +40,7 @@ export function inputOf({ input, commandId, pictures = [] }: PendingPost): Creat
 
 function fail(pending: PendingPost, why: string): void {
   markFailed(pending, why);
-  showToast(t('composer.failed'), { text: t('common.show'), href: to('/') });
+  showToast(t('composer.failed'), { text: t('common.show'), href: siteUrl('/') });
 }
 
 const unsent = () => outbox.peek().filter(({ refusal }) => refusal === undefined);
@@ -68,7 +68,7 @@ async function deliver(): Promise<void> {
       if (!posted) continue;
       storePost(posted);
       if (posted.inReplyTo) recordReply(posted);
-      if (!pending.further?.length) showToast(t('composer.posted'), { text: t('common.view'), href: to(pathOfPost(posted)) });
+      if (!pending.further?.length) showToast(t('composer.posted'), { text: t('common.view'), href: siteUrl(pathOfPost(posted)) });
     } catch (error) {
       if (token.peek() === null) break;
       const { code, isTransient, message, retryAfterMs = retryMs } = error as ApiError;

@@ -1,5 +1,5 @@
 import { textParts } from '../../../../src/text/text-parts.ts';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
@@ -13,7 +13,7 @@ import './quotes.css';
 export function QuoteCard({ quote: { state, post } }: { readonly quote: Quote }) {
   if (post && !isHidden(post.author.handle))
     return (
-      <a class="quote" href={to(pathOfPost(post))}>
+      <a class="quote" href={siteUrl(pathOfPost(post))}>
         <Quoted post={post} />
       </a>
     );

@@ -19,7 +19,7 @@ export function QuotesDialog({ id, onClose }: PostDialogProps) {
           label={t('quotes.title')}
           list={list}
           keyOf={(each) => `quote ${each}`}
-          show={(each) => <PostRow key={each} id={each} showsMuted />}
+          renderItem={(each) => <PostRow key={each} id={each} showsMuted />}
           empty={<p>{t('common.empty')}</p>}
         />
       </div>

@@ -42,7 +42,7 @@ function ReactingUsers({ id, count }: { readonly id: string; readonly count: Cou
       label={titles[count]}
       list={list}
       keyOf={({ handle }) => `${id} ${count} ${handle}`}
-      show={({ handle, bio }) => <UserRow key={handle} handle={handle} bio={bio} />}
+      renderItem={({ handle, bio }) => <UserRow key={handle} handle={handle} bio={bio} />}
       empty={<p>{t('common.noUsers')}</p>}
     />
   );

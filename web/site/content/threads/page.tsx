@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
@@ -9,7 +9,7 @@ import { idAtPath, latestReply, postOf, postsInView } from '../../model/posts.ts
 import { createThread } from './thread.ts';
 import type { Thread as OpenThread, ThreadLines } from './thread.ts';
 import { viewer } from '../../model/viewer.ts';
-import { Head } from '../../components/head.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
 import { Windowed } from '../../components/windowed.tsx';
 import { Composer } from '../posts/composer/composer.tsx';
@@ -50,14 +50,14 @@ export function Thread({ path }: { readonly path: string }) {
   if (id === undefined || (!post && ids.length <= 1 && isEmpty(draftOf(id)))) {
     return (
       <>
-        <Head title={t('posts.post')} hasBack />
+        <PageHeader title={t('posts.post')} hasBack />
         {error || lines ? <MissingPost error={error} /> : <Spinner />}
       </>
     );
   }
   return (
     <>
-      <Head title={t('threads.title')} hasBack />
+      <PageHeader title={t('threads.title')} hasBack />
       <NewReplies thread={thread} />
       {above.map((line) => (
         <LineRow key={line.id} line={line} joins isParentClear />
@@ -90,7 +90,7 @@ function MissingPost({ error }: { readonly error: ApiError | undefined }) {
   if (viewer.value || error?.code !== 'NOT_FOUND') return <Empty title={title} />;
   return (
     <Empty title={title} text={t('posts.unavailableHint')}>
-      <a class="button main" href={to('/login')}>
+      <a class="button main" href={siteUrl('/login')}>
         {t('login.logIn')}
       </a>
     </Empty>

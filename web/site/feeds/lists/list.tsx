@@ -6,7 +6,7 @@ import { Menu } from '../../../ui/menu.tsx';
 import { Query } from '../../components/query.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { timelineOf } from '../timelines/timeline.ts';
-import { Head } from '../../components/head.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
 import { TimelineView } from '../timelines/timeline-view.tsx';
 import { go, route } from '../../navigation/router.ts';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
@@ -31,7 +31,7 @@ export function ListPage({ id }: { readonly id: string }) {
           <ListView list={(cached.list = found.list)} />
         ) : (
           <>
-            <Head title={t('lists.title')} hasBack />
+            <PageHeader title={t('lists.title')} hasBack />
             <Empty title={t('lists.notFound')} />
           </>
         )
@@ -64,7 +64,7 @@ function ListView({ list }: { readonly list: List }) {
   });
   return (
     <>
-      <Head title={title} hasBack>
+      <PageHeader title={title} hasBack>
         <div class="head-end">
           <Menu
             label={t('common.moreOptions', { name: title })}
@@ -75,7 +75,7 @@ function ListView({ list }: { readonly list: List }) {
             ]}
           />
         </div>
-      </Head>
+      </PageHeader>
       <div class="tabs" role="group" aria-label={title}>
         <button type="button" aria-pressed={!showsPeople} onClick={() => setShowsPeople(false)}>
           {t('posts.title')}

@@ -28,7 +28,7 @@ export function Members({ id }: { readonly id: string }) {
     );
   };
   const empty = <Empty title={t('common.empty')} text={t('lists.followedOnly')} />;
-  return <PagedList label={t('common.people')} list={list} keyOf={({ handle }) => handle} show={show} empty={empty} />;
+  return <PagedList label={t('common.people')} list={list} keyOf={({ handle }) => handle} renderItem={show} empty={empty} />;
 }
 
 type Candidate = User & { isMember: boolean };

@@ -1,8 +1,8 @@
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Query } from '../../components/query.tsx';
-import { Head } from '../../components/head.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
 import { go } from '../../navigation/router.ts';
 import { NewList } from './editing.tsx';
 import { TagButton } from '../../graph/followed-tags/follow-tag.tsx';
@@ -12,7 +12,7 @@ import { listsAndTagsQuery } from './operations.generated.ts';
 export function Overview() {
   return (
     <>
-      <Head title={t('lists.title')} hasBack />
+      <PageHeader title={t('lists.title')} hasBack />
       <Query query={listsAndTagsQuery}>
         {({ lists, followedTags }) => (
           <>
@@ -21,7 +21,7 @@ export function Overview() {
               <ul class="list-rows">
                 {lists.map(({ id, title, memberCount }) => (
                   <li key={id}>
-                    <a href={to(`/lists/${id}`)}>
+                    <a href={siteUrl(`/lists/${id}`)}>
                       <Icon name="list" />
                       <bdi>{title}</bdi>
                       <small>{t('lists.memberCount', { count: memberCount })}</small>
@@ -37,7 +37,7 @@ export function Overview() {
               <ul class="list-rows">
                 {followedTags.map((tag) => (
                   <li key={tag}>
-                    <a href={to(`/tags/${encodeURIComponent(tag)}`)}>
+                    <a href={siteUrl(`/tags/${encodeURIComponent(tag)}`)}>
                       <Icon name="hash" />
                       <bdi>{tag}</bdi>
                     </a>

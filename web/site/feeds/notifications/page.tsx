@@ -11,7 +11,7 @@ import type { NotificationGroup } from './fold.ts';
 import { createNotificationList } from './list.ts';
 import type { Tab } from './list.ts';
 import { gaps, isPostNotification, markRead } from './live.ts';
-import { Head } from '../../components/head.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
 import { RequestsLink } from '../../graph/follow-requests/requests.tsx';
@@ -56,12 +56,12 @@ export function Notifications() {
   const tab = visibleTabs.includes(chosen) ? chosen : 'ALL';
   return (
     <>
-      <Head title={t('notifications.title')}>
+      <PageHeader title={t('notifications.title')}>
         <button class="button small filters-button" type="button" onClick={() => setFiltersOpen(true)}>
           <Icon name="mute" />
           {t('filters.title')}
         </button>
-      </Head>
+      </PageHeader>
       <div class="tabs" role="group" aria-label={t('notifications.title')}>
         {visibleTabs.map((name) => (
           <button key={name} type="button" aria-pressed={tab === name} onClick={() => choose(name)}>
@@ -105,7 +105,7 @@ function NotificationList({ tab, since }: { readonly tab: Tab; readonly since: s
         label={t('notifications.title')}
         list={list}
         keyOf={({ id }) => `${tab} ${id}`}
-        show={show}
+        renderItem={show}
         empty={<Empty title={t('common.empty')} text={hints[tab]} />}
       />
     </>

@@ -1,4 +1,4 @@
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { rich } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
@@ -38,14 +38,14 @@ export function NotificationRow({ group }: { readonly group: NotificationGroup }
       <div>
         <p class="notification-avatars">
           {actors.slice(0, 8).map(({ handle, name }) => (
-            <a key={handle} href={to(`/@${handle}`)} aria-label={name}>
+            <a key={handle} href={siteUrl(`/@${handle}`)} aria-label={name}>
               <UserAvatar handle={handle} size="s" />
             </a>
           ))}
           <Time at={group.createdAt} />
         </p>
         <p>
-          <a href={to(path)}>
+          <a href={siteUrl(path)}>
             {rich(text, {
               names: (
                 <b>

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import type { Signal } from '@preact/signals';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
@@ -44,7 +44,7 @@ export function AlsoFound({ text, onPeople }: { readonly text: string; readonly 
           </button>
         )}
         {found.tags.map((tag) => (
-          <a key={tag} class="button small" href={to(`/tags/${encodeURIComponent(tag)}`)}>
+          <a key={tag} class="button small" href={siteUrl(`/tags/${encodeURIComponent(tag)}`)}>
             <Icon name="hash" />
             <bdi>{tag}</bdi>
           </a>

@@ -1,10 +1,10 @@
 import { useEffect } from 'preact/hooks';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { locale, rich, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { createPaged } from '../../model/pagination.ts';
 import { storePost } from '../../model/posts.ts';
-import { useTitle } from '../../components/head.tsx';
+import { useTitle } from '../../components/page-header.tsx';
 import { SuggestedUsers } from '../suggestions/suggested-users.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
@@ -113,7 +113,13 @@ function Posts({ text }: { readonly text: string }) {
   );
   const empty = <Empty title={t('search.noResults')} text={t('search.noResultsHint')} />;
   return (
-    <PagedList label={t('posts.title')} list={list} keyOf={({ id }) => id} show={({ id }) => <PostRow key={id} id={id} />} empty={empty} />
+    <PagedList
+      label={t('posts.title')}
+      list={list}
+      keyOf={({ id }) => id}
+      renderItem={({ id }) => <PostRow key={id} id={id} />}
+      empty={empty}
+    />
   );
 }
 
@@ -123,7 +129,7 @@ function Hashtags({ text }: { readonly text: string }) {
   const list = useViewCache('hashtags', () => createPaged(searchHashtagsQuery, { text }, ({ node }) => expectType(node, 'Hashtag')));
   const show = ({ tag, postCount }: Hashtag) => (
     <article class="tag" key={tag}>
-      <a href={to(`/tags/${encodeURIComponent(tag)}`)}>
+      <a href={siteUrl(`/tags/${encodeURIComponent(tag)}`)}>
         <Icon name="hash" />
         <b>
           <bdi>{tag}</bdi>
@@ -137,7 +143,7 @@ function Hashtags({ text }: { readonly text: string }) {
       label={t('search.hashtags')}
       list={list}
       keyOf={({ tag }) => tag}
-      show={show}
+      renderItem={show}
       empty={<Empty title={t('search.noHashtags')} />}
     />
   );

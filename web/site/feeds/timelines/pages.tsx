@@ -5,7 +5,7 @@ import { outbox } from '../../model/outbox.ts';
 import { publicTimeline, timelineOf } from './timeline.ts';
 import type { Timeline } from './timeline.ts';
 import { viewer } from '../../model/viewer.ts';
-import { Head } from '../../components/head.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
 import { hasFollowedSuggestion } from '../suggestions/suggestions.ts';
 import { SuggestedUsers } from '../suggestions/suggested-users.tsx';
 import { TimelineView } from './timeline-view.tsx';
@@ -26,7 +26,7 @@ export function Home() {
   const timeline = timelineOf('home', { query: homeQuery, live: homeChangesSubscription });
   return (
     <>
-      <Head title={t('nav.home')} />
+      <PageHeader title={t('nav.home')} />
       <div class="home-composer">
         <Composer />
       </div>
@@ -59,7 +59,7 @@ export function Everyone() {
   const timeline = publicTimeline();
   return (
     <>
-      <Head title={t('nav.everyone')} />
+      <PageHeader title={t('nav.everyone')} />
       <TimelineView label={t('timelines.public')} timeline={timeline} empty={<Empty title={t('timelines.empty')} />} />
     </>
   );
@@ -71,9 +71,9 @@ export function Hashtag({ tag }: { readonly tag: string }) {
   const timeline = timelineOf(`#${tag}`, { query: hashtagTimelineQuery, live: hashtagPostsSubscription, variables: { tag } });
   return (
     <>
-      <Head title={`#${tag}`} hasBack>
+      <PageHeader title={`#${tag}`} hasBack>
         {viewer.value && <FollowTag tag={tag} />}
-      </Head>
+      </PageHeader>
       <TimelineView
         label={t('timelines.hashtag', { tag })}
         timeline={timeline}
@@ -91,7 +91,7 @@ export function Saved({ name, title }: { readonly name: 'liked' | 'bookmarked'; 
   const text = name === 'liked' ? t('timelines.likesEmpty') : t('timelines.bookmarksEmpty');
   return (
     <>
-      <Head title={title} hasBack />
+      <PageHeader title={title} hasBack />
       <TimelineView label={title} timeline={timeline} empty={<Empty title={t('common.empty')} text={text} />} showsMuted />
     </>
   );

@@ -29,7 +29,7 @@ export function TimelineView({ label, timeline, empty, showsMuted = false }: Tim
         label={label}
         list={timeline}
         keyOf={({ key }) => key}
-        show={({ key, postId, hasReplyBelow, ...row }) => (
+        renderItem={({ key, postId, hasReplyBelow, ...row }) => (
           <PostRow key={key} id={postId} {...row} joins={hasReplyBelow ? 'joins-below' : ''} showsMuted={showsMuted} />
         )}
         empty={empty}

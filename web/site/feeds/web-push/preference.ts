@@ -1,7 +1,7 @@
-import { stored } from '../../../base/storage.ts';
+import { storedSignal } from '../../../base/storage.ts';
 import type { WebPushInput } from './operations.generated.ts';
 
 export type PushKinds = Required<Pick<WebPushInput, 'mentions' | 'answers' | 'messages'>>;
 
 /** The kinds of notification that this device receives, and the session that chose them. */
-export const pushChoice = stored<{ readonly token: string | null; readonly kinds: PushKinds } | null>('push', null);
+export const pushChoice = storedSignal<{ readonly token: string | null; readonly kinds: PushKinds } | null>('push', null);

@@ -1,4 +1,4 @@
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { execute, token } from '../../../base/api.ts';
 import { language } from '../../../base/texts.ts';
 import { send } from '../../model/mutate.ts';
@@ -10,7 +10,7 @@ import { webPushKeyQuery, unsubscribeWebPushMutation, subscribeWebPushMutation }
 export async function turnPushOn(kinds: PushKinds): Promise<void> {
   const requestToken = token.peek();
   const { webPushKey } = await execute(webPushKeyQuery);
-  await navigator.serviceWorker.register(to('/service-worker.js'));
+  await navigator.serviceWorker.register(siteUrl('/service-worker.js'));
   const { pushManager } = await navigator.serviceWorker.ready;
   // Returns the existing subscription if the key is unchanged.
   const subscribe = () => pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: webPushKey });
@@ -29,7 +29,7 @@ export async function turnPushOn(kinds: PushKinds): Promise<void> {
 /** Also closes visible notifications, so that the device's next user cannot read them. */
 export async function turnPushOff(): Promise<void> {
   const isCurrentSession = pushChoice.peek()?.token === token.peek();
-  const worker = await navigator.serviceWorker.getRegistration(to('/'));
+  const worker = await navigator.serviceWorker.getRegistration(siteUrl('/'));
   for (const shown of (await worker?.getNotifications()) ?? []) shown.close();
   await (await worker?.pushManager.getSubscription())?.unsubscribe();
   // If this request fails, the push service later tells the server that the subscription has ended.

@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { createPaged } from '../../model/pagination.ts';
 import { storeUser, userOf } from '../../model/users.ts';
 import { viewer } from '../../model/viewer.ts';
-import { Head } from '../../components/head.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 import { UserRow } from '../relationships/user-row.tsx';
 import { Empty } from '../../components/empty.tsx';
@@ -20,13 +20,13 @@ export function Requests() {
   const [list] = useState(() => createPaged(followRequestsQuery, {}, ({ node }) => storeUser(node)));
   return (
     <>
-      <Head title={t('follows.requests')} hasBack />
+      <PageHeader title={t('follows.requests')} hasBack />
       <SuspendedAccounts among="REQUESTS" />
       <PagedList
         label={t('follows.requests')}
         list={list}
         keyOf={({ id }) => id}
-        show={(person) => <UserRow key={person.id} handle={person.handle} bio={person.bio} actions={<Decision person={person} />} />}
+        renderItem={(person) => <UserRow key={person.id} handle={person.handle} bio={person.bio} actions={<Decision person={person} />} />}
         empty={<Empty title={t('follows.noRequests')} />}
       />
     </>
@@ -80,7 +80,7 @@ export function RequestsLink() {
   if (!isWaiting) return null;
   return (
     <p class="requests-link">
-      <a class="button small main" href={to('/requests')}>
+      <a class="button small main" href={siteUrl('/requests')}>
         {t('follows.requests')}
       </a>
     </p>

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
@@ -40,12 +40,12 @@ export function PrivateAccountSettings() {
           {action}
         </button>
         {locked && (
-          <a class="button" href={to('/requests')}>
+          <a class="button" href={siteUrl('/requests')}>
             {t('follows.requests')}
           </a>
         )}
         {locked && (
-          <a class="button" href={to(`/@${handle}/followers`)}>
+          <a class="button" href={siteUrl(`/@${handle}/followers`)}>
             {t('follows.yourFollowers')}
           </a>
         )}

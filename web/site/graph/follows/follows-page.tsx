@@ -1,5 +1,5 @@
 import { t } from '../../../base/texts.ts';
-import { Head } from '../../components/head.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
 import { isViewer } from '../../model/viewer.ts';
 import { SuspendedAccounts } from '../blocks/suspended.tsx';
 import { UserList } from './user-list.tsx';
@@ -12,7 +12,7 @@ export function FollowsPage({ handle, list }: { readonly handle: string; readonl
   const create = () => createPaged(list === 'followers' ? followersQuery : followingQuery, { handle }, ({ node }) => storeUser(node));
   return (
     <>
-      <Head title={title} hasBack />
+      <PageHeader title={title} hasBack />
       {isViewer(handle) && <SuspendedAccounts key={list} among={list === 'followers' ? 'FOLLOWERS' : 'FOLLOWING'} />}
       <UserList name={list} create={create} label={title} canRemove={list === 'followers' && isViewer(handle)} />
     </>

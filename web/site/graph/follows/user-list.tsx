@@ -24,7 +24,7 @@ export function UserList({ name, create, label, empty = t('common.noUsers'), rel
       label={label}
       list={list}
       keyOf={({ id }) => id}
-      show={({ id, handle, bio }) => (
+      renderItem={({ id, handle, bio }) => (
         <UserRow
           key={id}
           handle={handle}

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { needsRequest, userOf } from '../../model/users.ts';
 import { toggleRelationship } from './relate.ts';
@@ -26,7 +26,7 @@ export function UserRow({ handle, bio = '', note, actions, relation }: UserRowPr
   if (!person) return null;
   return (
     <article class="user-row">
-      <a href={to(`/@${handle}`)}>
+      <a href={siteUrl(`/@${handle}`)}>
         <UserAvatar handle={handle} />
         <span>
           <b translate={false}>

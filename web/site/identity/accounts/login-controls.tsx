@@ -3,8 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
-import { useTitle } from '../../components/head.tsx';
-import { copy } from '../../components/clipboard.ts';
+import { useTitle } from '../../components/page-header.tsx';
+import { copyToClipboard } from '../../components/clipboard.ts';
 import './login.css';
 import './login-methods.css';
 
@@ -36,7 +36,7 @@ export function Secret({ text }: { readonly text: string }) {
       <code dir="ltr" translate={false}>
         {text}
       </code>
-      <button class="button small" type="button" onClick={() => void copy(text)}>
+      <button class="button small" type="button" onClick={() => void copyToClipboard(text)}>
         {t('common.copy')}
       </button>
     </div>

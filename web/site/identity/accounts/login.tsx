@@ -1,12 +1,12 @@
 import { useState } from 'preact/hooks';
 import { normalizeHandle } from '../../../../src/text/handles.ts';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Avatar } from '../../../ui/avatar.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { logIn } from './session.ts';
-import { useTitle } from '../../components/head.tsx';
+import { useTitle } from '../../components/page-header.tsx';
 import { offerMissingRecoveryCode } from './recovery-code.tsx';
 import { PasswordlessLogin } from './passwordless-login.tsx';
 import { returnAfterLogin } from '../../navigation/router.ts';
@@ -47,10 +47,10 @@ export function Login() {
         </Form>
         <PasswordlessLogin hasNameField />
         <p>
-          <a href={to('/forgot')}>{t('password.forgot')}</a>
+          <a href={siteUrl('/forgot')}>{t('password.forgot')}</a>
         </p>
         <p>
-          {t('login.newHere')} <a href={to('/join')}>{t('signUp.submit')}</a>
+          {t('login.newHere')} <a href={siteUrl('/join')}>{t('signUp.submit')}</a>
         </p>
       </div>
       <DemoUsers />

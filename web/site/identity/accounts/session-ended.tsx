@@ -1,4 +1,4 @@
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
@@ -34,7 +34,7 @@ export function SessionEnded() {
         <PasswordField />
       </Form>
       <PasswordlessLogin />
-      <a class="button small session-action" href={to('/forgot')}>
+      <a class="button small session-action" href={siteUrl('/forgot')}>
         {t('password.forgot')}
       </a>
       {hasUnsentDrafts(former.handle) && (

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { execute, token as session } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
@@ -85,7 +85,7 @@ function Confirm({ handle, address, redeem }: StepProps) {
     <StepPage title={isDone ? t('email.confirmedTitle') : t('email.confirmTitle')} handle={handle}>
       <p>{rich('email.confirmHint', messageValues(handle, address))}</p>
       {isDone ? (
-        <a class="button main" href={to('/')}>
+        <a class="button main" href={siteUrl('/')}>
           {t('common.continue')}
         </a>
       ) : (
@@ -119,7 +119,7 @@ function InvalidLink() {
   return (
     <StepPage title={t('email.invalidLink')}>
       <p>{t('email.invalidLinkHint')}</p>
-      <a class="button main" href={to(route.value.path === '/confirm' ? '/settings' : '/forgot')}>
+      <a class="button main" href={siteUrl(route.value.path === '/confirm' ? '/settings' : '/forgot')}>
         {t('email.newLink')}
       </a>
     </StepPage>

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { execute } from '../../../base/api.ts';
-import { stored } from '../../../base/storage.ts';
+import { storedSignal } from '../../../base/storage.ts';
 import { lazy } from '../../../ui/lazy.tsx';
 import { viewer } from '../../model/viewer.ts';
 import { awaitingConfirmation } from './unconfirmed.ts';
@@ -12,7 +12,7 @@ const Card = lazy(async () => (await import('./prompt-card.tsx')).PromptCard, { 
 const newForMs = 14 * 24 * 3_600_000;
 
 /** The handle of a user who needs no prompt on this device, which saves a query on the home page. */
-const dismissedFor = stored('address-prompted', '');
+const dismissedFor = storedSignal('address-prompted', '');
 
 /** Asks new users for an email address, and reminds them until it is confirmed. */
 export function AddressPrompt() {

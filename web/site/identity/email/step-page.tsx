@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Avatar } from '../../../ui/avatar.tsx';
 import { forgetViewer, formerViewer } from '../../model/viewer.ts';
-import { useTitle } from '../../components/head.tsx';
+import { useTitle } from '../../components/page-header.tsx';
 import '../accounts/login.css';
 import './email.css';
 

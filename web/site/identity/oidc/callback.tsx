@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { execute, token } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
@@ -42,7 +42,7 @@ export function ProviderCallback() {
     <LoginPage title={t('common.failed')}>
       <p role="alert">{outcome.message}</p>
       <p>
-        <a href={to(token.value === null ? '/login' : (redirect?.from ?? '/'))}>{t('common.back')}</a>
+        <a href={siteUrl(token.value === null ? '/login' : (redirect?.from ?? '/'))}>{t('common.back')}</a>
       </p>
     </LoginPage>
   );
@@ -109,7 +109,7 @@ function Join({ redirect, newcomer, about }: SignUpData) {
         </Form>
       )}
       <p>
-        <a href={to('/settings')}>{t('oidc.haveAccount')}</a>
+        <a href={siteUrl('/settings')}>{t('oidc.haveAccount')}</a>
       </p>
     </LoginPage>
   );

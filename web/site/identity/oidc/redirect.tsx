@@ -1,5 +1,5 @@
 import { token } from '../../../base/api.ts';
-import { stored } from '../../../base/storage.ts';
+import { storedSignal } from '../../../base/storage.ts';
 import { t } from '../../../base/texts.ts';
 import { forgetViewer } from '../../model/viewer.ts';
 import { pathAfterLogin } from '../../navigation/router.ts';
@@ -19,7 +19,7 @@ const redirectKey = 'starling:provider';
 const beginMutations = { Login: beginProviderLoginMutation, Link: beginProviderLinkMutation, Proof: beginProviderProofMutation };
 
 /** The provider's logout URL, if the last session was created through it. */
-export const providerLogout = stored<{ readonly name: string; readonly url: string } | null>('provider-logout', null);
+export const providerLogout = storedSignal<{ readonly name: string; readonly url: string } | null>('provider-logout', null);
 
 export async function goToProvider(purpose: PendingRedirect['purpose'], invitation?: string): Promise<void> {
   const { url, ticket } = await send(beginMutations[purpose]);

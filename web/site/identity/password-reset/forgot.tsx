@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { execute } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
@@ -71,10 +71,10 @@ function OtherOptions() {
   return (
     <>
       <p>
-        <a href={to('/recover')}>{t('recoveryCode.use')}</a>
+        <a href={siteUrl('/recover')}>{t('recoveryCode.use')}</a>
       </p>
       <p>
-        <a href={to('/about')}>{t('password.contact')}</a>
+        <a href={siteUrl('/about')}>{t('password.contact')}</a>
       </p>
     </>
   );

@@ -1,6 +1,6 @@
 import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { normalizeHandle } from '../../../../src/text/handles.ts';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { ApiError, token } from '../../../base/api.ts';
 import { language, rich, t } from '../../../base/texts.ts';
 import { Avatar } from '../../../ui/avatar.tsx';
@@ -11,7 +11,7 @@ import { Query } from '../../components/query.tsx';
 import { SiteLinks } from '../../instance/about/links.tsx';
 import { site } from '../../../base/site.ts';
 import { mutate } from '../../model/mutate.ts';
-import { useTitle } from '../../components/head.tsx';
+import { useTitle } from '../../components/page-header.tsx';
 import { offerRecoveryCode } from '../accounts/recovery-code.tsx';
 import { ProviderButton } from '../oidc/provider-button.tsx';
 import { returnAfterLogin, route } from '../../navigation/router.ts';
@@ -46,7 +46,7 @@ export function Join() {
           {(data) => <Registration {...data} code={code} handle={handle} onHandle={setHandle} />}
         </Query>
         <p>
-          {t('signUp.haveAccount')} <a href={to('/login')}>{t('login.logIn')}</a>
+          {t('signUp.haveAccount')} <a href={siteUrl('/login')}>{t('login.logIn')}</a>
         </p>
         <div class="site-links">
           <SiteLinks />

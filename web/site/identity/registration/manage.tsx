@@ -4,8 +4,8 @@ import { Form } from '../../../ui/form.tsx';
 import { fullTime } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { Query } from '../../components/query.tsx';
-import { Head } from '../../components/head.tsx';
-import { copy } from '../../components/clipboard.ts';
+import { PageHeader } from '../../components/page-header.tsx';
+import { copyToClipboard } from '../../components/clipboard.ts';
 import { reportOutcome } from './actions.ts';
 import { Applications } from './applications.tsx';
 import { registrationModeTexts } from '../../instance/about/registration-modes.ts';
@@ -33,7 +33,7 @@ const modeNames: Readonly<Record<Joining, string>> = {
 export function RegistrationSettings() {
   return (
     <>
-      <Head title={t('registration.title')} hasBack />
+      <PageHeader title={t('registration.title')} hasBack />
       <Query query={registrationSettingsQuery}>{(data, reload) => <Sections {...data} onChange={() => void reload()} />}</Query>
     </>
   );
@@ -146,7 +146,7 @@ function InvitationCard({ code, url, note, uses, used, expiresAt, createdBy, onC
       <small>{t('invitations.usage', { used, uses, time: fullTime(expiresAt) })}</small>
       {createdBy && <small>{rich('common.by', { name: <bdi dir="ltr">@{createdBy}</bdi> })}</small>}
       <div class="about-row">
-        <button class="button main small" type="button" onClick={() => void copy(url)}>
+        <button class="button main small" type="button" onClick={() => void copyToClipboard(url)}>
           {t('common.copyLink')}
         </button>
         <button

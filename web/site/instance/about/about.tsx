@@ -1,8 +1,8 @@
 import { privacyParagraphs } from '../../../../src/i18n/privacy.ts';
 import { mailtoOf } from '../../../../src/text/contact.ts';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
-import { Head } from '../../components/head.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
 import { registrationModeTexts } from './registration-modes.ts';
 import { RichText } from '../../components/rich-text.tsx';
 import { Query } from '../../components/query.tsx';
@@ -14,7 +14,7 @@ import './about.css';
 export function AboutPage() {
   return (
     <>
-      <Head title={t('about.title', { site: site.name })} hasBack />
+      <PageHeader title={t('about.title', { site: site.name })} hasBack />
       <Query query={aboutQuery}>
         {({ about, viewerRole }) => (
           <div class="about">
@@ -28,11 +28,11 @@ export function AboutPage() {
             </section>
             <Contact contact={about.contact} />
             <div class="about-row">
-              <a class="button" href={to('/privacy')}>
+              <a class="button" href={siteUrl('/privacy')}>
                 {t('privacy.title')}
               </a>
               {viewerRole === 'OPERATOR' && (
-                <a class="button" href={to('/settings/site')}>
+                <a class="button" href={siteUrl('/settings/site')}>
                   {t('about.edit')}
                 </a>
               )}
@@ -47,7 +47,7 @@ export function AboutPage() {
 export function PrivacyPage() {
   return (
     <>
-      <Head title={t('privacy.title')} hasBack />
+      <PageHeader title={t('privacy.title')} hasBack />
       <Query query={aboutQuery}>
         {({ about }) => (
           <div class="about">

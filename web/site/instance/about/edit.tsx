@@ -3,7 +3,7 @@ import { languageNames } from '../../../../src/i18n/text.ts';
 import { ApiError, execute } from '../../../base/api.ts';
 import { language, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
-import { Head } from '../../components/head.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
 import { go } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
 import { Contact, Paragraph, Rules } from './about.tsx';
@@ -16,7 +16,7 @@ import { describeSiteMutation, aboutQuery } from './operations.generated.ts';
 export function EditSite() {
   return (
     <>
-      <Head title={t('about.edit')} hasBack />
+      <PageHeader title={t('about.edit')} hasBack />
       <Query query={aboutQuery}>
         {({ about, viewerRole }) =>
           viewerRole === 'OPERATOR' ? <Editor about={about} /> : <Empty title={t('page.unavailable')} text={t('about.operatorsOnly')} />

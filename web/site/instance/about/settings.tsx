@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { site } from '../../../base/site.ts';
@@ -21,19 +21,19 @@ export function SiteSettings() {
         <bdi>{site.name}</bdi>
       </h2>
       <div class="row">
-        <a class="button" href={to('/about')}>
+        <a class="button" href={siteUrl('/about')}>
           {t('about.link')}
         </a>
-        <a class="button" href={to('/privacy')}>
+        <a class="button" href={siteUrl('/privacy')}>
           {t('privacy.title')}
         </a>
         {role === 'OPERATOR' && (
-          <a class="button" href={to('/settings/site')}>
+          <a class="button" href={siteUrl('/settings/site')}>
             {t('about.edit')}
           </a>
         )}
         {role && (
-          <a class="button" href={to('/settings/joining')}>
+          <a class="button" href={siteUrl('/settings/joining')}>
             {t('registration.title')}
           </a>
         )}

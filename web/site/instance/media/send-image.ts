@@ -1,5 +1,5 @@
-import { to } from '../../../base/urls.ts';
-import { ApiError, sessionEnded, token, unreachable } from '../../../base/api.ts';
+import { siteUrl } from '../../../base/urls.ts';
+import { ApiError, clearRejectedToken, token, unreachableError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { imageBytesMax, scaleImage } from './scale-image.ts';
 import type { ServerMessage } from '../../../../src/i18n/server-message.ts';
@@ -24,7 +24,7 @@ export async function sendImage(chosen: Blob, { purpose = 'post', onProgress, si
   const file = await scaleImage(chosen);
   // Check the size first, so that a long upload does not end in a rejection.
   if (file.size > imageBytesMax) throw new ApiError(tooLarge, 'TOO_LARGE');
-  if (signal.aborted) throw unreachable();
+  if (signal.aborted) throw unreachableError();
   const requestToken = token.peek();
   const form = new FormData();
   form.append('purpose', purpose);
@@ -40,14 +40,14 @@ export async function sendImage(chosen: Blob, { purpose = 'post', onProgress, si
     idleTimer = setTimeout(abort, idleTimeoutMs);
     if (total > 0) onProgress(loaded / total);
   });
-  request.open('POST', to('/media'));
+  request.open('POST', siteUrl('/media'));
   request.setRequestHeader('authorization', `Bearer ${requestToken}`);
   request.responseType = 'json';
   request.send(form);
   await new Promise((resolve) => request.addEventListener('loadend', resolve));
   clearTimeout(idleTimer);
   signal.removeEventListener('abort', abort);
-  if (request.status === 401) sessionEnded(requestToken);
+  if (request.status === 401) clearRejectedToken(requestToken);
   return idOf(request);
 }
 
@@ -62,5 +62,5 @@ function idOf(request: XMLHttpRequest): string {
   if (error) throw new ApiError(error, error.code);
   // A proxy has a lower size limit than the server.
   if (status === 413) throw new ApiError(t('media.tooLargeForSite'), 'TOO_LARGE');
-  throw unreachable();
+  throw unreachableError();
 }

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { ApiError, token } from '../../../base/api.ts';
-import { stored } from '../../../base/storage.ts';
+import { storedSignal } from '../../../base/storage.ts';
 import { t } from '../../../base/texts.ts';
 import { fileOf, keepOnlyFiles } from './files.ts';
 import { sendImage } from './send-image.ts';
@@ -15,7 +15,7 @@ export type Upload = Outcome | Progress;
 const retryMs = 3_000;
 
 /** These maps are keyed by the file's key. */
-const outcomes = stored<Readonly<Record<string, Outcome>>>('uploads', {});
+const outcomes = storedSignal<Readonly<Record<string, Outcome>>>('uploads', {});
 const progress = signal<Readonly<Record<string, Progress>>>({});
 const running = new Map<string, { readonly stop: AbortController; readonly ended: Promise<void> }>();
 let queue = Promise.resolve();

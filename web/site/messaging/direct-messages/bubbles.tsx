@@ -1,6 +1,6 @@
 import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { locale, t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
@@ -52,7 +52,7 @@ export function Bubbles({ chat, details }: { readonly chat: Chat; readonly detai
             <Fragment key={id}>
               {showsTime && <time dateTime={createdAt}>{timeOf(createdAt)}</time>}
               {showsSender ? (
-                <a class="bubble-sender" href={to(`/@${sender.handle}`)}>
+                <a class="bubble-sender" href={siteUrl(`/@${sender.handle}`)}>
                   <bdi>{sender.name}</bdi>
                 </a>
               ) : (

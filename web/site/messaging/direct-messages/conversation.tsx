@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
@@ -8,7 +8,7 @@ import { Menu } from '../../../ui/menu.tsx';
 import type { MenuItem } from '../../../ui/menu.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { send } from '../../model/mutate.ts';
-import { Head } from '../../components/head.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 import { relationshipMenuItems } from '../../graph/relationships/menu-items.ts';
 import { go } from '../../navigation/router.ts';
@@ -32,7 +32,7 @@ export function ConversationPage({ target }: { readonly target: ConversationTarg
   if (details) return <ConversationView chat={chat} details={details} />;
   return (
     <>
-      <Head title={t('messages.title')} hasBack />
+      <PageHeader title={t('messages.title')} hasBack />
       {details === null && <Empty title={target.id ? t('messages.notFound') : t('profile.userNotFound')} />}
       {details === undefined && (chat.problem.value ? <ChatError chat={chat} /> : <Spinner />)}
     </>
@@ -52,14 +52,14 @@ function ConversationView({ chat, details }: { readonly chat: Chat; readonly det
   };
   return (
     <div class="chat" style={useSpaceAboveKeyboard()}>
-      <Head title={titleOf(details)} hasBack>
+      <PageHeader title={titleOf(details)} hasBack>
         <Menu label={t('common.more')} items={() => itemsOf(details, newest)} />
-      </Head>
+      </PageHeader>
       <div class="chat-scroller" ref={scroller} onScroll={({ currentTarget }) => setAtEnd(currentTarget.scrollTop > -nearEndPixels)}>
         <div>
           <p class="chat-people">
             {details.others.map(({ handle }) => (
-              <a key={handle} href={to(`/@${handle}`)}>
+              <a key={handle} href={siteUrl(`/@${handle}`)}>
                 <UserAvatar handle={handle} /> <bdi>@{handle}</bdi>
               </a>
             ))}

@@ -1,12 +1,12 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
 import { createPaged } from '../../model/pagination.ts';
 import { storeUser } from '../../model/users.ts';
 import { isViewer } from '../../model/viewer.ts';
-import { Head } from '../../components/head.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
@@ -26,11 +26,11 @@ export function Inbox() {
   useEffect(() => void list.reload(), [list, counts]);
   return (
     <>
-      <Head title={t('messages.title')}>
+      <PageHeader title={t('messages.title')}>
         <button class="button small main" type="button" onClick={() => setChoosing(true)}>
           {t('messages.new')}
         </button>
-      </Head>
+      </PageHeader>
       <div class="tabs" role="group" aria-label={t('messages.title')}>
         <button type="button" aria-pressed={!requests} onClick={() => setRequests(false)}>
           {t('messages.conversations')} <Unread count={counts.conversations} />
@@ -44,7 +44,7 @@ export function Inbox() {
         label={t('messages.conversations')}
         list={list}
         keyOf={({ id }) => id}
-        show={(conversation) => <Row key={conversation.id} {...conversation} />}
+        renderItem={(conversation) => <Row key={conversation.id} {...conversation} />}
         empty={<Empty title={requests ? t('follows.noRequests') : t('messages.empty')} />}
       />
       <PrivacyNote />
@@ -65,7 +65,7 @@ function Row(conversation: ListedConversation) {
   const refusal = unsent.value.find((pending) => pending.conversationId === id && pending.refusal)?.refusal;
   return (
     <article>
-      <a class={`inbox-row${unread > 0 && !muted ? ' is-unread' : ''}`} href={to(`/messages/${id}`)}>
+      <a class={`inbox-row${unread > 0 && !muted ? ' is-unread' : ''}`} href={siteUrl(`/messages/${id}`)}>
         <span class="inbox-avatars">
           {others.slice(0, 2).map(({ handle }) => (
             <UserAvatar key={handle} handle={handle} size={size} />

@@ -1,7 +1,7 @@
 import { batch, computed, signal } from '@preact/signals';
 import { ApiError } from '../../../base/api.ts';
 import { connection } from '../../../base/live.ts';
-import { stored } from '../../../base/storage.ts';
+import { storedSignal } from '../../../base/storage.ts';
 import { newCommandId, send } from '../../model/mutate.ts';
 import { draftOf, isEmpty, saveDraft } from '../../model/drafts.ts';
 import { hasUnsentDrafts, discardDraft } from '../../model/outbox.ts';
@@ -25,7 +25,7 @@ export interface Unsent {
 }
 
 const retryMs = 3_000;
-const all = stored<readonly Unsent[]>('unsent messages', []);
+const all = storedSignal<readonly Unsent[]>('unsent messages', []);
 
 export const unsent = computed(() =>
   all.value.filter(({ author, commandId }) => author === viewer.value?.handle && !isEmpty(draftOf(commandId))),

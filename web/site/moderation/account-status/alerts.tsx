@@ -1,4 +1,4 @@
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { route } from '../../navigation/router.ts';
 import { unreadNotices } from '../../model/unread.ts';
@@ -11,12 +11,12 @@ export function ModerationAlerts() {
   return (
     <div class="moderation-alerts">
       {unreadNotices.value > 0 && (
-        <a class="button" href={to('/standing')}>
+        <a class="button" href={siteUrl('/standing')}>
           {t('accountStatus.alert')}
         </a>
       )}
       {queueLength.value > 0 && (
-        <a class="button on-phones" href={to('/moderation')}>
+        <a class="button on-phones" href={siteUrl('/moderation')}>
           {t('moderation.pendingCount', { count: queueLength.value })}
         </a>
       )}

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { headlineOf } from '../../../../src/i18n/moderation.ts';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
@@ -37,7 +37,7 @@ export function ModerationNotices() {
                 {t('moderation.title')} <Time at={notice.at} />
               </p>
               <p>
-                <a href={to('/standing')}>
+                <a href={siteUrl('/standing')}>
                   <b>{headlineOf(notice, t)}</b>
                 </a>
               </p>

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { outcomeMessages } from '../../../../src/i18n/moderation.ts';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
@@ -10,7 +10,7 @@ import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { discardAllDrafts } from '../../model/outbox.ts';
 import { forgetViewer } from '../../model/viewer.ts';
-import { Head } from '../../components/head.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
 import { go } from '../../navigation/router.ts';
 import { Query } from '../../components/query.tsx';
 import type { Reload } from '../../components/query.tsx';
@@ -31,7 +31,7 @@ export function AccountStatusPage() {
   }, []);
   return (
     <>
-      <Head title={t('accountStatus.title')} hasBack />
+      <PageHeader title={t('accountStatus.title')} hasBack />
       <Query query={accountStatusQuery} variables={{ pass: pass.value }}>
         {({ standing }, reload) => <AccountStatus standing={standing} reload={reload} />}
       </Query>
@@ -105,7 +105,7 @@ function SuspendedActions({ handle }: { readonly handle: string }) {
   };
   return (
     <div class="mod-row mod-foot">
-      <a class="button" href={to('/')}>
+      <a class="button" href={siteUrl('/')}>
         {t('sessions.logOut')}
       </a>
       <button class="button danger" type="button" onClick={() => setConfirming(true)}>

@@ -1,4 +1,4 @@
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { role } from '../../identity/roles/role.ts';
 
@@ -8,11 +8,11 @@ export function ModerationLinks() {
     <section>
       <h2>{t('moderation.title')}</h2>
       <div class="row">
-        <a class="button" href={to('/standing')}>
+        <a class="button" href={siteUrl('/standing')}>
           {t('accountStatus.title')}
         </a>
         {role.value && (
-          <a class="button" href={to('/moderation')}>
+          <a class="button" href={siteUrl('/moderation')}>
             {t('moderation.openQueue')}
           </a>
         )}

@@ -5,7 +5,7 @@ import { Form } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate, send } from '../../model/mutate.ts';
 import { withReauthentication } from '../../identity/accounts/reauthentication.tsx';
-import { copy } from '../../components/clipboard.ts';
+import { copyToClipboard } from '../../components/clipboard.ts';
 import type { Reload } from '../../components/query.tsx';
 import { Handle } from '../evidence/text.tsx';
 import type { ModeratedUser } from '../evidence/fragments.generated.ts';
@@ -43,7 +43,10 @@ export function AccountActions({
       )}
       {link !== undefined && (
         <Dialog title={t('moderation.resetLink')} onClose={() => setLink(undefined)}>
-          <Form submit={link ? t('common.copyLink') : t('moderation.createLink')} onSubmit={() => (link ? copy(link) : createLink())}>
+          <Form
+            submit={link ? t('common.copyLink') : t('moderation.createLink')}
+            onSubmit={() => (link ? copyToClipboard(link) : createLink())}
+          >
             <p>
               {rich('moderation.resetLinkHint', {
                 name: <Handle of={handle} />,

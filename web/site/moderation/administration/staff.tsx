@@ -1,4 +1,4 @@
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { HandleField } from '../../../ui/handle-field.tsx';
@@ -20,7 +20,7 @@ export function Staff() {
           <h2>{t('moderation.staff')}</h2>
           {role.value === 'OPERATOR' && <p class="mod-meta">{t('moderation.staffHint')}</p>}
           {staff.map((person) => (
-            <a key={person.handle} class="card" href={to(isViewer(person.handle) ? '/standing' : casePath(person.handle))}>
+            <a key={person.handle} class="card" href={siteUrl(isViewer(person.handle) ? '/standing' : casePath(person.handle))}>
               <UserSummary person={person} />
             </a>
           ))}

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { execute } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { fullTime, Time } from '../../../ui/time.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { isViewer } from '../../model/viewer.ts';
-import { Head } from '../../components/head.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { Query } from '../../components/query.tsx';
 import type { Reload } from '../../components/query.tsx';
@@ -28,7 +28,7 @@ export function CasePage({ handle, postId }: CaseTarget) {
   const missing = isViewer(handle) ? t('moderation.ownAccount') : t('profile.userNotFound');
   return (
     <>
-      <Head title={t('moderation.title')} hasBack />
+      <PageHeader title={t('moderation.title')} hasBack />
       <Query query={caseQuery} forbidden={t('moderation.forbidden')} variables={{ handle, postId }}>
         {({ viewerRole, about, moderation: { case: found } }, reload) =>
           found === null ? (
@@ -57,7 +57,7 @@ function Reported({ person, post, above, quoted, profiles, reports }: Case) {
   const strikes = person.history.filter(({ appealable, appeal }) => appealable || (appeal && appeal !== 'GRANTED'));
   return (
     <>
-      <a href={to(`/@${person.handle}`)}>
+      <a href={siteUrl(`/@${person.handle}`)}>
         <UserSummary person={person} />
       </a>
       <p class="mod-meta">

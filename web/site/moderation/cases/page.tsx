@@ -1,6 +1,6 @@
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
-import { Head } from '../../components/head.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
 import { go, route } from '../../navigation/router.ts';
 import { CasePage } from './case.tsx';
 import { role } from '../../identity/roles/role.ts';
@@ -20,7 +20,7 @@ export function ModerationPage() {
   const chosen = tabs.find((tab) => tab.path === path) ?? tabs[0];
   return (
     <>
-      <Head title={t('moderation.title')} />
+      <PageHeader title={t('moderation.title')} />
       <div class="tabs" role="group" aria-label={t('moderation.title')}>
         {tabs.map((tab) => (
           <button key={tab.path} type="button" aria-pressed={tab === chosen} onClick={() => go(tab.path, { replace: true })}>
@@ -39,11 +39,11 @@ export function ModerationPage() {
 function SiteLinks() {
   return (
     <div class="mod-row mod-foot">
-      <a class="button" href={to('/settings/joining')}>
+      <a class="button" href={siteUrl('/settings/joining')}>
         {t('registration.title')}
       </a>
       {role.value === 'OPERATOR' && (
-        <a class="button" href={to('/settings/site')}>
+        <a class="button" href={siteUrl('/settings/site')}>
           {t('about.edit')}
         </a>
       )}

@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Time } from '../../../ui/time.tsx';
 import { Empty } from '../../components/empty.tsx';
@@ -50,7 +50,7 @@ function Lists({ moderation: queued, applications, reload }: QueueQuery & { read
 function CaseCard({ person, post, reports }: QueuedCase) {
   const [first] = reports;
   return (
-    <a class="card mod-card" href={to(casePath(person.handle, post?.postId))}>
+    <a class="card mod-card" href={siteUrl(casePath(person.handle, post?.postId))}>
       <UserSummary person={person} />
       {post && (
         <div class="mod-quote">
@@ -69,7 +69,7 @@ function CaseCard({ person, post, reports }: QueuedCase) {
 
 function ApplicationCard({ handle, reason, createdAt }: Application) {
   return (
-    <a class="card mod-card" href={to('/settings/joining')}>
+    <a class="card mod-card" href={siteUrl('/settings/joining')}>
       <p class="mod-meta">
         <span class="mod-tag">{t('registration.request')}</span> <Handle of={handle} /> <Time at={createdAt} />
       </p>

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
@@ -25,7 +25,7 @@ export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readon
       showToast(granted ? t('appeals.approved') : t('appeals.rejected'));
     } catch (error) {
       if ((error as ApiError).code !== 'already-decided') throw error;
-      showToast((error as ApiError).message, { text: t('moderation.history'), href: to(casePath(handle)) });
+      showToast((error as ApiError).message, { text: t('moderation.history'), href: siteUrl(casePath(handle)) });
     }
     setGranted(undefined);
     await reload();

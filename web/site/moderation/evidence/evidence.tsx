@@ -1,4 +1,4 @@
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Avatar } from '../../../ui/avatar.tsx';
 import { fullTime, Time } from '../../../ui/time.tsx';
@@ -31,7 +31,7 @@ export function PostEvidence({ post }: { readonly post: Evidence }) {
         {post.deleted && (
           <span class="mod-tag severe">{post.isMessage ? t('moderationLog.messageDeleted') : t('moderationLog.postDeleted')}</span>
         )}
-        {post.url && <a href={to(post.url.slice(post.url.lastIndexOf('/@')))}>{t('moderation.viewPost')}</a>}
+        {post.url && <a href={siteUrl(post.url.slice(post.url.lastIndexOf('/@')))}>{t('moderation.viewPost')}</a>}
       </p>
       <PlainText text={[post.contentWarning, post.text].filter(Boolean).join('\n')} />
       {post.edits.length > 0 && (

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { headlineOf } from '../../../../src/i18n/moderation.ts';
-import { to } from '../../../base/urls.ts';
+import { siteUrl } from '../../../base/urls.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { fullTime, Time } from '../../../ui/time.tsx';
 import { isViewer } from '../../model/viewer.ts';
@@ -27,7 +27,7 @@ export function RecordEntry({ entry, where, children }: EntryProps) {
         <b>{headlineOf(entry, t)}</b>
         <p class="mod-meta">
           {where === 'record' && handle !== by && (
-            <a href={to(isViewer(handle) ? '/standing' : casePath(handle))}>
+            <a href={siteUrl(isViewer(handle) ? '/standing' : casePath(handle))}>
               <Handle of={handle} />
             </a>
           )}

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
-import { to } from '../../../base/urls.ts';
-import { ApiError, sessionEnded, token } from '../../../base/api.ts';
+import { siteUrl } from '../../../base/urls.ts';
+import { ApiError, clearRejectedToken, token } from '../../../base/api.ts';
 import { language, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { viewer } from '../../model/viewer.ts';
@@ -31,11 +31,11 @@ export function ExportData() {
 /** Uses `fetch`, because a download link would put the token into proxy logs. */
 async function download(): Promise<Blob> {
   const requestToken = token.peek();
-  const response = await fetch(`${to('/export')}?language=${language}`, { headers: { authorization: `Bearer ${requestToken}` } }).catch(
-    throwInterrupted,
-  );
+  const response = await fetch(`${siteUrl('/export')}?language=${language}`, {
+    headers: { authorization: `Bearer ${requestToken}` },
+  }).catch(throwInterrupted);
   if (response.ok) return response.blob().catch(throwInterrupted);
-  if (response.status === 401) sessionEnded(requestToken);
+  if (response.status === 401) clearRejectedToken(requestToken);
   const { error } = (await response.json().catch(throwInterrupted)) as { error?: ServerMessage & { code: string } };
   if (!error?.message) throwInterrupted();
   throw new ApiError(error, error.code);

@@ -6,14 +6,14 @@ import { site } from '../../base/site.ts';
 import { unread, unreadMessages, unreadNotices } from '../model/unread.ts';
 import { goBack } from '../navigation/router.ts';
 
-interface HeadProps {
+interface PageHeaderProps {
   readonly title: string;
   readonly hasBack?: boolean;
   readonly children?: ComponentChildren;
 }
 
 /** The page header. It also sets the document title. */
-export function Head({ title, hasBack = false, children }: HeadProps) {
+export function PageHeader({ title, hasBack = false, children }: PageHeaderProps) {
   useTitle(title);
   return (
     <header class="head">
