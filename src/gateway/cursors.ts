@@ -59,8 +59,12 @@ export interface ResumeArguments {
 }
 
 /** Returns the position to resume from, or undefined to start now. @throws BAD_USER_INPUT, CURSOR_INVALID */
-export function resumePosition({ after, since }: ResumeArguments, kind: CursorKind, { logId }: Pick<GatewayServices, 'logId'>,): Position | undefined {
-  if (typeof after === 'string' && since) throw badUserInput('Use either "after" ( a cursor) or "since" ( a position), not both.');
+export function resumePosition(
+  { after, since }: ResumeArguments,
+  kind: CursorKind,
+  { logId }: Pick<GatewayServices, 'logId'>,
+): Position | undefined {
+  if (typeof after === 'string' && since) throw badUserInput('Use either "after" (a cursor) or "since" (a position), not both.');
   if (typeof after === 'string') return parseCursor(kind, after, logId);
   if (since && since.logId !== logId)
     throw apiError('CURSOR_INVALID', 'This position belongs to a different event log. Start again without it.');
