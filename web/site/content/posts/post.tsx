@@ -47,8 +47,8 @@ export function PostRow({
   const post = postOf(id).value;
   if (!post) return null;
   const { author, inReplyTo } = post;
-  const person = userOf(author.handle).value;
-  if (person?.viewerBlocks || (person?.viewerMutes && !showsMuted)) return null;
+  const user = userOf(author.handle).value;
+  if (user?.viewerBlocks || (user?.viewerMutes && !showsMuted)) return null;
   const excerptedParent = showsParentExcerpt && inReplyTo && postOf(inReplyTo.id).value;
   const path = pathOfPost(post);
   return (

@@ -16,16 +16,10 @@ import { listsWithUserQuery, listMembersQuery } from './operations.generated.ts'
 
 export function Members({ id }: { readonly id: string }) {
   const [list] = useState(() => candidatesOf(id));
-  const show = (person: Candidate) => {
+  const show = (user: Candidate) => {
     // Store the change on the item, because virtualized rows lose their state.
-    const change = (isMember: boolean) => setMember(id, person.handle, isMember).then(() => (person.isMember = isMember));
-    return (
-      <UserRow
-        key={person.id}
-        handle={person.handle}
-        actions={<MemberButton name={person.name} isOn={person.isMember} change={change} />}
-      />
-    );
+    const change = (isMember: boolean) => setMember(id, user.handle, isMember).then(() => (user.isMember = isMember));
+    return <UserRow key={user.id} handle={user.handle} actions={<MemberButton name={user.name} isOn={user.isMember} change={change} />} />;
   };
   const empty = <Empty title={t('common.empty')} text={t('lists.followedOnly')} />;
   return <PagedList label={t('common.people')} list={list} keyOf={({ handle }) => handle} renderItem={show} empty={empty} />;

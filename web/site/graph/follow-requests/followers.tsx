@@ -11,11 +11,11 @@ import './requests.css';
 
 /** The menu of a row in the viewer's own list of followers. */
 export function FollowerMenu({ handle }: { readonly handle: string }) {
-  const person = userOf(handle).value;
-  if (!person?.followsViewer) return <span class="request-decision">{t('follows.notFollower')}</span>;
+  const user = userOf(handle).value;
+  if (!user?.followsViewer) return <span class="request-decision">{t('follows.notFollower')}</span>;
   return (
     <Menu
-      label={t('common.moreOptions', { name: person.name })}
+      label={t('common.moreOptions', { name: user.name })}
       items={() => [{ icon: 'leave', text: t('follows.removeFollower'), run: () => void remove(handle) }]}
     />
   );

@@ -26,7 +26,7 @@ export function Requests() {
         label={t('follows.requests')}
         list={list}
         keyOf={({ id }) => id}
-        renderItem={(person) => <UserRow key={person.id} handle={person.handle} bio={person.bio} actions={<Decision person={person} />} />}
+        renderItem={(user) => <UserRow key={user.id} handle={user.handle} bio={user.bio} actions={<Decision user={user} />} />}
         empty={<Empty title={t('follows.noRequests')} />}
       />
     </>
@@ -34,7 +34,7 @@ export function Requests() {
 }
 
 /** The row stays after a decision, so that a double click cannot accept or decline the next request. */
-function Decision({ person: { handle, name } }: { readonly person: User }) {
+function Decision({ user: { handle, name } }: { readonly user: User }) {
   const [isDecided, setDecided] = useState(false);
   const container = useRef<HTMLDivElement>(null);
   const decide = async (document: FollowerMutation) => {

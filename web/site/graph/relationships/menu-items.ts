@@ -7,15 +7,15 @@ import { muting } from '../blocks/muting.tsx';
 
 /** The menu items for muting, blocking and removing a follower. */
 export function relationshipMenuItems(handle: string): readonly MenuItem[] {
-  const person = userOf(handle).peek();
+  const user = userOf(handle).peek();
   const change = (relation: 'mute' | 'block', done: string) => () =>
     void toggleRelationship(relation, handle).then((isDone) => isDone && showToast(done));
   return [
-    person?.viewerMutes
+    user?.viewerMutes
       ? { icon: 'mute', text: t('mutes.unmuteUser', { handle }), run: change('mute', t('mutes.undone', { handle })) }
       : { icon: 'mute', text: t('mutes.muteUser', { handle }), run: change('mute', t('mutes.done', { handle })) },
     { icon: 'quiet', text: t('mutes.temporary'), run: () => (muting.value = handle) },
-    ...(person?.followsViewer
+    ...(user?.followsViewer
       ? [
           {
             icon: 'leave',
@@ -24,7 +24,7 @@ export function relationshipMenuItems(handle: string): readonly MenuItem[] {
           } as const,
         ]
       : []),
-    person?.viewerBlocks
+    user?.viewerBlocks
       ? { icon: 'block', text: t('blocks.unblockUser', { handle }), run: change('block', t('blocks.undone', { handle })) }
       : {
           icon: 'block',

@@ -22,21 +22,21 @@ interface UserRowProps {
 }
 
 export function UserRow({ handle, bio = '', note, actions, relation }: UserRowProps) {
-  const person = userOf(handle).value;
-  if (!person) return null;
+  const user = userOf(handle).value;
+  if (!user) return null;
   return (
     <article class="user-row">
       <a href={siteUrl(`/@${handle}`)}>
         <UserAvatar handle={handle} />
         <span>
           <b translate={false}>
-            <bdi>{person.name}</bdi>
+            <bdi>{user.name}</bdi>
           </b>
           <small translate={false}>
             <bdi>@{handle}</bdi>
           </small>
           {note && <small class="user-note">{note}</small>}
-          {person.viewerMutesUntil && <small class="user-note">{mutedUntil(person.viewerMutesUntil)}</small>}
+          {user.viewerMutesUntil && <small class="user-note">{mutedUntil(user.viewerMutesUntil)}</small>}
           {bio !== '' && <Excerpt text={bio} />}
         </span>
       </a>
@@ -65,15 +65,15 @@ interface RelationButtonProps {
 
 /** Toggles a follow, block or mute. */
 export function RelationButton({ handle, relation }: RelationButtonProps) {
-  const person = userOf(handle).value;
-  if (!person || viewer.value?.handle === handle) return null;
-  const { flag, on, off } = relation === 'follow' && needsRequest(person) ? request : relations[relation];
-  const text = person[flag] ? on : off;
+  const user = userOf(handle).value;
+  if (!user || viewer.value?.handle === handle) return null;
+  const { flag, on, off } = relation === 'follow' && needsRequest(user) ? request : relations[relation];
+  const text = user[flag] ? on : off;
   return (
     <button
       type="button"
-      class={`button small follow${relation === 'follow' && !person[flag] ? ' main' : ''}`}
-      aria-label={t('common.actionOn', { action: text, name: person.name })}
+      class={`button small follow${relation === 'follow' && !user[flag] ? ' main' : ''}`}
+      aria-label={t('common.actionOn', { action: text, name: user.name })}
       onClick={() => (viewer.peek() ? void toggleRelationship(relation, handle) : go('/join'))}
     >
       {text}

@@ -11,9 +11,9 @@ const list = new Intl.ListFormat(locale, { style: 'short' });
 const direction = directionOf(language) === 'rtl' ? '\u200F' : '\u200E';
 
 /** Isolates each name, so that mixed text directions do not displace the commas. */
-export function namesOf(people: readonly Pick<UserName, 'name'>[]): string {
-  if (people.length > 1) return direction + list.format(people.map(({ name }) => `\u2068${name}\u2069`));
-  return people[0]?.name ?? '';
+export function namesOf(users: readonly Pick<UserName, 'name'>[]): string {
+  if (users.length > 1) return direction + list.format(users.map(({ name }) => `\u2068${name}\u2069`));
+  return users[0]?.name ?? '';
 }
 
 export const isGroup = ({ others, unavailableCount }: Members): boolean => others.length + unavailableCount > 1;

@@ -38,7 +38,7 @@ async function users(text: string, parentId: string | undefined, signal: AbortSi
     ...search.edges.map(({ node }) => expectType(node, 'User')),
   ];
   all.forEach(storeUser);
-  return [...new Map(all.map((person) => [person.handle, person])).values()]
+  return [...new Map(all.map((user) => [user.handle, user])).values()]
     .filter(({ handle, viewerMutes }) => !isViewer(handle) && !viewerMutes)
     .map(({ handle, name }) => ({ text: `@${handle}`, note: name, handle }));
 }
