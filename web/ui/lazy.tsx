@@ -9,9 +9,9 @@ type View<Props> = (props: Props) => ComponentChildren;
 
 /**
  * A component whose code loads when it is first rendered: `lazy(async () => (await import('./x.tsx')).X)`.
- * `isQuiet` omits the loading spinner, for example for a dialog.
+ * `hideSpinner` omits the loading spinner, for example for a dialog.
  */
-export function lazy<Props extends object = object>(load: () => Promise<View<Props>>, { isQuiet = false } = {}): View<Props> {
+export function lazy<Props extends object = object>(load: () => Promise<View<Props>>, { hideSpinner = false } = {}): View<Props> {
   const loaded = signal<View<Props> | 'failed' | undefined>(undefined);
   return function Lazy(props) {
     useLayoutEffect(() => {
@@ -19,13 +19,13 @@ export function lazy<Props extends object = object>(load: () => Promise<View<Pro
       void load().then(
         (view) => {
           loaded.value = view;
-          if (!isQuiet) queueMicrotask(focusLateField);
+          if (!hideSpinner) queueMicrotask(focusLateField);
         },
         () => (loaded.value = 'failed'),
       );
     }, []);
     const Loaded = loaded.value;
-    if (Loaded === undefined) return isQuiet ? null : <Spinner />;
+    if (Loaded === undefined) return hideSpinner ? null : <Spinner />;
     return Loaded === 'failed' ? <NotLoaded /> : <Loaded {...props} />;
   };
 }

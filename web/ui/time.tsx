@@ -20,12 +20,12 @@ export function Time({ at }: { readonly at: string }) {
   const date = new Date(at);
   return (
     <time dateTime={at} title={full.format(date)} dir="auto">
-      {ageOf(date, now.value)}
+      {formatAge(date, now.value)}
     </time>
   );
 }
 
-function ageOf(date: Date, at: number): string {
+function formatAge(date: Date, at: number): string {
   const minutes = Math.floor((at - date.getTime()) / 60_000);
   if (minutes < 1) return t('common.now');
   if (minutes < 60) return inMinutes.format(minutes);

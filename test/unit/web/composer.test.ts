@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
 import { completionTokenAt } from '../../../web/site/content/posts/composer/completion-token.ts';
-import { excessAt, graphemesLeft, splitIntoPosts } from '../../../web/site/content/posts/composer/post-length.ts';
+import { overflowIndex, graphemesLeft, splitIntoPosts } from '../../../web/site/content/posts/composer/post-length.ts';
 
 test.each([
   ['Hello @ad|', '@ad'],
@@ -21,7 +21,7 @@ test.each([
 
 test('counts post length as the server does', () => {
   const full = ` ${'👩‍👧'.repeat(limits.postGraphemesMax)}`;
-  expect([excessAt(`${full}\n`), graphemesLeft(full), excessAt(`${full}x`)]).toEqual([undefined, 0, full.length]);
+  expect([overflowIndex(`${full}\n`), graphemesLeft(full), overflowIndex(`${full}x`)]).toEqual([undefined, 0, full.length]);
 });
 
 test.each([

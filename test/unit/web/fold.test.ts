@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { foldReposts } from '../../../web/site/feeds/timelines/fold.ts';
-import type { Entry } from '../../../web/site/feeds/timelines/fold.ts';
+import { buildRows } from '../../../web/site/feeds/timelines/rows.ts';
+import type { Entry } from '../../../web/site/feeds/timelines/rows.ts';
 
 const ada = { handle: 'ada', name: 'Ada' };
 const bob = { handle: 'bob', name: 'Bob' };
@@ -8,7 +8,7 @@ const entry = (cursor: string, postId: string, repostedBy: Entry['repostedBy'] =
 
 test('shows a post once, at its newest position, with all its reposters', () => {
   const pages = [[entry('5', 'p', ada), entry('4', 'q')], [entry('3', 'p', bob), entry('2', 'p', ada)], [entry('1', 'p')]];
-  expect(foldReposts(pages)).toEqual([
+  expect(buildRows(pages)).toEqual([
     [
       { key: '5', postId: 'p', reposters: [ada, bob] },
       { key: '4', postId: 'q', reposters: [] },
@@ -23,7 +23,7 @@ test('does not repeat the shown or collapsed posts of a group on an older page',
   const grouped = (postId: string, ...group: ReturnType<typeof member>[]) => ({ cursor: postId, postId, repostedBy: null, group });
   const newer = [grouped('abc', member('ab', 'a'), member('abc'))];
   const older = ['abx', 'ab', 'a'].map((id) => grouped(id, member('a'), member('ab'), member('abx')));
-  expect(foldReposts([newer, older])).toMatchObject([
+  expect(buildRows([newer, older])).toMatchObject([
     [
       { postId: 'ab', folded: 1, hasReplyBelow: true },
       { postId: 'abc', isInThread: true },

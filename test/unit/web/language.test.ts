@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { languageOf } from '../../../web/site/content/posts/composer/language.ts';
+import { guessLanguage } from '../../../web/site/content/posts/composer/language.ts';
 
 test.for([
   ['The starlings are over the pier again', 'en'],
@@ -11,5 +11,5 @@ test.for([
   ['🐦🐦🐦', undefined],
   ['https://example.org/the/and/is', undefined],
 ] as const)('%s: %s', ([text, language]) => {
-  expect(languageOf(text, ['de-DE'])).toBe(language);
+  expect(guessLanguage(text, ['de-DE'])).toBe(language);
 });

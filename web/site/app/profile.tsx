@@ -6,9 +6,9 @@ import { Spinner } from '../../ui/spinner.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { lazy } from '../../ui/lazy.tsx';
 import { Menu } from '../../ui/menu.tsx';
-import { storeUser, userOf } from '../model/users.ts';
+import { storeUser, cachedUser } from '../model/users.ts';
 import { storePost } from '../model/posts.ts';
-import { timelineOf } from '../feeds/timelines/timeline.ts';
+import { getTimeline } from '../feeds/timelines/timeline.ts';
 import type { Profile as ProfileData } from '../model/fragments.generated.ts';
 import { isViewer, viewer } from '../model/viewer.ts';
 import { UserAvatar, ProfileHeader } from '../components/user-avatar.tsx';
@@ -19,7 +19,7 @@ import { relationshipMenuItems } from '../graph/relationships/menu-items.ts';
 import { PostRow } from '../content/posts/post.tsx';
 import { conversationPath } from '../messaging/direct-messages/unread.ts';
 import { moderatorItems } from '../identity/roles/role.ts';
-import { report } from '../model/report-target.ts';
+import { openReportDialog } from '../model/report-target.ts';
 import { LongText } from '../components/long-text.tsx';
 import { route } from '../navigation/router.ts';
 import { useHistoryState } from '../navigation/use-history-state.ts';
@@ -28,14 +28,14 @@ import { profileQuery } from './operations.generated.ts';
 import { userTimelineQuery } from '../feeds/timelines/operations.generated.ts';
 import './profile.css';
 
-const ListsDialog = lazy(async () => (await import('../feeds/lists/members.tsx')).ListsDialog, { isQuiet: true });
-const PrivateNote = lazy(async () => (await import('../graph/private-notes/private-note.tsx')).PrivateNote, { isQuiet: true });
+const ListsDialog = lazy(async () => (await import('../feeds/lists/members.tsx')).ListsDialog, { hideSpinner: true });
+const PrivateNote = lazy(async () => (await import('../graph/private-notes/private-note.tsx')).PrivateNote, { hideSpinner: true });
 const SuspendedProfile = lazy(async () => (await import('../graph/blocks/suspended.tsx')).SuspendedProfile);
-const EditProfile = lazy(async () => (await import('../identity/accounts/edit-profile.tsx')).EditProfile, { isQuiet: true });
+const EditProfile = lazy(async () => (await import('../identity/accounts/edit-profile.tsx')).EditProfile, { hideSpinner: true });
 
 export function Profile({ handle }: { readonly handle: string }) {
   const error = useProfile(handle);
-  const user = userOf(handle).value;
+  const user = cachedUser(handle).value;
   if (user?.createdAt === undefined) {
     return (
       <>
@@ -101,7 +101,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
               ...relationshipMenuItems(handle),
               ...(profile.viewerFollows ? [{ icon: 'list', text: t('lists.addTo'), run: () => setListsDialogOpen(true) } as const] : []),
               ...moderatorItems(handle),
-              { icon: 'flag', text: t('reports.report'), run: () => report({ handle }, t('reports.user', { handle })) },
+              { icon: 'flag', text: t('reports.report'), run: () => openReportDialog({ handle }, t('reports.user', { handle })) },
             ]}
           />
         )}
@@ -169,9 +169,9 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
 function ProfilePosts({ handle }: { readonly handle: string }) {
   const [hasReplies, setReplies] = useHistoryState('replies', false);
   const { key } = route.value;
-  const user = userOf(handle).value;
+  const user = cachedUser(handle).value;
   const timeline = useMemo(
-    () => timelineOf(`@${handle} ${hasReplies} ${key}`, { query: userTimelineQuery, variables: { handle, replies: hasReplies } }),
+    () => getTimeline(`@${handle} ${hasReplies} ${key}`, { query: userTimelineQuery, variables: { handle, replies: hasReplies } }),
     [handle, hasReplies, key],
   );
   if (user?.viewerBlocks) return <Empty title={t('profile.blocked', { handle })} text={t('profile.blockedHint')} />;

@@ -4,7 +4,7 @@ import { t } from '../../base/texts.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { viewer } from '../model/viewer.ts';
 import { PageHeader } from '../components/page-header.tsx';
-import { pass } from '../model/suspension-pass.ts';
+import { suspensionPass } from '../model/suspension-pass.ts';
 import { registerRoutes } from '../navigation/router.ts';
 import { Empty } from '../components/empty.tsx';
 import { Profile } from './profile.tsx';
@@ -31,7 +31,7 @@ const publicRoutes: Routes = {
   '/link': lazy(async () => (await import('../identity/accounts/login-link.tsx')).LoginLink),
   '/oauth/authorize': lazy(async () => (await import('../identity/oauth/authorize.tsx')).Authorize),
   '/provider': lazy(async () => (await import('../identity/oidc/callback.tsx')).ProviderCallback),
-  '/standing': () => (viewer.value || pass.value ? <AccountStatusPage /> : renderRoute('/login')),
+  '/standing': () => (viewer.value || suspensionPass.value ? <AccountStatusPage /> : renderRoute('/login')),
   '/everyone': Everyone,
   '/join': lazy(async () => (await import('../identity/registration/join.tsx')).Join),
   '/about': lazy(async () => (await import('../instance/about/about.tsx')).AboutPage),
@@ -51,7 +51,7 @@ const loggedInRoutes: Routes = {
   '/bookmarks': () => <Saved name="bookmarked" title={t('posts.bookmarks')} />,
   '/settings/site': lazy(async () => (await import('../instance/about/edit.tsx')).EditSite),
   '/settings/joining': lazy(async () => (await import('../identity/registration/manage.tsx')).RegistrationSettings),
-  '/lists': lazy(async () => (await import('../feeds/lists/overview.tsx')).Overview),
+  '/lists': lazy(async () => (await import('../feeds/lists/overview.tsx')).ListsOverview),
   '/likes': () => <Saved name="liked" title={t('posts.likes')} />,
   '/settings': lazy(async () => (await import('./settings.tsx')).Settings),
 };

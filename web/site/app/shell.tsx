@@ -24,7 +24,7 @@ import { route } from '../navigation/router.ts';
 import { NewRecoveryCode } from '../identity/accounts/lazy.tsx';
 import './shell.css';
 
-const SessionEnded = lazy(async () => (await import('../identity/accounts/session-ended.tsx')).SessionEnded, { isQuiet: true });
+const SessionEnded = lazy(async () => (await import('../identity/accounts/session-ended.tsx')).SessionEnded, { hideSpinner: true });
 
 /** The layout around every page: navigation, sidebar and global dialogs. */
 export function Shell({ children }: { readonly children: ComponentChildren }) {

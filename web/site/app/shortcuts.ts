@@ -3,7 +3,7 @@ import { storedSignal } from '../../base/storage.ts';
 import { t } from '../../base/texts.ts';
 import { react } from '../content/reactions/react.ts';
 import { openComposer } from '../content/posts/composer/open.ts';
-import { go } from '../navigation/router.ts';
+import { navigate } from '../navigation/router.ts';
 
 /** The keyboard shortcuts, as listed in Settings. */
 export const shortcuts: readonly (readonly [key: string, label: string])[] = [
@@ -34,7 +34,7 @@ export function useShortcuts(): void {
       const id = focusedPost?.dataset['post'];
       if (event.key === 'j' || event.key === 'k') moveFocus(focusedPost, event.key === 'j' ? 1 : -1);
       else if (event.key === 'n') openComposer();
-      else if (event.key === 'h') go('/');
+      else if (event.key === 'h') navigate('/');
       else if (id === undefined) return;
       else if (event.key === 'l') react('like', id);
       else if (event.key === 'b') react('bookmark', id);

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { Avatar } from '../../ui/avatar.tsx';
 import { plumageOf } from '../../ui/plumage.ts';
-import { userOf } from '../model/users.ts';
+import { cachedUser } from '../model/users.ts';
 import { formerViewer, viewer } from '../model/viewer.ts';
 import type { Profile } from '../model/fragments.generated.ts';
 
@@ -9,7 +9,7 @@ import type { Profile } from '../model/fragments.generated.ts';
 export function UserAvatar({ handle, size = 'm' }: { readonly handle: string; readonly size?: 's' | 'm' | 'l' }) {
   const [broken, setBroken] = useState<string>();
   const own = viewer.value ?? formerViewer.value;
-  const source = (own?.handle === handle ? own : userOf(handle).value)?.avatar?.previewUrl;
+  const source = (own?.handle === handle ? own : cachedUser(handle).value)?.avatar?.previewUrl;
   if (source === undefined || source === broken) return <Avatar handle={handle} size={size} />;
   return <img class={`avatar ${size}`} loading="lazy" src={source} alt="" draggable={false} onError={() => setBroken(source)} />;
 }

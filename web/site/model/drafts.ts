@@ -1,6 +1,6 @@
 import { untracked } from '@preact/signals';
 import { storedSignal } from '../../base/storage.ts';
-import { postOf } from './posts.ts';
+import { cachedPost } from './posts.ts';
 import { viewer } from './viewer.ts';
 import type { WhoMayAnswer, PollInput } from './operations.generated.ts';
 
@@ -22,7 +22,7 @@ export interface Draft extends Audience, Extras {
   /** The texts of the posts that follow in a thread. */
   readonly further?: readonly string[];
   readonly warning: string | null;
-  /** The warning that a reply started with. On its own, it does not count as something written. */
+  /** The content warning that a reply inherited from its parent. A draft with nothing else is still empty. */
   readonly inheritedWarning?: string | null;
   readonly isUnlisted: boolean;
   readonly isForFollowers?: boolean | undefined;
@@ -57,7 +57,7 @@ export function draftOf(draftKey: string): Draft {
 
 /** A reply starts with its parent's content warning, and is unlisted if its parent is. See `isForFollowers` for followers-only parents. */
 function newDraft(draftKey: string): Draft {
-  const parent = postOf(draftKey).value;
+  const parent = cachedPost(draftKey).value;
   if (!parent) return emptyDraft;
   const warning = parent.contentWarning;
   return { ...emptyDraft, warning, inheritedWarning: warning, isUnlisted: parent.visibility === 'UNLISTED' };
@@ -69,12 +69,12 @@ export function saveDraft(draftKey: string, draft: Partial<Draft>): void {
   // Clearing the text must not widen the audience.
   const hasAudience = next.isForFollowers || next.isUnlisted || next.without?.length || (next.whoMayAnswer ?? 'EVERYBODY') !== 'EVERYBODY';
   drafts.value =
-    isEmpty(next) && !hasAudience && !next.quote && !next.poll && draft.text !== undefined
+    isDraftEmpty(next) && !hasAudience && !next.quote && !next.poll && draft.text !== undefined
       ? others
       : { ...others, [keyOf(draftKey)]: next };
 }
 
-export function isEmpty({ text, further = [], warning, inheritedWarning, pictures = [] }: Draft): boolean {
+export function isDraftEmpty({ text, further = [], warning, inheritedWarning, pictures = [] }: Draft): boolean {
   return [text, ...further].join('').trim() === '' && (!warning || warning === inheritedWarning) && pictures.length === 0;
 }
 

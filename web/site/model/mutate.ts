@@ -31,25 +31,25 @@ export async function mutate<T, Input extends CommandInput>(document: Mutation<T
   const variables = { input: { commandId: newCommandId(), ...input } };
   for (const delayMs of retryDelaysMs) {
     try {
-      return await send(document, variables);
+      return await mutateOnce(document, variables);
     } catch (error) {
       if (!(error instanceof ApiError && error.isTransient)) throw error;
       await new Promise((resolve) => setTimeout(resolve, error.retryAfterMs ?? delayMs));
     }
   }
-  return send(document, variables);
+  return mutateOnce(document, variables);
 }
 
-/** Sends a mutation a single time. @throws {ApiError} as `mutate` does. */
-export function send<T extends Payload>(document: Operation<{ readonly result: T }, NoVariables>): Promise<T>;
-export function send<T extends Payload, Variables>(
+/** Sends a mutation without retrying. @throws {ApiError} also with the code of a `userError`. */
+export function mutateOnce<T extends Payload>(document: Operation<{ readonly result: T }, NoVariables>): Promise<T>;
+export function mutateOnce<T extends Payload, Variables>(
   document: Operation<{ readonly result: T }, Variables>,
   variables: NoInfer<Variables>,
 ): Promise<T>;
-export async function send(document: Operation<{ readonly result: Payload }, NoVariables>, variables = {}): Promise<Payload> {
+export async function mutateOnce(document: Operation<{ readonly result: Payload }, NoVariables>, variables = {}): Promise<Payload> {
   const { result } = await execute(document, variables);
   const [userError] = result.userErrors;
-  // Any sign-in method can find that the account is suspended.
+  // Every login mutation returns a suspension pass instead of a token if the account is suspended.
   if (result.pass) logInWithPass(result.pass);
   if (userError) throw new ApiError(userError, userError.code);
   return result;

@@ -1,7 +1,7 @@
 import { computed } from '@preact/signals';
 import { storedSignal } from '../../base/storage.ts';
 import { viewer } from './viewer.ts';
-import { emptyDraft, drafts, draftOf, saveDraft, isEmpty, draftsOf } from './drafts.ts';
+import { emptyDraft, drafts, draftOf, saveDraft, isDraftEmpty, draftsOf } from './drafts.ts';
 import type { Attachment } from './drafts.ts';
 import type { CreatePostInput } from './operations.generated.ts';
 
@@ -24,7 +24,7 @@ export const outbox = computed(() => pendingPosts.value.filter(({ author }) => a
 /** Copies a failed post into a draft of its own, so that other drafts are not overwritten. */
 export function restoreDraft({ commandId, input, further = [], pictures = [] }: PendingPost): void {
   const { text, contentWarning = null, visibility, whoMayAnswer, without } = input;
-  if (isEmpty(draftOf(commandId)))
+  if (isDraftEmpty(draftOf(commandId)))
     saveDraft(commandId, {
       quote: input.quote ?? undefined,
       poll: input.poll ?? undefined,
@@ -42,16 +42,16 @@ export function restoreDraft({ commandId, input, further = [], pictures = [] }: 
 /** Also discards the pending post that the draft was restored from. */
 export function discardDraft(draftKey: string): void {
   saveDraft(draftKey, emptyDraft);
-  drop(draftKey);
+  removePendingPost(draftKey);
 }
 
-export function drop(commandId: string): void {
+export function removePendingPost(commandId: string): void {
   pendingPosts.value = pendingPosts.peek().filter((pending) => pending.commandId !== commandId);
 }
 
 /** Whether this browser holds drafts or pending posts of the user, which its next user could read. */
 export function hasUnsentDrafts(handle: string): boolean {
-  return pendingPosts.value.some(({ author }) => author === handle) || !draftsOf(handle).every(isEmpty);
+  return pendingPosts.value.some(({ author }) => author === handle) || !draftsOf(handle).every(isDraftEmpty);
 }
 
 export function discardAllDrafts(handle: string): void {

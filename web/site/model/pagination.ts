@@ -34,20 +34,20 @@ export interface PageVariables {
 /** A query that returns a connection under the alias `page`, either at the top level or inside a field with the alias `parent`. */
 export type PageQuery<Page, Variables> = Operation<{ readonly page?: Page; readonly parent?: { readonly page: Page } | null }, Variables>;
 
-/** `read` turns each edge into an item of the list. */
+/** `toItem` converts each edge to a list item. */
 export function createPaged<Page extends Connection, Variables extends PageVariables, T>(
   query: PageQuery<Page, Variables>,
   variables: NoInfer<Variables>,
-  read: (edge: Page['edges'][number]) => T,
+  toItem: (edge: Page['edges'][number]) => T,
 ): Paged<T> {
-  return createPagedBy(query, variables, ({ edges }) => edges.map((edge) => read(edge)));
+  return createPagedBy(query, variables, ({ edges }) => edges.map((edge) => toItem(edge)));
 }
 
 /** Like `createPaged`, for items that depend on the whole page. */
 export function createPagedBy<Page extends Connection, Variables extends PageVariables, T>(
   query: PageQuery<Page, Variables>,
   variables: NoInfer<Variables>,
-  itemsOf: (page: Page) => readonly T[],
+  toItems: (page: Page) => readonly T[],
 ): Paged<T> {
   const pages = signal<readonly (readonly T[])[]>([]);
   const state = signal<PagedState>('more');
@@ -68,7 +68,7 @@ export function createPagedBy<Page extends Connection, Variables extends PageVar
       cursor = pageInfo.endCursor ?? cursor;
       if (after === null) firstPosition = pageInfo.position;
       batch(() => {
-        pages.value = [...(after === null ? [] : pages.peek()), itemsOf(page)];
+        pages.value = [...(after === null ? [] : pages.peek()), toItems(page)];
         state.value = pageInfo.hasNextPage ? 'more' : 'end';
       });
     } catch (error) {

@@ -8,12 +8,12 @@ import { postQuery } from './operations.generated.ts';
 /** Each post is stored once, so a change appears in every list. The value is null for unknown and deleted posts. */
 const posts = new Map<string, Signal<Post | null>>();
 const deleted = new Set<string>();
-const idsOfPaths = new Map<string, string>();
+const idsByPath = new Map<string, string>();
 
 export function storePost(post: Post): void {
   if (deleted.has(post.id)) return;
-  postOf(post.id).value = post;
-  idsOfPaths.set(pathOfPost(post), post.id);
+  cachedPost(post.id).value = post;
+  idsByPath.set(postPath(post), post.id);
   storeUser(post.author);
 }
 
@@ -22,7 +22,7 @@ export function markDeleted(id: string): void {
   deleted.add(id);
 }
 
-export function postOf(id: string): Signal<Post | null> {
+export function cachedPost(id: string): Signal<Post | null> {
   let cached = posts.get(id);
   if (cached === undefined) posts.set(id, (cached = signal(null)));
   return cached;
@@ -40,22 +40,22 @@ export async function refreshPost(id: string): Promise<boolean> {
 }
 
 /** Returns `/@HANDLE/NUMBER`, regardless of the gateway's public URL. */
-export function pathOfPost({ url }: Pick<Post, 'url'>): string {
+export function postPath({ url }: Pick<Post, 'url'>): string {
   return url.slice(url.lastIndexOf('/@'));
 }
 
 export function idAtPath(path: string): string | undefined {
-  return idsOfPaths.get(path);
+  return idsByPath.get(path);
 }
 
 export function clearPosts(): void {
   posts.clear();
-  idsOfPaths.clear();
+  idsByPath.clear();
 }
 
-export function updatePost(id: string, to: Partial<Post>): void {
-  const cached = postOf(id);
-  if (cached.peek()) cached.value = { ...cached.peek()!, ...to };
+export function updatePost(id: string, changes: Partial<Post>): void {
+  const cached = cachedPost(id);
+  if (cached.peek()) cached.value = { ...cached.peek()!, ...changes };
 }
 
 /** The latest reply that the viewer wrote or was notified about. The open thread watches it. */
@@ -70,7 +70,7 @@ export function recordReply(reply: Post): void {
   if (counted.has(reply.id)) return;
   counted.add(reply.id);
   const { id } = reply.inReplyTo!;
-  const parent = postOf(id).peek();
+  const parent = cachedPost(id).peek();
   if (parent) updatePost(id, { replyCount: parent.replyCount + 1 });
   latestReply.value = reply;
 }

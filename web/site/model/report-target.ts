@@ -8,6 +8,6 @@ type ReportTarget =
 export const pendingReport = signal<{ readonly about: ReportTarget; readonly title: string } | null>(null);
 
 /** Opens the report dialog, which `moderation/reports` renders. */
-export function report(about: ReportTarget, title: string): void {
+export function openReportDialog(about: ReportTarget, title: string): void {
   pendingReport.value = { about, title };
 }

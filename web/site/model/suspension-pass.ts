@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals';
 import { token } from '../../base/api.ts';
-import { go } from '../navigation/router.ts';
+import { navigate } from '../navigation/router.ts';
 
-/** A suspended user gets this instead of a session. It is kept only in memory, because it can delete the account. */
-export const pass = signal<string | null>(null);
+/** A restricted token that a suspended user gets instead of a session. It is stored only in memory, because it can delete the account. */
+export const suspensionPass = signal<string | null>(null);
 
-export function logInWithPass(given: string): void {
+export function logInWithPass(value: string): void {
   token.value = null;
-  pass.value = given;
-  go('/standing');
+  suspensionPass.value = value;
+  navigate('/standing');
 }

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { execute } from '../../base/api.ts';
-import { userOf } from './users.ts';
+import { cachedUser } from './users.ts';
 import type { Operation } from '../../base/operation.ts';
 import type { User } from './fragments.generated.ts';
 
@@ -15,7 +15,7 @@ const missing = signal<ReadonlySet<string>>(new Set());
 
 /** Returns false until the server confirms that the handle does not exist. Lookups from one render are batched. */
 export function isUnknownHandle(handle: string): boolean {
-  if (userOf(handle).value) return false;
+  if (cachedUser(handle).value) return false;
   if (!requested.has(handle)) {
     requested.add(handle);
     if (waiting.push(handle) === 1) setTimeout(() => void lookUp());

@@ -18,7 +18,7 @@ export function unreadMessages(): number {
   return conversations + Number(requests > 0 && !privacy.strangersApart);
 }
 
-export async function recount(): Promise<void> {
+export async function refreshUnreadCount(): Promise<void> {
   const counted = unread.peek();
   const { unreadNotifications } = await execute(unreadNotificationsQuery).catch(() => ({
     unreadNotifications: counted,

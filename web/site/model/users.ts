@@ -9,7 +9,7 @@ const users = new Map<string, Signal<CachedUser | null>>();
 
 /** Merges the given fields into the store, and returns its argument. */
 export function storeUser<Fields extends CachedUser>(user: Fields): Fields {
-  const cached = userOf(user.handle);
+  const cached = cachedUser(user.handle);
   const before = cached.peek();
   const merged = { ...before, ...user };
   if (JSON.stringify(merged) !== JSON.stringify(before)) cached.value = merged;
@@ -17,19 +17,19 @@ export function storeUser<Fields extends CachedUser>(user: Fields): Fields {
 }
 
 /** The value is null until the user has been loaded. */
-export function userOf(handle: string): Signal<CachedUser | null> {
+export function cachedUser(handle: string): Signal<CachedUser | null> {
   let cached = users.get(handle);
   if (cached === undefined) users.set(handle, (cached = signal(null)));
   return cached;
 }
 
 /** Whether the viewer has muted or blocked the user. */
-export function isHidden(handle: string): boolean {
-  const user = userOf(handle).value;
+export function isMutedOrBlocked(handle: string): boolean {
+  const user = cachedUser(handle).value;
   return user !== null && (user.viewerMutes || user.viewerBlocks);
 }
 
-export const needsRequest = ({ locked, viewerFollows }: User): boolean => locked && !viewerFollows;
+export const needsFollowRequest = ({ locked, viewerFollows }: User): boolean => locked && !viewerFollows;
 
 export function clearUsers(): void {
   users.clear();

@@ -22,10 +22,10 @@ export const isLoggingIn = computed(() => token.value !== null && viewer.value =
 /** The last attempt to load the viewer failed. */
 export const cannotLogIn = signal(false);
 
-export const isLeaving = signal(false);
+export const isLoggingOut = signal(false);
 
 /** The user whose session ended without them logging out. */
-export const formerViewer = computed(() => (token.value === null && !isLeaving.value ? storedViewer.value?.profile : undefined));
+export const formerViewer = computed(() => (token.value === null && !isLoggingOut.value ? storedViewer.value?.profile : undefined));
 
 let previousToken: string | null | undefined;
 

@@ -27,7 +27,7 @@ export function registerRoutes(paths: readonly string[]): void {
   for (const path of paths) routeSegments.add(path.split('/')[1]);
 }
 
-export const route = signal<Route>(read());
+export const route = signal<Route>(readRoute());
 history.scrollRestoration = 'manual';
 
 const loginPaths = ['/login', '/join', '/forgot', '/reset', '/confirm', '/undo', '/recover', '/link', '/provider'];
@@ -36,7 +36,7 @@ let returnPath = '/';
 
 /** Leaves a login page for the page that the user came from. */
 export function returnAfterLogin(): void {
-  if (loginPaths.includes(route.peek().path)) go(returnPath, { replace: true });
+  if (loginPaths.includes(route.peek().path)) navigate(returnPath, { replace: true });
 }
 
 /** The path to return to after logging in through an identity provider. */
@@ -44,7 +44,7 @@ export function pathAfterLogin(): string {
   return loginPaths.includes(route.peek().path) ? returnPath : `${route.peek().path}${location.search}`;
 }
 
-export function go(path: string, { replace = false } = {}): void {
+export function navigate(path: string, { replace = false } = {}): void {
   while (closeTopOverlay());
   const previous = route.peek();
   saveScroll(previous.key);
@@ -52,18 +52,18 @@ export function go(path: string, { replace = false } = {}): void {
   const entry: Entry = { key: newKey(), depth: replace ? previous.depth : previous.depth + 1 };
   if (replace) history.replaceState(entry, '', siteUrl(path));
   else history.pushState(entry, '', siteUrl(path));
-  route.value = read();
+  route.value = readRoute();
 }
 
 /** Goes to the home page if the user arrived from another site. */
 export function goBack(): void {
   if (route.peek().depth > 0) history.back();
-  else go('/');
+  else navigate('/');
 }
 
 addEventListener('popstate', () => {
   const previous = route.peek();
-  const next = read();
+  const next = readRoute();
   if (next.key === previous.key) return;
   if (closeTopOverlay()) {
     history.go(previous.depth - next.depth);
@@ -82,7 +82,7 @@ document.addEventListener('click', (event) => {
   const path = toSitePath(new URL(link.href));
   if (path === undefined || !isClientRoute(path.replace(/\?.*/, ''))) return;
   event.preventDefault();
-  if (path !== `${route.peek().path}${location.search}`) go(path);
+  if (path !== `${route.peek().path}${location.search}`) navigate(path);
   else scrollTo({ top: 0, behavior: 'smooth' });
 });
 
@@ -94,7 +94,7 @@ export function cardLinkProps(path: string) {
   const open = (event: MouseEvent) => {
     if (!isBackground(event) || getSelection()?.isCollapsed === false) return;
     if (event.button === 1 || (event.button === 0 && isForNewTab(event))) window.open(siteUrl(path), '_blank', 'noopener');
-    else if (event.button === 0) go(path);
+    else if (event.button === 0) navigate(path);
   };
   return {
     onClick: open,
@@ -108,15 +108,15 @@ export function isForNewTab({ metaKey, ctrlKey, shiftKey }: MouseEvent): boolean
   return metaKey || ctrlKey || shiftKey;
 }
 
-function read(): Route {
+function readRoute(): Route {
   let entry = history.state as Entry | null;
   if (entry?.depth === undefined) history.replaceState((entry = { key: newKey(), depth: 0 }), '');
   const path = location.pathname.startsWith(rootUrl.pathname) ? `/${location.pathname.slice(rootUrl.pathname.length)}` : '/';
-  return { ...entry, path: decoded(path).replace(/(?<=.)\/+$/, ''), query: new URLSearchParams(location.search) };
+  return { ...entry, path: decodePath(path).replace(/(?<=.)\/+$/, ''), query: new URLSearchParams(location.search) };
 }
 
 /** A malformed escape is left as it is, so that a truncated URL shows "not found" instead of throwing. */
-function decoded(path: string): string {
+function decodePath(path: string): string {
   try {
     return decodeURIComponent(path);
   } catch {

@@ -1,6 +1,6 @@
 import { subscribe } from '../../../base/live.ts';
 import { mutate } from '../../model/mutate.ts';
-import { postOf } from '../../model/posts.ts';
+import { cachedPost } from '../../model/posts.ts';
 import type { Mutation, CommandInput } from '../../model/mutate.ts';
 import type { PostContent } from '../../model/fragments.generated.ts';
 import { postChangesSubscription } from './operations.generated.ts';
@@ -12,7 +12,7 @@ let watched: readonly string[] = [];
 let unsubscribers: (() => void)[] = [];
 
 /** Replaces the set of posts that are kept up to date. The server first sends recent changes, so resubscribing misses nothing. */
-export function watchOnly(ids: readonly string[]): void {
+export function setWatchedPosts(ids: readonly string[]): void {
   const before = unsubscribers;
   watched = ids.slice(-idsPerSubscription * subscriptionsMax);
   unsubscribers = [];
@@ -36,7 +36,7 @@ export async function changePost<Input extends CommandInput>(
 
 /** Updates the post and the posts that quote it. */
 function applyChange(content: PostContent): void {
-  for (const cached of [content.id, ...watched].map(postOf)) {
+  for (const cached of [content.id, ...watched].map(cachedPost)) {
     const post = cached.peek();
     if (post?.id === content.id) cached.value = { ...post, ...content };
     else if (post?.quote?.post?.id === content.id)

@@ -11,7 +11,7 @@ import { attach } from '../../instance/media/draft-images.ts';
 import { draftOf, saveDraft } from '../../model/drafts.ts';
 import { discardDraft } from '../../model/outbox.ts';
 import type { Attachment } from '../../model/drafts.ts';
-import { postOf } from '../../model/posts.ts';
+import { cachedPost } from '../../model/posts.ts';
 import { upload, uploadOf } from '../../instance/media/uploads.ts';
 import { Attachments } from '../../instance/media/attachments.tsx';
 import { FilePicker, handlePastedFiles } from '../../instance/media/file-picker.tsx';
@@ -48,7 +48,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
   const [attachError, setAttachError] = useState<string>();
   const counter = useId();
   const { id, text, contentWarning, language, media, poll } = edited;
-  const quote = postOf(id).value?.quote;
+  const quote = cachedPost(id).value?.quote;
   const lastSeen = useRef(post);
   // New images are uploaded through a temporary draft.
   const draftKey = `edit ${id}`;
@@ -114,7 +114,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
           <option value="">{t('edits.noLanguage')}</option>
           {languages.map((tag) => (
             <option key={tag} value={tag}>
-              {nameOf(tag)}
+              {languageName(tag)}
             </option>
           ))}
         </select>
@@ -131,13 +131,13 @@ function ExistingImages({
   readonly media: readonly PostImage[];
   readonly onChange: (media: readonly PostImage[]) => void;
 }) {
-  const remove = (at: number, button: Element) => {
+  const remove = (index: number, button: Element) => {
     button.closest('form')!.querySelector('textarea')!.focus();
-    onChange(media.toSpliced(at, 1));
+    onChange(media.toSpliced(index, 1));
   };
   return (
     <ol class="attachments" aria-label={t('media.images')}>
-      {media.map((image, at) => (
+      {media.map((image, index) => (
         <li key={image.id}>
           <div class="thumbnail" data-state="done">
             <img src={image.previewUrl} alt="" />
@@ -145,17 +145,17 @@ function ExistingImages({
           <textarea
             rows={2}
             dir="auto"
-            aria-label={t('media.altText', { number: at + 1 })}
+            aria-label={t('media.altText', { number: index + 1 })}
             placeholder={t('media.altTextHint')}
             value={image.description ?? ''}
-            onInput={(event) => onChange(media.with(at, { ...image, description: event.currentTarget.value }))}
+            onInput={(event) => onChange(media.with(index, { ...image, description: event.currentTarget.value }))}
           />
           <div class="attachment-tools">
             <button
               class="round-button"
               type="button"
-              aria-label={t('media.remove', { number: at + 1 })}
-              onClick={(event) => remove(at, event.currentTarget)}
+              aria-label={t('media.remove', { number: index + 1 })}
+              onClick={(event) => remove(index, event.currentTarget)}
             >
               <Icon name="close" />
             </button>
@@ -174,7 +174,7 @@ async function finishUpload({ key, description }: Attachment) {
 }
 
 /** `Intl.DisplayNames` throws for some valid language tags. */
-function nameOf(tag: string): string {
+function languageName(tag: string): string {
   try {
     return languageNames.of(tag) ?? tag;
   } catch {

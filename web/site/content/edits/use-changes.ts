@@ -25,6 +25,6 @@ function scheduleWatch(): void {
   const loading = import('./changes.ts').catch(() => undefined);
   setTimeout(() => {
     isScheduled = false;
-    void loading.then((changes) => changes?.watchOnly([...new Set([...rendered].flat())]));
+    void loading.then((changes) => changes?.setWatchedPosts([...new Set([...rendered].flat())]));
   }, throttleMs);
 }

@@ -13,7 +13,7 @@ export function usePost<Fields>(
 ): Fields | null {
   const [fields, setFields] = useState<Fields | null>(null);
   useEffect(() => {
-    const fail = (why: string) => (showToast(why), onClose());
+    const fail = (message: string) => (showToast(message), onClose());
     execute(query, { id }).then(
       ({ post }) => (post ? setFields(post) : fail(t('posts.notFound'))),
       ({ message }: ApiError) => fail(message),

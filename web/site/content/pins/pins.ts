@@ -2,14 +2,14 @@ import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { userOf } from '../../model/users.ts';
+import { cachedUser } from '../../model/users.ts';
 import { changeViewer } from '../../model/viewer.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import { unpinMutation, pinMutation } from './operations.generated.ts';
 
 export function isPinned({ id, author }: Post): boolean {
   return (
-    userOf(author.handle)
+    cachedUser(author.handle)
       .peek()
       ?.pinnedPosts?.some((pin) => pin.id === id) ?? false
   );

@@ -7,7 +7,7 @@ import './polls.css';
 const optionsMax = 4;
 const graphemesMax = 50;
 const graphemes = new Intl.Segmenter();
-const secondsOf = { minute: 60, hour: 3_600, day: 86_400 };
+const secondsPer = { minute: 60, hour: 3_600, day: 86_400 };
 const durations = [
   [5, 'minute'],
   [1, 'hour'],
@@ -17,13 +17,12 @@ const durations = [
   [7, 'day'],
 ] as const;
 
-/** Removes empty options. */
-export function filledPoll(poll: PollInput): PollInput {
+export function withoutEmptyOptions(poll: PollInput): PollInput {
   return { ...poll, options: poll.options.map((text) => text.trim()).filter(Boolean) };
 }
 
 export function isValidPoll(poll: PollInput): boolean {
-  const { options } = filledPoll(poll);
+  const { options } = withoutEmptyOptions(poll);
   return (
     options.length >= 2 &&
     new Set(options).size === options.length &&
@@ -33,7 +32,7 @@ export function isValidPoll(poll: PollInput): boolean {
 
 export function PollToggle({ draftKey }: { readonly draftKey: string }) {
   const { poll } = draftOf(draftKey);
-  const toggle = () => saveDraft(draftKey, { poll: poll ? undefined : { options: ['', ''], seconds: secondsOf.day } });
+  const toggle = () => saveDraft(draftKey, { poll: poll ? undefined : { options: ['', ''], seconds: secondsPer.day } });
   return (
     <button
       class="round-button"
@@ -49,7 +48,7 @@ export function PollToggle({ draftKey }: { readonly draftKey: string }) {
 }
 
 /** The composer's poll fields. Another option field appears when all are filled. */
-export function PollOfDraft({ draftKey }: { readonly draftKey: string }) {
+export function DraftPoll({ draftKey }: { readonly draftKey: string }) {
   const { poll } = draftOf(draftKey);
   if (!poll) return null;
   const change = (part: Partial<PollInput>) => saveDraft(draftKey, { poll: { ...poll, ...part } });
@@ -62,16 +61,16 @@ export function PollOfDraft({ draftKey }: { readonly draftKey: string }) {
   );
   return (
     <div class="poll-draft" role="group" aria-label={t('polls.poll')}>
-      {options.map((text, at) => {
-        const label = t('polls.option', { number: at + 1 });
+      {options.map((text, index) => {
+        const label = t('polls.option', { number: index + 1 });
         return (
           <input
-            key={at}
+            key={index}
             dir={text ? 'auto' : undefined}
             aria-label={label}
             placeholder={label}
             value={text}
-            onInput={(event) => change({ options: options.with(at, event.currentTarget.value) })}
+            onInput={(event) => change({ options: options.with(index, event.currentTarget.value) })}
           />
         );
       })}
@@ -85,7 +84,7 @@ export function PollOfDraft({ draftKey }: { readonly draftKey: string }) {
       </select>
       {checkbox('multiple', t('polls.multiple'))}
       {checkbox('hidesTotals', t('polls.hideResults'))}
-      {filledPoll(poll).options.length >= 2 && !isValidPoll(poll) && (
+      {withoutEmptyOptions(poll).options.length >= 2 && !isValidPoll(poll) && (
         <p class="error" role="alert">
           {t('polls.invalid', { options: optionsMax, max: graphemesMax })}
         </p>
@@ -98,7 +97,7 @@ export function DurationOptions() {
   return (
     <>
       {durations.map(([count, unit]) => (
-        <option key={count + unit} value={count * secondsOf[unit]}>
+        <option key={count + unit} value={count * secondsPer[unit]}>
           {count.toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' })}
         </option>
       ))}

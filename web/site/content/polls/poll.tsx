@@ -8,7 +8,7 @@ import { refreshPost } from '../../model/posts.ts';
 import type { Poll } from '../../model/types.ts';
 import { viewer } from '../../model/viewer.ts';
 import { changePost } from '../edits/changes.ts';
-import { go } from '../../navigation/router.ts';
+import { navigate } from '../../navigation/router.ts';
 import { voteMutation } from './operations.generated.ts';
 import './polls.css';
 
@@ -29,7 +29,7 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
     setChoices(!multiple ? [at] : choices.includes(at) ? choices.filter((each) => each !== at) : [...choices, at]);
   const vote = async (event: Event) => {
     event.preventDefault();
-    if (!viewer.peek()) return go('/join');
+    if (!viewer.peek()) return navigate('/join');
     if (!isReady) return;
     setBusy(true);
     // Move focus, because the button is about to disappear.

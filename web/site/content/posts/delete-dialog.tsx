@@ -4,13 +4,13 @@ import { mutate } from '../../model/mutate.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
-import { markDeleted, postOf } from '../../model/posts.ts';
+import { markDeleted, cachedPost } from '../../model/posts.ts';
 import type { PostDialogProps } from './open-dialog.ts';
 import { summaryOf } from './summary.ts';
 import { deletePostMutation } from './operations.generated.ts';
 
 export function DeleteDialog({ id, onClose }: PostDialogProps) {
-  const post = postOf(id).value;
+  const post = cachedPost(id).value;
   const remove = () => {
     onClose();
     return deletePost(id);
@@ -27,7 +27,7 @@ export function DeleteDialog({ id, onClose }: PostDialogProps) {
 }
 
 async function deletePost(id: string): Promise<void> {
-  const cached = postOf(id);
+  const cached = cachedPost(id);
   const post = cached.peek();
   cached.value = null;
   try {

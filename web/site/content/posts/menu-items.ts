@@ -3,18 +3,21 @@ import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import type { MenuItem } from '../../../ui/menu.tsx';
 import { isPinned, setPinned } from '../pins/pins.ts';
-import { pathOfPost } from '../../model/posts.ts';
+import { postPath } from '../../model/posts.ts';
 import { isViewer, viewer } from '../../model/viewer.ts';
 import { route } from '../../navigation/router.ts';
 import { copyToClipboard } from '../../components/clipboard.ts';
 import { moderatorItems } from '../../identity/roles/role.ts';
 import { openPostDialog } from './open-dialog.ts';
-import { report } from '../../model/report-target.ts';
+import { openReportDialog } from '../../model/report-target.ts';
 import { relationshipMenuItems } from '../../graph/relationships/menu-items.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import { leaveThread } from '../threads/participation.ts';
 
-/** Offered where the post itself shows that the viewer takes part. The thread's page knows all participants, and has a button. */
+/**
+ * Offers "Leave thread" if the post alone shows that the viewer is a participant. The thread page loads all participants and has its own
+ * button.
+ */
 export function leaveThreadItems({ id, isReply, replyCount, author, inReplyTo, text }: Post): readonly MenuItem[] {
   const mentioned = textParts(text).flatMap((part) => (part.type === 'mention' ? part.handle : []));
   const isParticipant =
@@ -28,7 +31,7 @@ export function postMenuItems(post: Post): readonly MenuItem[] {
   const link: MenuItem = {
     icon: 'link',
     text: t('common.copyLink'),
-    run: () => void copyToClipboard(new URL(siteUrl(pathOfPost(post)), location.origin).href),
+    run: () => void copyToClipboard(new URL(siteUrl(postPath(post)), location.origin).href),
   };
   if (!viewer.peek()) return [link];
   if (viewer.peek()!.handle === handle) {
@@ -49,7 +52,7 @@ export function postMenuItems(post: Post): readonly MenuItem[] {
     {
       icon: 'flag',
       text: t('reports.report'),
-      run: () => report({ postId: post.id, author: handle }, t('reports.post', { handle })),
+      run: () => openReportDialog({ postId: post.id, author: handle }, t('reports.post', { handle })),
     },
   ];
 }

@@ -7,8 +7,8 @@ export interface PostDialogProps {
 
 type PostDialogName = 'edit' | 'versions' | 'delete' | 'revoke' | 'quotes';
 
-export const opened = signal<{ readonly name: PostDialogName; readonly id: string } | null>(null);
+export const activePostDialog = signal<{ readonly name: PostDialogName; readonly id: string } | null>(null);
 
 export function openPostDialog(name: PostDialogName, id: string): void {
-  opened.value = { name, id };
+  activePostDialog.value = { name, id };
 }

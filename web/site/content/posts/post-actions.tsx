@@ -6,7 +6,7 @@ import type { MenuItem } from '../../../ui/menu.tsx';
 import { react } from '../reactions/react.ts';
 import type { Reaction } from '../reactions/react.ts';
 import { viewer } from '../../model/viewer.ts';
-import { go } from '../../navigation/router.ts';
+import { navigate } from '../../navigation/router.ts';
 import { openComposer, composeQuote } from './composer/open.ts';
 import { leaveThreadItems, postMenuItems } from './menu-items.ts';
 import type { Post } from '../../model/fragments.generated.ts';
@@ -17,7 +17,7 @@ const count = new Intl.NumberFormat(locale, { notation: 'compact' });
 export type MoreItems = (() => readonly MenuItem[]) | undefined;
 
 export function PostActions({ post, more }: { readonly post: Post; readonly more?: MoreItems }) {
-  const act = (reaction: Reaction) => () => (viewer.peek() ? react(reaction, post.id) : go('/join'));
+  const act = (reaction: Reaction) => () => (viewer.peek() ? react(reaction, post.id) : navigate('/join'));
   return (
     <div class="post-actions">
       <Action icon="reply" label={t('posts.reply')} count={post.replyCount} onClick={() => openComposer(post.id)} />

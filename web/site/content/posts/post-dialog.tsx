@@ -1,17 +1,17 @@
 import { lazy } from '../../../ui/lazy.tsx';
-import { opened } from './open-dialog.ts';
+import { activePostDialog } from './open-dialog.ts';
 
 const dialogs = {
-  edit: lazy(async () => (await import('../edits/edit.tsx')).EditDialog, { isQuiet: true }),
-  versions: lazy(async () => (await import('../edits/versions.tsx')).VersionsDialog, { isQuiet: true }),
-  delete: lazy(async () => (await import('./delete-dialog.tsx')).DeleteDialog, { isQuiet: true }),
-  revoke: lazy(async () => (await import('../quotes/revoke-dialog.tsx')).RevokeQuoteDialog, { isQuiet: true }),
-  quotes: lazy(async () => (await import('../quotes/quotes.tsx')).QuotesDialog, { isQuiet: true }),
+  edit: lazy(async () => (await import('../edits/edit.tsx')).EditDialog, { hideSpinner: true }),
+  versions: lazy(async () => (await import('../edits/versions.tsx')).VersionsDialog, { hideSpinner: true }),
+  delete: lazy(async () => (await import('./delete-dialog.tsx')).DeleteDialog, { hideSpinner: true }),
+  revoke: lazy(async () => (await import('../quotes/revoke-dialog.tsx')).RevokeQuoteDialog, { hideSpinner: true }),
+  quotes: lazy(async () => (await import('../quotes/quotes.tsx')).QuotesDialog, { hideSpinner: true }),
 };
 
 export function PostDialog() {
-  if (!opened.value) return null;
-  const { name, id } = opened.value;
+  if (!activePostDialog.value) return null;
+  const { name, id } = activePostDialog.value;
   const Opened = dialogs[name];
-  return <Opened key={id} id={id} onClose={() => (opened.value = null)} />;
+  return <Opened key={id} id={id} onClose={() => (activePostDialog.value = null)} />;
 }

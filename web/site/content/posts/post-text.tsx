@@ -10,8 +10,8 @@ import { LongText } from '../../components/long-text.tsx';
 import { openPostDialog } from './open-dialog.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 
-const PollCard = lazy(async () => (await import('../polls/poll.tsx')).PollCard, { isQuiet: true });
-const QuoteCard = lazy(async () => (await import('../quotes/quote.tsx')).QuoteCard, { isQuiet: true });
+const PollCard = lazy(async () => (await import('../polls/poll.tsx')).PollCard, { hideSpinner: true });
+const QuoteCard = lazy(async () => (await import('../quotes/quote.tsx')).QuoteCard, { hideSpinner: true });
 
 /** A post's text, images, poll and quote. A content warning hides all of them. The sensitive flag alone hides only the images. */
 export function PostText({ post, isFocal = false }: { readonly post: Post; readonly isFocal?: boolean }) {

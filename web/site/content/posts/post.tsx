@@ -2,8 +2,8 @@ import { siteUrl } from '../../../base/urls.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
-import { userOf } from '../../model/users.ts';
-import { pathOfPost, postOf } from '../../model/posts.ts';
+import { cachedUser } from '../../model/users.ts';
+import { postPath, cachedPost } from '../../model/posts.ts';
 import type { UserName } from '../../model/types.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 import { Names } from '../../components/names.tsx';
@@ -44,13 +44,13 @@ export function PostRow({
   showsParentExcerpt,
   more,
 }: PostRowProps) {
-  const post = postOf(id).value;
+  const post = cachedPost(id).value;
   if (!post) return null;
   const { author, inReplyTo } = post;
-  const user = userOf(author.handle).value;
+  const user = cachedUser(author.handle).value;
   if (user?.viewerBlocks || (user?.viewerMutes && !showsMuted)) return null;
-  const excerptedParent = showsParentExcerpt && inReplyTo && postOf(inReplyTo.id).value;
-  const path = pathOfPost(post);
+  const excerptedParent = showsParentExcerpt && inReplyTo && cachedPost(inReplyTo.id).value;
+  const path = postPath(post);
   return (
     <article
       class={`post ${joins}`}
@@ -98,7 +98,7 @@ export function PostRow({
         {inReplyTo && !isInThread && folded === 0 && (
           <p class="post-context">
             <Icon name="reply" />
-            <a href={siteUrl(pathOfPost(inReplyTo))}>
+            <a href={siteUrl(postPath(inReplyTo))}>
               {rich('posts.replyingTo', { name: <bdi>{inReplyTo.author.name}</bdi> })}
               {excerptedParent && (
                 <>

@@ -4,12 +4,12 @@ import type { ApiError } from '../../../base/api.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
-import { newCommandId, send } from '../../model/mutate.ts';
-import { storePost, pathOfPost, recordReply } from '../../model/posts.ts';
+import { newCommandId, mutateOnce } from '../../model/mutate.ts';
+import { storePost, postPath, recordReply } from '../../model/posts.ts';
 import { upload, uploadAgain, uploadOf } from '../../instance/media/uploads.ts';
 import { viewer } from '../../model/viewer.ts';
 import { draftsOf, draftOf } from '../../model/drafts.ts';
-import { pendingPosts, outbox, discardDraft, drop, markFailed } from '../../model/outbox.ts';
+import { pendingPosts, outbox, discardDraft, removePendingPost, markFailed } from '../../model/outbox.ts';
 import { keysOf } from '../../instance/media/draft-images.ts';
 import type { PendingPost } from '../../model/outbox.ts';
 import { connection } from '../../../base/live.ts';
@@ -30,7 +30,7 @@ export function publishDraft(draftKey: string, input: PendingPost['input']): voi
 }
 
 /** Returns undefined until all images have been uploaded. */
-export function inputOf({ input, commandId, pictures = [] }: PendingPost): CreatePostInput | undefined {
+export function toCreatePostInput({ input, commandId, pictures = [] }: PendingPost): CreatePostInput | undefined {
   const media = pictures.flatMap(({ key, description }) => {
     const sent = uploadOf(key);
     return sent.state === 'done' ? { id: sent.id, description: description.trim() || undefined } : [];
@@ -38,8 +38,8 @@ export function inputOf({ input, commandId, pictures = [] }: PendingPost): Creat
   return media.length < pictures.length ? undefined : { ...input, commandId, ...(media.length > 0 && { media }) };
 }
 
-function fail(pending: PendingPost, why: string): void {
-  markFailed(pending, why);
+function fail(pending: PendingPost, reason: string): void {
+  markFailed(pending, reason);
   showToast(t('composer.failed'), { text: t('common.show'), href: siteUrl('/') });
 }
 
@@ -61,14 +61,14 @@ const reuploaded = new Set<string>();
 async function deliver(): Promise<void> {
   if (isDelivering) return;
   isDelivering = true;
-  for (let pending; (pending = unsent().find(inputOf));) {
+  for (let pending; (pending = unsent().find(toCreatePostInput));) {
     try {
-      const { post: posted } = await send(createPostMutation, { input: inputOf(pending)! });
+      const { post: posted } = await mutateOnce(createPostMutation, { input: toCreatePostInput(pending)! });
       advance(pending, posted);
       if (!posted) continue;
       storePost(posted);
       if (posted.inReplyTo) recordReply(posted);
-      if (!pending.further?.length) showToast(t('composer.posted'), { text: t('common.view'), href: siteUrl(pathOfPost(posted)) });
+      if (!pending.further?.length) showToast(t('composer.posted'), { text: t('common.view'), href: siteUrl(postPath(posted)) });
     } catch (error) {
       if (token.peek() === null) break;
       const { code, isTransient, message, retryAfterMs = retryMs } = error as ApiError;
@@ -86,7 +86,7 @@ async function deliver(): Promise<void> {
 
 /** Replaces a published post with the next one in its thread. This is a single write, so a reload finds exactly one of them. */
 function advance({ commandId, author, input, further: [next, ...further] = [] }: PendingPost, posted: Post | null): void {
-  if (!next) return drop(commandId);
+  if (!next) return removePendingPost(commandId);
   const { visibility, contentWarning, language } = input;
   const shared = { visibility, ...(contentWarning && { contentWarning }), ...(language && { language }) };
   const following: PendingPost = {
@@ -99,7 +99,7 @@ function advance({ commandId, author, input, further: [next, ...further] = [] }:
   pendingPosts.value = pendingPosts.peek().map((pending) => (pending.commandId === commandId ? following : pending));
 }
 
-// Sending resumes after a reload, a sign-in or a reconnection.
+// Sending resumes after a reload, a login or a reconnection.
 effect(() => {
   const handle = viewer.value?.handle;
   if (handle === undefined || connection.value !== 'live') return;

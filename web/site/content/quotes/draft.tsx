@@ -2,12 +2,12 @@ import { useEffect } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { draftOf, saveDraft } from '../../model/drafts.ts';
-import { refreshPost, postOf } from '../../model/posts.ts';
+import { refreshPost, cachedPost } from '../../model/posts.ts';
 import { Quoted } from './quote.tsx';
 
-export function QuoteOfDraft({ draftKey }: { readonly draftKey: string }) {
+export function DraftQuote({ draftKey }: { readonly draftKey: string }) {
   const { quote } = draftOf(draftKey);
-  const post = quote && postOf(quote).value;
+  const post = quote && cachedPost(quote).value;
   // After a reload, the quoted post is not cached yet.
   useEffect(() => void (quote && !post && refreshPost(quote)), [quote]);
   if (!quote) return null;

@@ -3,17 +3,17 @@ import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
-import { isHidden } from '../../model/users.ts';
-import { pathOfPost } from '../../model/posts.ts';
+import { isMutedOrBlocked } from '../../model/users.ts';
+import { postPath } from '../../model/posts.ts';
 import type { Quote, QuotedPost } from '../../model/types.ts';
 import { filterWarningOf } from '../../graph/filters/filter-warning.ts';
 import { summaryOf } from '../posts/summary.ts';
 import './quotes.css';
 
 export function QuoteCard({ quote: { state, post } }: { readonly quote: Quote }) {
-  if (post && !isHidden(post.author.handle))
+  if (post && !isMutedOrBlocked(post.author.handle))
     return (
-      <a class="quote" href={siteUrl(pathOfPost(post))}>
+      <a class="quote" href={siteUrl(postPath(post))}>
         <Quoted post={post} />
       </a>
     );

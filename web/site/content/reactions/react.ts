@@ -1,7 +1,7 @@
 import type { ApiError } from '../../../base/api.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { postOf, updatePost } from '../../model/posts.ts';
+import { cachedPost, updatePost } from '../../model/posts.ts';
 import type { LikeInput } from './operations.generated.ts';
 import type { Mutation } from '../../model/mutate.ts';
 import type { Post } from '../../model/fragments.generated.ts';
@@ -28,11 +28,11 @@ const inFlight = new Map<string, Promise<void>>();
 /** Toggles a reaction optimistically, and rolls it back if the request fails. */
 export function react(reaction: Reaction, id: string): void {
   const { on, off, flag, count } = reactions[reaction];
-  const post = postOf(id).peek();
+  const post = cachedPost(id).peek();
   if (!post) return;
   const isOn = !post[flag];
   const flip = (state: boolean) => {
-    const current = postOf(id).peek();
+    const current = cachedPost(id).peek();
     if (!current || current[flag] === state) return;
     updatePost(id, { [flag]: state, ...(count && { [count]: Math.max(0, current[count] + (state ? 1 : -1)) }) });
   };

@@ -5,9 +5,9 @@ import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import type { MenuItem } from '../../../ui/menu.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { send } from '../../model/mutate.ts';
-import { toggleRelationship } from '../../graph/relationships/relate.ts';
-import { postOf } from '../../model/posts.ts';
+import { mutateOnce } from '../../model/mutate.ts';
+import { toggleRelationship } from '../../graph/relationships/toggle-relationship.ts';
+import { cachedPost } from '../../model/posts.ts';
 import type { Line } from './thread.ts';
 import { PostRow } from '../posts/post.tsx';
 import { changeThread } from './participation.ts';
@@ -37,7 +37,7 @@ export function LineRow({ line, joins, isParentClear }: LineRowProps) {
         </Placeholder>
       )}
       {!absent && (!hidden || isOpen) && (
-        <PostRow id={id} joins={joins ? 'joins-below' : ''} isInThread={isParentClear} more={() => menuOfLine(line)} />
+        <PostRow id={id} joins={joins ? 'joins-below' : ''} isInThread={isParentClear} more={() => lineMenuItems(line)} />
       )}
     </div>
   );
@@ -60,8 +60,8 @@ export function Placeholder({ line, children }: { readonly line: Line; readonly 
   );
 }
 
-export function menuOfLine({ id, hidden, viewerMayHide }: Line): MenuItem[] {
-  const handle = postOf(id).peek()?.author.handle;
+export function lineMenuItems({ id, hidden, viewerMayHide }: Line): MenuItem[] {
+  const handle = cachedPost(id).peek()?.author.handle;
   if (!viewerMayHide || hidden || handle === undefined) return [];
   return [
     {
@@ -76,7 +76,7 @@ export function menuOfLine({ id, hidden, viewerMayHide }: Line): MenuItem[] {
 async function blockAndHideReplies(handle: string): Promise<void> {
   if (!(await toggleRelationship('block', handle))) return;
   try {
-    while ((await send(hideRepliesOfMutation, { handle })).count > 0);
+    while ((await mutateOnce(hideRepliesOfMutation, { handle })).count > 0);
     showToast(t('blocks.done', { handle }));
   } catch (error) {
     showToast((error as ApiError).message);

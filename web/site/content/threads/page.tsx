@@ -4,8 +4,8 @@ import { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { Icon } from '../../../ui/icon.tsx';
-import { draftOf, isEmpty } from '../../model/drafts.ts';
-import { idAtPath, latestReply, postOf, postsInView } from '../../model/posts.ts';
+import { draftOf, isDraftEmpty } from '../../model/drafts.ts';
+import { idAtPath, latestReply, cachedPost, postsInView } from '../../model/posts.ts';
 import { createThread } from './thread.ts';
 import type { Thread as OpenThread, ThreadLines } from './thread.ts';
 import { viewer } from '../../model/viewer.ts';
@@ -16,7 +16,7 @@ import { Composer } from '../posts/composer/composer.tsx';
 import { FocalPost } from '../posts/focal-post.tsx';
 import { Outbox } from '../posts/composer/outbox-list.tsx';
 import { composeDetached } from '../posts/composer/open.ts';
-import { Placeholder, LineRow, menuOfLine } from './lines.tsx';
+import { Placeholder, LineRow, lineMenuItems } from './lines.tsx';
 import { loadParticipation, participationOf } from './participation.ts';
 import { ThreadBar } from './thread-bar.tsx';
 import { Empty } from '../../components/empty.tsx';
@@ -29,7 +29,7 @@ export function Thread({ path }: { readonly path: string }) {
   const state = thread.state.value;
   const error = state instanceof ApiError ? state : undefined;
   const id = lines?.focal.id ?? idAtPath(path);
-  const post = id === undefined ? null : postOf(id).value;
+  const post = id === undefined ? null : cachedPost(id).value;
   const focal = useRef<HTMLDivElement>(null);
   const { above = [], below = [] } = lines ?? {};
   const ids = lines ? [...above, lines.focal, ...below].map((line) => line.id) : [];
@@ -47,7 +47,7 @@ export function Thread({ path }: { readonly path: string }) {
     if (above.length > 0) focal.current?.scrollIntoView();
   }, [lines?.focal.id]);
 
-  if (id === undefined || (!post && ids.length <= 1 && isEmpty(draftOf(id)))) {
+  if (id === undefined || (!post && ids.length <= 1 && isDraftEmpty(draftOf(id)))) {
     return (
       <>
         <PageHeader title={t('posts.post')} hasBack />
@@ -64,7 +64,7 @@ export function Thread({ path }: { readonly path: string }) {
       ))}
       <div ref={focal} class="focal-anchor">
         {lines && (!post || lines.focal.hidden) && <Placeholder line={lines.focal} />}
-        {post && <FocalPost post={post} joins={above.length > 0} more={() => (lines ? menuOfLine(lines.focal) : [])} />}
+        {post && <FocalPost post={post} joins={above.length > 0} more={() => (lines ? lineMenuItems(lines.focal) : [])} />}
       </div>
       {post && <ThreadBar id={id} />}
       {viewer.value && <ReplyComposer id={id} />}
@@ -99,8 +99,8 @@ function MissingPost({ error }: { readonly error: ApiError | undefined }) {
 
 /** Stays visible while it has a draft, even if the post is deleted or replies are turned off. */
 function ReplyComposer({ id }: { readonly id: string }) {
-  const isOpen = postOf(id).value !== null && participationOf(id)?.viewerMayAnswer !== false;
-  if (!isOpen && isEmpty(draftOf(id))) return null;
+  const isOpen = cachedPost(id).value !== null && participationOf(id)?.viewerMayAnswer !== false;
+  if (!isOpen && isDraftEmpty(draftOf(id))) return null;
   return (
     <div class="home-composer">
       <Composer key={id} inReplyTo={id} onDetach={composeDetached} />

@@ -6,8 +6,8 @@ import { t } from '../../../base/texts.ts';
 import { loadParticipation } from './participation.ts';
 import { withReply, withoutRedundant } from './reply-tree.ts';
 import type { PagedState } from '../../model/pagination.ts';
-import { isHidden } from '../../model/users.ts';
-import { refreshPost, storePost, postOf, recordReply } from '../../model/posts.ts';
+import { isMutedOrBlocked } from '../../model/users.ts';
+import { refreshPost, storePost, cachedPost, recordReply } from '../../model/posts.ts';
 import { viewer } from '../../model/viewer.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import type { ThreadLine } from './operations.generated.ts';
@@ -63,7 +63,7 @@ export function createThread(path: string, topReplyId: () => string | undefined)
 
   function requirePost<Found>({ postByUrl }: { readonly postByUrl: Found | null }): Found {
     if (postByUrl) return postByUrl;
-    if (tree.peek()[0]) postOf(tree.peek()[0]!.id).value = null;
+    if (tree.peek()[0]) cachedPost(tree.peek()[0]!.id).value = null;
     throw new ApiError(t('posts.unavailable'), 'NOT_FOUND');
   }
 
@@ -147,15 +147,15 @@ const isOwn = ({ author }: Post) => author.handle === viewer.peek()?.handle;
 
 function storeLine({ post, ...line }: ThreadLine): Line {
   if (post) storePost(post);
-  else if (line.deleted) postOf(line.id).value = null;
+  else if (line.deleted) cachedPost(line.id).value = null;
   return { ...line, absent: post === null };
 }
 
 /** Applies deletions, mutes and blocks that the viewer made after the line was loaded. */
 function withLocalChanges(line: Line): Line {
   if (line.absent) return line;
-  const post = postOf(line.id).value;
-  return { ...line, deleted: post === null, absent: post === null || isHidden(post.author.handle) };
+  const post = cachedPost(line.id).value;
+  return { ...line, deleted: post === null, absent: post === null || isMutedOrBlocked(post.author.handle) };
 }
 
 /** Muted and blocked users get no placeholder, and consecutive deleted posts share one. */

@@ -5,10 +5,10 @@ import { Form } from '../../../ui/form.tsx';
 import { Menu } from '../../../ui/menu.tsx';
 import { Query } from '../../components/query.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { timelineOf } from '../timelines/timeline.ts';
+import { getTimeline } from '../timelines/timeline.ts';
 import { PageHeader } from '../../components/page-header.tsx';
 import { TimelineView } from '../timelines/timeline-view.tsx';
-import { go, route } from '../../navigation/router.ts';
+import { navigate, route } from '../../navigation/router.ts';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
 import { Empty } from '../../components/empty.tsx';
 import { Members } from './members.tsx';
@@ -55,9 +55,9 @@ function ListView({ list }: { readonly list: List }) {
   const remove = async () => {
     await mutate(deleteListMutation, { id });
     listsVersion.value += 1;
-    go('/lists', { replace: true });
+    navigate('/lists', { replace: true });
   };
-  const timeline = timelineOf(`list ${id} ${route.value.key} ${listsVersion.value}`, {
+  const timeline = getTimeline(`list ${id} ${route.value.key} ${listsVersion.value}`, {
     query: listTimelineQuery,
     live: listPostsSubscription,
     variables: { id },

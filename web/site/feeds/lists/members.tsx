@@ -15,20 +15,20 @@ import { followingQuery } from '../../graph/follows/operations.generated.ts';
 import { listsWithUserQuery, listMembersQuery } from './operations.generated.ts';
 
 export function Members({ id }: { readonly id: string }) {
-  const [list] = useState(() => candidatesOf(id));
-  const show = (user: Candidate) => {
+  const [list] = useState(() => createCandidateList(id));
+  const renderItem = (user: Candidate) => {
     // Store the change on the item, because virtualized rows lose their state.
     const change = (isMember: boolean) => setMember(id, user.handle, isMember).then(() => (user.isMember = isMember));
     return <UserRow key={user.id} handle={user.handle} actions={<MemberButton name={user.name} isOn={user.isMember} change={change} />} />;
   };
   const empty = <Empty title={t('common.empty')} text={t('lists.followedOnly')} />;
-  return <PagedList label={t('common.people')} list={list} keyOf={({ handle }) => handle} renderItem={show} empty={empty} />;
+  return <PagedList label={t('common.people')} list={list} keyOf={({ handle }) => handle} renderItem={renderItem} empty={empty} />;
 }
 
 type Candidate = User & { isMember: boolean };
 
 /** Lists the members first, then the other users that the viewer follows. */
-function candidatesOf(id: string) {
+function createCandidateList(id: string) {
   const candidate = (user: User, isMember: boolean): Candidate => ({ ...storeUser(user), isMember });
   const members = createPaged(listMembersQuery, { id }, ({ node }) => candidate(node, true));
   const followed = createPaged(followingQuery, { handle: viewer.peek()!.handle }, ({ node }) => candidate(node, false));

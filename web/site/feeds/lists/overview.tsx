@@ -3,13 +3,13 @@ import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Query } from '../../components/query.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
-import { go } from '../../navigation/router.ts';
+import { navigate } from '../../navigation/router.ts';
 import { NewList } from './editing.tsx';
 import { TagButton } from '../../graph/followed-tags/follow-tag.tsx';
 import { listsAndTagsQuery } from './operations.generated.ts';
 
 /** The viewer's lists and followed hashtags. */
-export function Overview() {
+export function ListsOverview() {
   return (
     <>
       <PageHeader title={t('lists.title')} hasBack />
@@ -29,7 +29,7 @@ export function Overview() {
                   </li>
                 ))}
               </ul>
-              <NewList onCreated={(id) => go(`/lists/${id}`)} />
+              <NewList onCreated={(id) => navigate(`/lists/${id}`)} />
             </section>
             <section class="list-section">
               <h2>{t('lists.hashtags')}</h2>

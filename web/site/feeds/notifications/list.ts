@@ -1,6 +1,6 @@
 import { computed } from '@preact/signals';
-import { foldNotifications } from './fold.ts';
-import { arrived, isPostNotification, storeNotification } from './live.ts';
+import { groupNotifications } from './group.ts';
+import { liveNotifications, isPostNotification, storeNotification } from './live.ts';
 import type { NotificationEdge } from './live.ts';
 import { createPaged } from '../../model/pagination.ts';
 import { notificationsQuery } from './operations.generated.ts';
@@ -21,12 +21,12 @@ export function createNotificationList(tab: Tab, since: string | null) {
     },
   };
   const paged = createPaged(notificationsQuery, variables, storeNotification);
-  const arrivedBefore = arrived.peek().length;
+  const arrivedBefore = liveNotifications.peek().length;
   const belongs = ({ node }: NotificationEdge) => tab === 'ALL' || (tab === 'MENTIONS' && isPostNotification(node));
   const edges = computed(() => {
     const [first = [], ...older] = paged.pages.value;
-    return [[...arrived.value.slice(arrivedBefore).filter(belongs).toReversed(), ...first], ...older];
+    return [[...liveNotifications.value.slice(arrivedBefore).filter(belongs).toReversed(), ...first], ...older];
   });
-  const pages = computed(() => foldNotifications(edges.value.map((page) => page.map(({ node }) => node))));
+  const pages = computed(() => groupNotifications(edges.value.map((page) => page.map(({ node }) => node))));
   return { ...paged, pages, newest: computed(() => edges.value[0]?.[0]) };
 }

@@ -1,10 +1,10 @@
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import { execute } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 import { storeUser } from '../../model/users.ts';
 import { storePost, recordReply } from '../../model/posts.ts';
-import { unread, recount } from '../../model/unread.ts';
+import { unread, refreshUnreadCount } from '../../model/unread.ts';
 import { viewer } from '../../model/viewer.ts';
 import type { NotificationsQuery } from './operations.generated.ts';
 import { notificationsPositionQuery, newNotificationsSubscription, markNotificationsReadMutation } from './operations.generated.ts';
@@ -13,10 +13,10 @@ export type NotificationEdge = NotificationsQuery['page']['edges'][number];
 export type Notification = NotificationEdge['node'];
 
 /** Notifications received through the subscription since the page loaded, oldest first. */
-export const arrived = signal<readonly NotificationEdge[]>([]);
+export const liveNotifications = signal<readonly NotificationEdge[]>([]);
 
 /** Incremented when the subscription cannot resume from its cursor, so that lists reload. */
-export const gaps = signal(0);
+export const resyncCount = signal(0);
 
 /** Whether the notification is about a new post, rather than a reaction or a follow. */
 export function isPostNotification({ kind }: Pick<Notification, 'kind'>): boolean {
@@ -33,13 +33,13 @@ const handle = computed(() => viewer.value?.handle);
 
 // Keeps the unread badge up to date while a user is logged in.
 effect(() => {
-  arrived.value = [];
+  liveNotifications.value = [];
   return handle.value === undefined ? undefined : untracked(subscribeToNotifications);
 });
 
 // An undone like sends no event, so poll the count while there are unread notifications.
 const recountMs = 30_000;
-setInterval(() => unread.peek() > 0 && document.visibilityState === 'visible' && void recount(), recountMs);
+setInterval(() => unread.peek() > 0 && document.visibilityState === 'visible' && void refreshUnreadCount(), recountMs);
 
 /** Returns a function that unsubscribes. */
 function subscribeToNotifications(): () => void {
@@ -58,14 +58,14 @@ function subscribeToNotifications(): () => void {
         batch(() => {
           resumeFrom = { after: cursor };
           unread.value += 1;
-          arrived.value = [...arrived.peek(), storeNotification({ cursor, node: { ...node, isNew: true } })];
+          liveNotifications.value = [...liveNotifications.peek(), storeNotification({ cursor, node: { ...node, isNew: true } })];
           if (isPostNotification(node) && node.post?.inReplyTo && !node.post.editedAt) recordReply(node.post);
         }),
       onError: ({ code }) => {
         if (code.startsWith('CURSOR'))
           void run()
-            .then(recount)
-            .then(() => (gaps.value += 1));
+            .then(refreshUnreadCount)
+            .then(() => (resyncCount.value += 1));
       },
     });
   }
@@ -80,5 +80,5 @@ function subscribeToNotifications(): () => void {
 export function markRead(newest: NotificationEdge | undefined): void {
   if (newest === undefined) return;
   unread.value = 0;
-  if (newest.node.isNew) void send(markNotificationsReadMutation, { upTo: newest.cursor }).then(recount, () => undefined);
+  if (newest.node.isNew) void mutateOnce(markNotificationsReadMutation, { upTo: newest.cursor }).then(refreshUnreadCount, () => undefined);
 }

@@ -7,10 +7,10 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import type { NotificationGroup } from './fold.ts';
+import type { NotificationGroup } from './group.ts';
 import { createNotificationList } from './list.ts';
 import type { Tab } from './list.ts';
-import { gaps, isPostNotification, markRead } from './live.ts';
+import { resyncCount, isPostNotification, markRead } from './live.ts';
 import { PageHeader } from '../../components/page-header.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
@@ -38,7 +38,7 @@ const hints = {
 const suggestionThreshold = 3;
 
 /** Loads the read marker once per visit, so that the same notifications are still highlighted after Back. */
-function beginVisit() {
+function loadReadMarker() {
   const since = signal<string | null | undefined>(undefined);
   void Promise.all([execute(readMarkerQuery), loadPreferences()]).then(
     ([marker]) => (since.value = marker.since),
@@ -49,7 +49,7 @@ function beginVisit() {
 }
 
 export function Notifications() {
-  const since = useViewCache('notifications', beginVisit);
+  const since = useViewCache('notifications', loadReadMarker);
   const [chosen, choose] = useHistoryState<Tab>('tab', 'ALL');
   const [areFiltersOpen, setFiltersOpen] = useState(false);
   const visibleTabs: Tab[] = preferences.value?.privacy.strangersApart ? ['ALL', 'MENTIONS', 'STRANGERS'] : ['ALL', 'MENTIONS'];
@@ -88,11 +88,11 @@ export function Notifications() {
 }
 
 function NotificationList({ tab, since }: { readonly tab: Tab; readonly since: string | null }) {
-  const list = useViewCache(`news ${tab} ${changedAt.value} ${gaps.value}`, () => createNotificationList(tab, since));
+  const list = useViewCache(`news ${tab} ${changedAt.value} ${resyncCount.value}`, () => createNotificationList(tab, since));
   const newest = list.newest.value;
   // All tabs share one read marker, so only the unfiltered tab advances it.
   useEffect(() => (tab === 'ALL' ? markRead(newest) : undefined), [newest]);
-  const show = (group: NotificationGroup) => (
+  const renderItem = (group: NotificationGroup) => (
     <div key={group.id} class={group.isNew && tab !== 'STRANGERS' ? 'notification-row new' : 'notification-row'}>
       {group.isNew && tab !== 'STRANGERS' && <span class="visually-hidden">{t('notifications.new')}</span>}
       {isPostNotification(group) ? group.post && <PostRow id={group.post.id} /> : <NotificationRow group={group} />}
@@ -100,12 +100,12 @@ function NotificationList({ tab, since }: { readonly tab: Tab; readonly since: s
   );
   return (
     <>
-      {preferences.value?.privacy.strangersApart === false && <FilterSuggestion lines={list.pages.value[0] ?? []} />}
+      {preferences.value?.privacy.strangersApart === false && <FilterSuggestion groups={list.pages.value[0] ?? []} />}
       <PagedList
         label={t('notifications.title')}
         list={list}
         keyOf={({ id }) => `${tab} ${id}`}
-        renderItem={show}
+        renderItem={renderItem}
         empty={<Empty title={t('common.empty')} text={hints[tab]} />}
       />
     </>
@@ -113,9 +113,9 @@ function NotificationList({ tab, since }: { readonly tab: Tab; readonly since: s
 }
 
 /** Offers the filter in place, so that a user who is being harassed need not search the settings. */
-function FilterSuggestion({ lines }: { readonly lines: readonly NotificationGroup[] }) {
+function FilterSuggestion({ groups }: { readonly groups: readonly NotificationGroup[] }) {
   const strangers = new Set(
-    lines.flatMap((group) => (group.isNew && isPostNotification(group) && !group.actor.viewerFollows ? group.actor.id : [])),
+    groups.flatMap((group) => (group.isNew && isPostNotification(group) && !group.actor.viewerFollows ? group.actor.id : [])),
   );
   if (strangers.size < suggestionThreshold) return null;
   const enableFilter = async () => {

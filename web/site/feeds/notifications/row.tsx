@@ -2,10 +2,10 @@ import { siteUrl } from '../../../base/urls.ts';
 import { rich } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
-import type { NotificationGroup } from './fold.ts';
+import type { NotificationGroup } from './group.ts';
 import { groupSizeMax } from './list.ts';
-import { isHidden } from '../../model/users.ts';
-import { pathOfPost, postOf } from '../../model/posts.ts';
+import { isMutedOrBlocked } from '../../model/users.ts';
+import { postPath, cachedPost } from '../../model/posts.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 import { Names } from '../../components/names.tsx';
 import { summaryOf } from '../../content/posts/summary.ts';
@@ -25,13 +25,13 @@ const editedPoll = { icon: 'poll', text: 'notifications.pollEdited' } as const;
 
 export function NotificationRow({ group }: { readonly group: NotificationGroup }) {
   const kind = group.kind as keyof typeof displayByKind;
-  const actors = group.actors.filter(({ handle }) => !isHidden(handle));
-  const post = group.post && postOf(group.post.id).value;
+  const actors = group.actors.filter(({ handle }) => !isMutedOrBlocked(handle));
+  const post = group.post && cachedPost(group.post.id).value;
   if (actors.length === 0) return null;
   const all = post && group.actors.length >= groupSizeMax ? post[kind === 'LIKE' ? 'likeCount' : 'repostCount'] : 0;
   const count = Math.max(actors.length, all);
   const { icon, text } = kind === 'EDIT' && post?.poll?.viewerChoices.length ? editedPoll : displayByKind[kind];
-  const path = post ? pathOfPost(post) : kind === 'FOLLOW_REQUEST' ? '/requests' : `/@${actors[0]!.handle}`;
+  const path = post ? postPath(post) : kind === 'FOLLOW_REQUEST' ? '/requests' : `/@${actors[0]!.handle}`;
   return (
     <article class={`notification notification-${icon}`} {...cardLinkProps(path)}>
       <Icon name={icon} filled={icon === 'heart'} />

@@ -9,7 +9,7 @@ import { SuggestedUsers } from '../suggestions/suggested-users.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
 import { PostRow } from '../../content/posts/post.tsx';
-import { go, route } from '../../navigation/router.ts';
+import { navigate, route } from '../../navigation/router.ts';
 import { AlsoFound } from './also-found.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { UserList } from '../../graph/follows/user-list.tsx';
@@ -32,7 +32,7 @@ export function Search() {
   const requestedKind = query.get('in') ?? '';
   const kind = Object.hasOwn(kinds, requestedKind) ? (requestedKind as Kind) : 'posts';
   const search = (next: string, nextKind: Kind) =>
-    go(`/search?${new URLSearchParams({ q: next, ...(nextKind !== 'posts' && { in: nextKind }) }).toString()}`, { replace: true });
+    navigate(`/search?${new URLSearchParams({ q: next, ...(nextKind !== 'posts' && { in: nextKind }) }).toString()}`, { replace: true });
   useTitle(text === '' ? t('search.title') : `${text} · ${t('search.title')}`);
   return (
     <>
@@ -100,7 +100,7 @@ function Results({ text, kind }: { readonly text: string; readonly kind: Kind })
 
 function Users({ text }: { readonly text: string }) {
   const create = () => createPaged(searchUsersQuery, { text }, ({ node }) => storeUser(expectType(node, 'User')));
-  return <UserList name="users" create={create} label={t('common.people')} empty={t('search.noPeople')} />;
+  return <UserList cacheKey="users" create={create} label={t('common.people')} empty={t('search.noPeople')} />;
 }
 
 function Posts({ text }: { readonly text: string }) {
@@ -127,7 +127,7 @@ type Hashtag = Extract<SearchHashtagsQuery['page']['edges'][number]['node'], { _
 
 function Hashtags({ text }: { readonly text: string }) {
   const list = useViewCache('hashtags', () => createPaged(searchHashtagsQuery, { text }, ({ node }) => expectType(node, 'Hashtag')));
-  const show = ({ tag, postCount }: Hashtag) => (
+  const renderItem = ({ tag, postCount }: Hashtag) => (
     <article class="tag" key={tag}>
       <a href={siteUrl(`/tags/${encodeURIComponent(tag)}`)}>
         <Icon name="hash" />
@@ -143,7 +143,7 @@ function Hashtags({ text }: { readonly text: string }) {
       label={t('search.hashtags')}
       list={list}
       keyOf={({ tag }) => tag}
-      renderItem={show}
+      renderItem={renderItem}
       empty={<Empty title={t('search.noHashtags')} />}
     />
   );

@@ -4,12 +4,12 @@ import { Names } from '../../components/names.tsx';
 import { UserRow } from '../../graph/relationships/user-row.tsx';
 
 export function SuggestedUsers() {
-  const people = useSuggestions();
-  if (people.length === 0) return null;
+  const suggestions = useSuggestions();
+  if (suggestions.length === 0) return null;
   return (
     <section class="suggested-users">
       <h2>{t('follows.suggestions')}</h2>
-      {people.map(({ user: { handle }, followedBy }) => (
+      {suggestions.map(({ user: { handle }, followedBy }) => (
         <UserRow
           key={handle}
           handle={handle}

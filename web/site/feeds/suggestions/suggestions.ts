@@ -1,9 +1,9 @@
 import { computed, signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { execute } from '../../../base/api.ts';
-import { arrived, isPostNotification } from '../notifications/live.ts';
-import { isHidden, storeUser, userOf } from '../../model/users.ts';
-import { postOf, postsInView } from '../../model/posts.ts';
+import { liveNotifications, isPostNotification } from '../notifications/live.ts';
+import { isMutedOrBlocked, storeUser, cachedUser } from '../../model/users.ts';
+import { cachedPost, postsInView } from '../../model/posts.ts';
 import { viewer } from '../../model/viewer.ts';
 import { route } from '../../navigation/router.ts';
 import { reported } from '../../moderation/reports/reported-users.ts';
@@ -23,11 +23,11 @@ let lastRequest: { readonly of: string | undefined; readonly at: number; readonl
  * appear beside a suggestion to follow them.
  */
 const excluded = computed(() => {
-  const senders = arrived.value.flatMap(({ node }) => (isPostNotification(node) ? node.actor.handle : []));
-  return new Set([...senders, ...reported.value, ...postsInView.value.map((id) => postOf(id).value?.author.handle)]);
+  const senders = liveNotifications.value.flatMap(({ node }) => (isPostNotification(node) ? node.actor.handle : []));
+  return new Set([...senders, ...reported.value, ...postsInView.value.map((id) => cachedPost(id).value?.author.handle)]);
 });
 
-export const hasFollowedSuggestion = computed(() => suggested.value.some(({ user }) => userOf(user.handle).value?.viewerFollows));
+export const hasFollowedSuggestion = computed(() => suggested.value.some(({ user }) => cachedUser(user.handle).value?.viewerFollows));
 
 /** Suggestions refresh only on navigation, so that buttons do not move under the pointer. */
 export function useSuggestions(): readonly Suggestion[] {
@@ -46,5 +46,5 @@ export function useSuggestions(): readonly Suggestion[] {
       () => (lastRequest = undefined),
     );
   }, [me, key]);
-  return suggested.value.filter(({ user: { handle } }) => !isHidden(handle) && !excluded.value.has(handle)).slice(0, shownMax);
+  return suggested.value.filter(({ user: { handle } }) => !isMutedOrBlocked(handle) && !excluded.value.has(handle)).slice(0, shownMax);
 }

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { lazy } from '../../../ui/lazy.tsx';
 import { outbox } from '../../model/outbox.ts';
-import { publicTimeline, timelineOf } from './timeline.ts';
+import { publicTimeline, getTimeline } from './timeline.ts';
 import type { Timeline } from './timeline.ts';
 import { viewer } from '../../model/viewer.ts';
 import { PageHeader } from '../../components/page-header.tsx';
@@ -23,7 +23,7 @@ import {
 } from './operations.generated.ts';
 
 export function Home() {
-  const timeline = timelineOf('home', { query: homeQuery, live: homeChangesSubscription });
+  const timeline = getTimeline('home', { query: homeQuery, live: homeChangesSubscription });
   return (
     <>
       <PageHeader title={t('nav.home')} />
@@ -65,10 +65,10 @@ export function Everyone() {
   );
 }
 
-const FollowTag = lazy(async () => (await import('../../graph/followed-tags/follow-tag.tsx')).FollowTag, { isQuiet: true });
+const FollowTag = lazy(async () => (await import('../../graph/followed-tags/follow-tag.tsx')).FollowTag, { hideSpinner: true });
 
 export function Hashtag({ tag }: { readonly tag: string }) {
-  const timeline = timelineOf(`#${tag}`, { query: hashtagTimelineQuery, live: hashtagPostsSubscription, variables: { tag } });
+  const timeline = getTimeline(`#${tag}`, { query: hashtagTimelineQuery, live: hashtagPostsSubscription, variables: { tag } });
   return (
     <>
       <PageHeader title={`#${tag}`} hasBack>
@@ -87,7 +87,7 @@ export function Hashtag({ tag }: { readonly tag: string }) {
 export function Saved({ name, title }: { readonly name: 'liked' | 'bookmarked'; readonly title: string }) {
   const { key } = route.value;
   const query = name === 'liked' ? likedPostsQuery : bookmarkedPostsQuery;
-  const timeline = useMemo(() => timelineOf(`${name} ${key}`, { query }), [name, key]);
+  const timeline = useMemo(() => getTimeline(`${name} ${key}`, { query }), [name, key]);
   const text = name === 'liked' ? t('timelines.likesEmpty') : t('timelines.bookmarksEmpty');
   return (
     <>

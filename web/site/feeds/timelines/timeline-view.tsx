@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { postOf } from '../../model/posts.ts';
+import { cachedPost } from '../../model/posts.ts';
 import { readingOffset } from './timeline.ts';
 import type { Timeline } from './timeline.ts';
 import { viewer } from '../../model/viewer.ts';
@@ -47,15 +47,15 @@ function useSubscription(timeline: Timeline): void {
 /** Holds new posts behind a button, so that the page does not shift. The viewer's own posts appear immediately. */
 function NewPosts({ timeline }: { readonly timeline: Timeline }) {
   const waiting = timeline.waiting.value;
-  const authors = [...new Set(waiting.map(({ postId, repostedBy }) => (repostedBy ?? postOf(postId).value?.author)?.handle ?? ''))];
+  const authors = [...new Set(waiting.map(({ postId, repostedBy }) => (repostedBy ?? cachedPost(postId).value?.author)?.handle ?? ''))];
   const isOwn = waiting.length > 0 && authors[0] === viewer.value?.handle && scrollY < readingOffset;
   useEffect(() => {
-    if (isOwn) timeline.show();
+    if (isOwn) timeline.showWaiting();
   }, [isOwn]);
   const show = (event: MouseEvent) => {
     const list = (event.currentTarget as Element).parentElement!.nextElementSibling!;
     const top = scrollY + list.getBoundingClientRect().top - spaceAbove;
-    timeline.show();
+    timeline.showWaiting();
     // If the list starts far down the page, as on the welcome page, scroll to the list instead of the top.
     scrollTo({ top: top < readingOffset ? 0 : Math.min(top, scrollY), behavior: 'smooth' });
   };

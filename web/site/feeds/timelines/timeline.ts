@@ -1,11 +1,11 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { ReadonlySignal } from '@preact/signals';
 import { subscribe } from '../../../base/live.ts';
-import { foldReposts } from './fold.ts';
-import type { Entry, Member, Row } from './fold.ts';
+import { buildRows } from './rows.ts';
+import type { Entry, Member, Row } from './rows.ts';
 import { cachedView } from '../../navigation/view-cache.ts';
 import type { PageVariables, PageQuery, PagedState } from '../../model/pagination.ts';
-import { refreshPost, storePost, postOf } from '../../model/posts.ts';
+import { refreshPost, storePost, cachedPost } from '../../model/posts.ts';
 import type { PublicPostsSubscription, PostPage, HomeQuery, HomeChangesSubscription, Edge } from './operations.generated.ts';
 import type { WithVariables, Operation } from '../../../base/operation.ts';
 import { createPagedBy } from '../../model/pagination.ts';
@@ -30,7 +30,7 @@ export interface Timeline {
   readonly state: ReadonlySignal<PagedState>;
   more(): Promise<void>;
   /** Moves the waiting posts to the top of the timeline. */
-  show(): void;
+  showWaiting(): void;
   /** Subscribes to new posts, and returns a function that unsubscribes. */
   subscribe(): () => void;
 }
@@ -38,19 +38,19 @@ export interface Timeline {
 /** Beyond this scroll offset in pixels, the user is assumed to be reading, so the content must not shift. */
 export const readingOffset = 200;
 
-export function timelineOf<Variables extends PageVariables>(name: string, source: TimelineSource<Variables>): Timeline {
+export function getTimeline<Variables extends PageVariables>(name: string, source: TimelineSource<Variables>): Timeline {
   return cachedView(`timeline ${name}`, () => createTimeline(source));
 }
 
 export function publicTimeline(): Timeline {
-  return timelineOf('everyone', { query: publicTimelineQuery, live: publicPostsSubscription });
+  return getTimeline('everyone', { query: publicTimelineQuery, live: publicPostsSubscription });
 }
 
 function createTimeline<Variables extends PageVariables>({ query, live, variables }: TimelineSource<Variables>): Timeline {
   let isGrouped = false;
   const { pages, state, startPosition, more, reload } = createPagedBy(query, variables!, (page) => {
     isGrouped = 'grouped' in page;
-    return 'grouped' in page ? page.edges.map((edge) => groupedEntryOf(edge, page)) : page.edges.map(entryOf);
+    return 'grouped' in page ? page.edges.map((edge) => storeGroupedEntry(edge, page)) : page.edges.map(storeEntry);
   });
   const arrived = signal<readonly Entry[]>([]);
   /** Where the subscription resumes. Until the first event, it starts from the position of the first page. */
@@ -59,10 +59,10 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
   let staleSince: string | undefined;
   let refreshes = 0;
 
-  function show(): void {
+  function showWaiting(): void {
     if (arrived.peek().length === 0) return;
     // Reload, because only the server can group a reply, and a reload already in flight may lack these posts.
-    if (isGrouped && (refreshes > 0 || arrived.peek().some(({ postId }) => postOf(postId).peek()?.isReply))) void refresh();
+    if (isGrouped && (refreshes > 0 || arrived.peek().some(({ postId }) => cachedPost(postId).peek()?.isReply))) void refresh();
     batch(() => {
       pages.value = [arrived.peek(), ...pages.peek()];
       arrived.value = [];
@@ -85,7 +85,7 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
   }
 
   function add(edge: Edge): void {
-    arrived.value = [entryOf(edge), ...arrived.peek()];
+    arrived.value = [storeEntry(edge), ...arrived.peek()];
   }
 
   function apply(change: HomeChangesSubscription['change']): void {
@@ -96,7 +96,7 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
       pages.value = pages.peek().map((page) => (page.every(stays) ? page : page.filter(stays)));
       // The post may still appear in another entry's group.
       const { id } = change;
-      if (shown.peek().has(id)) void refreshPost(id).then((isFound) => isFound || (postOf(id).value = null));
+      if (shown.peek().has(id)) void refreshPost(id).then((isFound) => isFound || (cachedPost(id).value = null));
     } else {
       staleSince = change.position;
       if (scrollY < readingOffset) void refresh();
@@ -129,16 +129,16 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
     };
   }
 
-  const rows = computed(() => foldReposts(pages.value));
+  const rows = computed(() => buildRows(pages.value));
   const shown = computed(() => new Set(rows.value.flat().map(({ postId }) => postId)));
   const waiting = computed(() => {
     const seen = new Set(shown.value);
-    return arrived.value.filter(({ postId }) => !seen.has(postId) && seen.add(postId) && postOf(postId).value !== null);
+    return arrived.value.filter(({ postId }) => !seen.has(postId) && seen.add(postId) && cachedPost(postId).value !== null);
   });
-  return { pages: rows, waiting, state, more, show, subscribe: subscribeToChanges };
+  return { pages: rows, waiting, state, more, showWaiting, subscribe: subscribeToChanges };
 }
 
-function groupedEntryOf({ cursor, repostedBy, node: { id } }: GroupedPage['edges'][number], { grouped }: GroupedPage): Entry {
+function storeGroupedEntry({ cursor, repostedBy, node: { id } }: GroupedPage['edges'][number], { grouped }: GroupedPage): Entry {
   const own = grouped.findIndex(({ node }) => node.id === id);
   const start = grouped.findLastIndex(({ startsGroup }, at) => startsGroup && at <= own);
   const end = grouped.findIndex(({ startsGroup }, at) => startsGroup && at > own);
@@ -149,7 +149,7 @@ function groupedEntryOf({ cursor, repostedBy, node: { id } }: GroupedPage['edges
   return { cursor, postId: id, repostedBy, group };
 }
 
-function entryOf({ cursor, repostedBy, node }: Edge): Entry {
+function storeEntry({ cursor, repostedBy, node }: Edge): Entry {
   storePost(node);
   return { cursor, postId: node.id, repostedBy };
 }

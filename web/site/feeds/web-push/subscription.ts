@@ -1,7 +1,7 @@
 import { siteUrl } from '../../../base/urls.ts';
 import { execute, token } from '../../../base/api.ts';
 import { language } from '../../../base/texts.ts';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 import { pushChoice } from './preference.ts';
 import type { PushKinds } from './preference.ts';
 import { webPushKeyQuery, unsubscribeWebPushMutation, subscribeWebPushMutation } from './operations.generated.ts';
@@ -22,7 +22,7 @@ export async function turnPushOn(kinds: PushKinds): Promise<void> {
   });
   if (requestToken !== token.peek()) return;
   const { endpoint = '', keys: { p256dh = '', auth = '' } = {} } = subscription.toJSON();
-  await send(subscribeWebPushMutation, { input: { endpoint, p256dh, auth, ...kinds, language } });
+  await mutateOnce(subscribeWebPushMutation, { input: { endpoint, p256dh, auth, ...kinds, language } });
   pushChoice.value = { token: requestToken, kinds };
 }
 
@@ -33,7 +33,7 @@ export async function turnPushOff(): Promise<void> {
   for (const shown of (await worker?.getNotifications()) ?? []) shown.close();
   await (await worker?.pushManager.getSubscription())?.unsubscribe();
   // If this request fails, the push service later tells the server that the subscription has ended.
-  if (isCurrentSession) await send(unsubscribeWebPushMutation).catch(() => undefined);
+  if (isCurrentSession) await mutateOnce(unsubscribeWebPushMutation).catch(() => undefined);
   pushChoice.value = null;
 }
 

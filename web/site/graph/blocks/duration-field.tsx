@@ -3,7 +3,10 @@ import type { FormValues } from '../../../ui/form.tsx';
 
 const seconds = { hour: 3_600, day: 86_400, week: 7 * 86_400, month: 30 * 86_400 };
 
-/** A field of a form, read by `secondsOf`. `current` describes an existing expiry, which is then offered as the value `keep`. */
+/**
+ * A form field whose value is read by `parseDurationField`. `current` describes an existing expiry, which is then offered as the value
+ * `keep`.
+ */
 export function DurationField({
   defaultUnit,
   current,
@@ -27,4 +30,4 @@ export function DurationField({
   );
 }
 
-export const secondsOf = (entered: FormValues): number | null => Number(entered['seconds']) || null;
+export const parseDurationField = (entered: FormValues): number | null => Number(entered['seconds']) || null;

@@ -3,15 +3,15 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { userOf, storeUser } from '../../model/users.ts';
-import { DurationField, secondsOf } from './duration-field.tsx';
+import { cachedUser, storeUser } from '../../model/users.ts';
+import { DurationField, parseDurationField } from './duration-field.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import { muteMutation } from '../relationships/operations.generated.ts';
 
 export function MuteDialog({ handle, onClose }: { readonly handle: string; readonly onClose: () => void }) {
   const mute = async (entered: FormValues) => {
-    const { user } = await mutate(muteMutation, { handle, seconds: secondsOf(entered) });
-    const known = userOf(handle).peek();
+    const { user } = await mutate(muteMutation, { handle, seconds: parseDurationField(entered) });
+    const known = cachedUser(handle).peek();
     if (known) storeUser({ ...known, ...user });
     onClose();
     showToast(t('mutes.done', { handle }));

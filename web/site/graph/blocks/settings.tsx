@@ -12,7 +12,7 @@ function HiddenUsers({ title, relation }: { readonly title: string; readonly rel
   return (
     <details class="disclosure" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{title}</summary>
-      {isOpen && <UserList name={relation} create={create} label={title} empty={t('blocks.empty')} relation={relation} />}
+      {isOpen && <UserList cacheKey={relation} create={create} label={title} empty={t('blocks.empty')} relation={relation} />}
     </details>
   );
 }

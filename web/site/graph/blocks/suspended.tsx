@@ -6,7 +6,7 @@ import { t } from '../../../base/texts.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { changeViewer } from '../../model/viewer.ts';
-import { report } from '../../model/report-target.ts';
+import { openReportDialog } from '../../model/report-target.ts';
 import { Query } from '../../components/query.tsx';
 import type { SuspendedRelation, SuspendedAccount } from './operations.generated.ts';
 import {
@@ -106,7 +106,7 @@ function SuspendedRow({ initial }: { readonly initial: SuspendedAccount }) {
       {(account.viewerFollows || account.viewerRequested) && button(t('follows.unfollow'), 'unfollow')}
       {account.viewerMutes ? button(t('mutes.unmute'), 'unmute') : button(t('mutes.mute'), 'mute')}
       {account.viewerBlocks ? button(t('blocks.unblock'), 'unblock') : button(t('blocks.block'), 'block')}
-      <button type="button" class="button small" onClick={() => report({ handle }, t('reports.user', { handle }))}>
+      <button type="button" class="button small" onClick={() => openReportDialog({ handle }, t('reports.user', { handle }))}>
         {t('reports.report')}
       </button>
     </div>

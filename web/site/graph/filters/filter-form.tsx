@@ -6,7 +6,7 @@ import { Icon } from '../../../ui/icon.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { changePreferences } from './preferences.ts';
 import type { Filter } from './preferences.ts';
-import { DurationField, secondsOf } from '../blocks/duration-field.tsx';
+import { DurationField, parseDurationField } from '../blocks/duration-field.tsx';
 import { describeExpiry } from '../blocks/expiry.ts';
 import type { FilterKeywordInput, FilterContext, FilterAction } from './operations.generated.ts';
 import type { FormValues } from '../../../ui/form.tsx';
@@ -122,7 +122,7 @@ function save(before: Filter | undefined, entered: FormValues, rows: readonly Ke
     ...(title !== before?.title && { title }),
     ...(action !== before?.action && { action }),
     ...(contexts.join() !== before?.contexts.join() && { contexts }),
-    ...(seconds !== (before?.expiresAt ? 'keep' : '') && { seconds: secondsOf(entered) }),
+    ...(seconds !== (before?.expiresAt ? 'keep' : '') && { seconds: parseDurationField(entered) }),
     keywords: keywords.filter((keyword) => !before?.keywords.some((saved) => saved === keyword)),
   };
   if (before === undefined) return changePreferences(createFilterMutation, { ...input, title });

@@ -2,7 +2,7 @@ import { batch, signal } from '@preact/signals';
 import { execute, token } from '../../../base/api.ts';
 import { clearViewCache } from '../../navigation/view-cache.ts';
 import { mutate } from '../../model/mutate.ts';
-import { recount } from '../../model/unread.ts';
+import { refreshUnreadCount } from '../../model/unread.ts';
 import type { Mutation, CommandInput } from '../../model/mutate.ts';
 import type { PreferencesQuery } from './operations.generated.ts';
 import { preferencesQuery } from './operations.generated.ts';
@@ -33,5 +33,5 @@ export async function changePreferences<Input extends CommandInput>(
     preferences.value = now;
     changedAt.value = position;
   });
-  void recount();
+  void refreshUnreadCount();
 }

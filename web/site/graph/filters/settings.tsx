@@ -8,7 +8,7 @@ import { showToast } from '../../../ui/toast.tsx';
 import { changePreferences, preferences, loadPreferences } from './preferences.ts';
 import type { Preferences } from './preferences.ts';
 import { Filters } from './filters.tsx';
-import { DurationField, secondsOf } from '../blocks/duration-field.tsx';
+import { DurationField, parseDurationField } from '../blocks/duration-field.tsx';
 import { mutedUntil } from '../blocks/expiry.ts';
 import { changePrivacyMutation } from '../../identity/privacy/operations.generated.ts';
 import { muteWordMutation, deleteFilterMutation } from './operations.generated.ts';
@@ -76,7 +76,7 @@ function MutedWords({ words }: { readonly words: Preferences['filters'] }) {
       <Form
         submit={t('mutes.mute')}
         kind=""
-        onSubmit={(entered) => changePreferences(muteWordMutation, { word: entered['word'] ?? '', seconds: secondsOf(entered) })}
+        onSubmit={(entered) => changePreferences(muteWordMutation, { word: entered['word'] ?? '', seconds: parseDurationField(entered) })}
       >
         <div class="muted-word-fields">
           <label class="field">

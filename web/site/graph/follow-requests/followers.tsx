@@ -2,7 +2,7 @@ import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { storeUser, userOf } from '../../model/users.ts';
+import { storeUser, cachedUser } from '../../model/users.ts';
 import { changeViewer, viewer } from '../../model/viewer.ts';
 import { Menu } from '../../../ui/menu.tsx';
 import { removeFollowerMutation } from './operations.generated.ts';
@@ -11,7 +11,7 @@ import './requests.css';
 
 /** The menu of a row in the viewer's own list of followers. */
 export function FollowerMenu({ handle }: { readonly handle: string }) {
-  const user = userOf(handle).value;
+  const user = cachedUser(handle).value;
   if (!user?.followsViewer) return <span class="request-decision">{t('follows.notFollower')}</span>;
   return (
     <Menu

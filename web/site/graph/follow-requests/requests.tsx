@@ -3,7 +3,7 @@ import { siteUrl } from '../../../base/urls.ts';
 import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { createPaged } from '../../model/pagination.ts';
-import { storeUser, userOf } from '../../model/users.ts';
+import { storeUser, cachedUser } from '../../model/users.ts';
 import { viewer } from '../../model/viewer.ts';
 import { PageHeader } from '../../components/page-header.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
@@ -52,7 +52,7 @@ function Decision({ user: { handle, name } }: { readonly user: User }) {
       {action}
     </button>
   );
-  const outcome = userOf(handle).value?.followsViewer ? t('profile.followsYou') : t('follows.notFollower');
+  const outcome = cachedUser(handle).value?.followsViewer ? t('profile.followsYou') : t('follows.notFollower');
   return (
     <div class="request-decision" ref={container} tabIndex={-1} aria-live="polite">
       {isDecided ? (

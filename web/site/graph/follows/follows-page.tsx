@@ -14,7 +14,7 @@ export function FollowsPage({ handle, list }: { readonly handle: string; readonl
     <>
       <PageHeader title={title} hasBack />
       {isViewer(handle) && <SuspendedAccounts key={list} among={list === 'followers' ? 'FOLLOWERS' : 'FOLLOWING'} />}
-      <UserList name={list} create={create} label={title} canRemove={list === 'followers' && isViewer(handle)} />
+      <UserList cacheKey={list} create={create} label={title} canRemoveFollowers={list === 'followers' && isViewer(handle)} />
     </>
   );
 }

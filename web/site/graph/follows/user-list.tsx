@@ -9,16 +9,16 @@ import type { Paged } from '../../model/pagination.ts';
 
 interface UserListProps {
   /** Identifies the list on its page, so that Back restores it. */
-  readonly name: string;
+  readonly cacheKey: string;
   readonly create: () => Paged<ListedUser>;
   readonly label: string;
-  readonly canRemove?: boolean;
+  readonly canRemoveFollowers?: boolean;
   readonly empty?: string;
   readonly relation?: 'block' | 'mute';
 }
 
-export function UserList({ name, create, label, empty = t('common.noUsers'), relation, canRemove }: UserListProps) {
-  const list = useViewCache(name, create);
+export function UserList({ cacheKey, create, label, empty = t('common.noUsers'), relation, canRemoveFollowers }: UserListProps) {
+  const list = useViewCache(cacheKey, create);
   return (
     <PagedList
       label={label}
@@ -31,7 +31,7 @@ export function UserList({ name, create, label, empty = t('common.noUsers'), rel
           bio={bio}
           relation={relation}
           actions={
-            canRemove ? (
+            canRemoveFollowers ? (
               <>
                 <FollowerMenu handle={handle} />
                 <FollowButton handle={handle} />

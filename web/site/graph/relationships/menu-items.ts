@@ -1,13 +1,13 @@
 import { t } from '../../../base/texts.ts';
 import type { MenuItem } from '../../../ui/menu.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { userOf } from '../../model/users.ts';
-import { toggleRelationship } from './relate.ts';
+import { cachedUser } from '../../model/users.ts';
+import { toggleRelationship } from './toggle-relationship.ts';
 import { muting } from '../blocks/muting.tsx';
 
 /** The menu items for muting, blocking and removing a follower. */
 export function relationshipMenuItems(handle: string): readonly MenuItem[] {
-  const user = userOf(handle).peek();
+  const user = cachedUser(handle).peek();
   const change = (relation: 'mute' | 'block', done: string) => () =>
     void toggleRelationship(relation, handle).then((isDone) => isDone && showToast(done));
   return [

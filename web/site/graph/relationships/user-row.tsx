@@ -1,13 +1,13 @@
 import type { ComponentChildren } from 'preact';
 import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
-import { needsRequest, userOf } from '../../model/users.ts';
-import { toggleRelationship } from './relate.ts';
+import { needsFollowRequest, cachedUser } from '../../model/users.ts';
+import { toggleRelationship } from './toggle-relationship.ts';
 import { viewer } from '../../model/viewer.ts';
 import { mutedUntil } from '../blocks/expiry.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 import { Excerpt } from '../../components/rich-text.tsx';
-import { go } from '../../navigation/router.ts';
+import { navigate } from '../../navigation/router.ts';
 import './user-row.css';
 
 interface UserRowProps {
@@ -22,7 +22,7 @@ interface UserRowProps {
 }
 
 export function UserRow({ handle, bio = '', note, actions, relation }: UserRowProps) {
-  const user = userOf(handle).value;
+  const user = cachedUser(handle).value;
   if (!user) return null;
   return (
     <article class="user-row">
@@ -47,7 +47,7 @@ export function UserRow({ handle, bio = '', note, actions, relation }: UserRowPr
 
 /** Shows Unblock instead if the viewer has blocked the user. */
 export function FollowButton({ handle }: { readonly handle: string }) {
-  return <RelationButton relation={userOf(handle).value?.viewerBlocks ? 'block' : 'follow'} handle={handle} />;
+  return <RelationButton relation={cachedUser(handle).value?.viewerBlocks ? 'block' : 'follow'} handle={handle} />;
 }
 
 const relations = {
@@ -65,16 +65,16 @@ interface RelationButtonProps {
 
 /** Toggles a follow, block or mute. */
 export function RelationButton({ handle, relation }: RelationButtonProps) {
-  const user = userOf(handle).value;
+  const user = cachedUser(handle).value;
   if (!user || viewer.value?.handle === handle) return null;
-  const { flag, on, off } = relation === 'follow' && needsRequest(user) ? request : relations[relation];
+  const { flag, on, off } = relation === 'follow' && needsFollowRequest(user) ? request : relations[relation];
   const text = user[flag] ? on : off;
   return (
     <button
       type="button"
       class={`button small follow${relation === 'follow' && !user[flag] ? ' main' : ''}`}
       aria-label={t('common.actionOn', { action: text, name: user.name })}
-      onClick={() => (viewer.peek() ? void toggleRelationship(relation, handle) : go('/join'))}
+      onClick={() => (viewer.peek() ? void toggleRelationship(relation, handle) : navigate('/join'))}
     >
       {text}
     </button>

@@ -4,10 +4,10 @@ import { withReauthentication } from './reauthentication.tsx';
 
 export const refreshLoginMethods = () => loadLoginMethods().catch(() => undefined);
 
-/** Changes a sign-in method, reauthenticating if necessary, and then shows `done` as a toast. */
-export const changeLoginMethod = (run: () => Promise<unknown>, done: string) =>
+/** Changes a login method, reauthenticating if necessary, and then shows `successMessage` as a toast. */
+export const changeLoginMethod = (run: () => Promise<unknown>, successMessage: string) =>
   withReauthentication(async () => {
     await run();
     await refreshLoginMethods();
-    showToast(done);
+    showToast(successMessage);
   });

@@ -9,7 +9,7 @@ import { deleteAccount } from './session.ts';
 import { viewer } from '../../model/viewer.ts';
 import { loginMethods } from './login-methods.ts';
 import { withReauthentication } from './reauthentication.tsx';
-import { go } from '../../navigation/router.ts';
+import { navigate } from '../../navigation/router.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 
 export function DeleteAccount() {
@@ -18,7 +18,7 @@ export function DeleteAccount() {
     const { handle } = viewer.peek()!;
     if (!(await withReauthentication(() => deleteAccount(password).then(() => true)))) return;
     discardAllDrafts(handle);
-    go('/', { replace: true });
+    navigate('/', { replace: true });
     showToast(t('deleteAccount.done'));
   };
   return (

@@ -9,7 +9,7 @@ import './login.css';
 import './login-methods.css';
 
 /** A button that displays the error if its action fails. */
-export function Action({ text, run }: { readonly text: string; readonly run: () => Promise<unknown> }) {
+export function ActionButton({ text, run }: { readonly text: string; readonly run: () => Promise<unknown> }) {
   return (
     <Form submit={text} kind="" onSubmit={async () => void (await run())}>
       {null}
@@ -30,7 +30,7 @@ export function LoginPage({ title, children }: { readonly title: string; readonl
   );
 }
 
-export function Secret({ text }: { readonly text: string }) {
+export function CopyableSecret({ text }: { readonly text: string }) {
   return (
     <div class="secret">
       <code dir="ltr" translate={false}>
@@ -44,19 +44,19 @@ export function Secret({ text }: { readonly text: string }) {
 }
 
 /** Opens a dialog imperatively. Resolves to true when the content calls `done`, or false if the user closes it. */
-export function showDialog(title: string, contentOf: (done: () => void) => ComponentChildren): Promise<boolean> {
-  const holder = document.body.appendChild(document.createElement('div'));
+export function showDialog(title: string, renderContent: (done: () => void) => ComponentChildren): Promise<boolean> {
+  const container = document.body.appendChild(document.createElement('div'));
   return new Promise((resolve) => {
     const end = (isDone: boolean) => () => {
-      render(null, holder);
-      holder.remove();
+      render(null, container);
+      container.remove();
       resolve(isDone);
     };
     render(
       <Dialog title={title} onClose={end(false)}>
-        <div class="login-options">{contentOf(end(true))}</div>
+        <div class="login-options">{renderContent(end(true))}</div>
       </Dialog>,
-      holder,
+      container,
     );
   });
 }

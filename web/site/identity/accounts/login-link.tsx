@@ -1,17 +1,17 @@
 import { token } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
-import { go } from '../../navigation/router.ts';
+import { navigate } from '../../navigation/router.ts';
 import { LoginPage } from './login-controls.tsx';
 import { loginByLinkMutation } from './operations.generated.ts';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 
 /** The link is redeemed only by the button, because messaging apps open links to generate previews. */
 export function LoginLink() {
   const [, handle = '', secret = ''] = /^#(\w{1,30})\.([\w-]+)$/.exec(location.hash) ?? [];
   const logIn = async () => {
-    const session = await send(loginByLinkMutation, { input: { handle, secret } });
-    go('/', { replace: true });
+    const session = await mutateOnce(loginByLinkMutation, { input: { handle, secret } });
+    navigate('/', { replace: true });
     token.value = session.token;
   };
   return (

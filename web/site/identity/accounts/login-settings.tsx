@@ -3,11 +3,11 @@ import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { fullTime } from '../../../ui/time.tsx';
-import { send, mutate } from '../../model/mutate.ts';
+import { mutateOnce, mutate } from '../../model/mutate.ts';
 import { provider, loginMethods } from './login-methods.ts';
 import type { LoginMethods } from './login-methods.ts';
 import { newCode } from './new-recovery-code.ts';
-import { Action, Secret, showDialog } from './login-controls.tsx';
+import { ActionButton, CopyableSecret, showDialog } from './login-controls.tsx';
 import { withReauthentication } from './reauthentication.tsx';
 import { CodeCard } from './recovery-code.tsx';
 import { refreshLoginMethods, changeLoginMethod } from './change-login-method.ts';
@@ -35,7 +35,7 @@ export function LoginSettings({ onChanged }: Props) {
           <RecoveryCode {...methods} />
           <section>
             <h2>{t('login.otherDevice')}</h2>
-            <Action text={t('login.createLink')} run={showLoginLink} />
+            <ActionButton text={t('login.createLink')} run={showLoginLink} />
           </section>
         </>
       )}
@@ -48,7 +48,7 @@ function Password({ onChanged }: Props) {
   const hasOther = passkeys.some(({ domain }) => domain === location.hostname) || (isLinked && provider.value !== null);
   const set = ({ oldPassword, newPassword = '' }: FormValues) =>
     changeLoginMethod(() => mutate(changePasswordMutation, { oldPassword, newPassword }).then(onChanged), t('password.changed'));
-  const remove = () => changeLoginMethod(() => send(removePasswordMutation).then(onChanged), t('password.removed'));
+  const remove = () => changeLoginMethod(() => mutateOnce(removePasswordMutation).then(onChanged), t('password.removed'));
   return (
     <section class="login-method">
       <h2>{t('password.title')}</h2>
@@ -56,7 +56,7 @@ function Password({ onChanged }: Props) {
         {password && <PasswordField name="oldPassword" label={t('password.current')} />}
         <PasswordField name="newPassword" label={t('password.new')} isNew hint={t('password.changeHint')} />
       </Form>
-      {password && hasOther && <Action text={t('password.remove')} run={remove} />}
+      {password && hasOther && <ActionButton text={t('password.remove')} run={remove} />}
     </section>
   );
 }
@@ -64,7 +64,7 @@ function Password({ onChanged }: Props) {
 function RecoveryCode({ recoveryCodeMadeAt: createdAt }: LoginMethods) {
   const [code, setCode] = useState<string | null>(null);
   const create = async () => {
-    setCode((await send(makeRecoveryCodeMutation)).code);
+    setCode((await mutateOnce(makeRecoveryCodeMutation)).code);
     newCode.value = null;
     await refreshLoginMethods();
   };
@@ -72,19 +72,19 @@ function RecoveryCode({ recoveryCodeMadeAt: createdAt }: LoginMethods) {
     <section class="login-method">
       <h2>{t('recoveryCode.title')}</h2>
       <p>{createdAt === null ? t('recoveryCode.none') : t('recoveryCode.created', { date: fullTime(createdAt) })}</p>
-      <Action text={t('recoveryCode.create')} run={() => withReauthentication(create)} />
+      <ActionButton text={t('recoveryCode.create')} run={() => withReauthentication(create)} />
       <div aria-live="polite">{code && <CodeCard code={code} onSaved={() => setCode(null)} />}</div>
     </section>
   );
 }
 
 async function showLoginLink(): Promise<void> {
-  const url = (await withReauthentication(() => send(makeLoginLinkMutation)))?.url;
+  const url = (await withReauthentication(() => mutateOnce(makeLoginLinkMutation)))?.url;
   if (!url) return;
   await showDialog(t('login.otherDevice'), () => (
     <>
       <p>{t('login.linkHint')}</p>
-      <Secret text={url} />
+      <CopyableSecret text={url} />
     </>
   ));
 }

@@ -45,7 +45,7 @@ export function Login() {
           </label>
           <PasswordField />
         </Form>
-        <PasswordlessLogin hasNameField />
+        <PasswordlessLogin hasUsernameField />
         <p>
           <a href={siteUrl('/forgot')}>{t('password.forgot')}</a>
         </p>

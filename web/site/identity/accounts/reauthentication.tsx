@@ -3,12 +3,12 @@ import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { loadLoginMethods, provider } from './login-methods.ts';
-import { Action, showDialog } from './login-controls.tsx';
-import { canUsePasskeys, sign } from '../passkeys/webauthn.ts';
+import { ActionButton, showDialog } from './login-controls.tsx';
+import { canUsePasskeys, getPasskeyAssertion } from '../passkeys/webauthn.ts';
 import { goToProvider } from '../oidc/redirect.tsx';
 import { proveByPasskeyMutation, beginPasskeyProofMutation } from '../passkeys/operations.generated.ts';
 import { proveByPasswordMutation } from './operations.generated.ts';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 
 /** Runs `change`. If the server requires reauthentication, prompts for it and retries. Returns undefined if the user cancels. */
 export async function withReauthentication<T>(change: () => Promise<T>): Promise<T | undefined> {
@@ -29,18 +29,20 @@ async function reauthenticate(): Promise<boolean> {
       {loginMethods.password && (
         <Form
           submit={t('common.confirm')}
-          onSubmit={({ password = '' }) => send(proveByPasswordMutation, { input: { password } }).then(done)}
+          onSubmit={({ password = '' }) => mutateOnce(proveByPasswordMutation, { input: { password } }).then(done)}
         >
           <PasswordField />
         </Form>
       )}
       {byPasskey && (
-        <Action
+        <ActionButton
           text={t('passkeys.use')}
-          run={async () => send(proveByPasskeyMutation, { input: { credential: await sign(beginPasskeyProofMutation) } }).then(done)}
+          run={async () =>
+            mutateOnce(proveByPasskeyMutation, { input: { credential: await getPasskeyAssertion(beginPasskeyProofMutation) } }).then(done)
+          }
         />
       )}
-      {linked && <Action text={t('oidc.continue', { provider: linked })} run={() => goToProvider('Proof')} />}
+      {linked && <ActionButton text={t('oidc.continue', { provider: linked })} run={() => goToProvider('Proof')} />}
       {!loginMethods.password && !byPasskey && !linked && <p>{t('login.noMethod')}</p>}
     </>
   ));

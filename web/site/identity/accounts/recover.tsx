@@ -9,7 +9,7 @@ import { LoginPage } from './login-controls.tsx';
 import { offerRecoveryCode } from './recovery-code.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import { recoverAccountMutation } from './operations.generated.ts';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 
 export function Recover() {
   return (
@@ -27,7 +27,7 @@ export function Recover() {
 }
 
 async function recover({ handle = '', code = '', newPassword = '' }: FormValues): Promise<void> {
-  const session = await send(recoverAccountMutation, { input: { handle, code, newPassword } });
+  const session = await mutateOnce(recoverAccountMutation, { input: { handle, code, newPassword } });
   returnAfterLogin();
   token.value = session.token;
   showToast(t('password.changed'));

@@ -6,14 +6,14 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 import { hasUnsentDrafts, discardAllDrafts } from '../../model/outbox.ts';
 import { logOut, logOutEverywhere } from './session.ts';
 import { viewer } from '../../model/viewer.ts';
 import { deviceName } from './device-name.ts';
 import { offerProviderLogout } from '../oidc/redirect.tsx';
 import { describeScopes } from '../oauth/scopes.ts';
-import { go } from '../../navigation/router.ts';
+import { navigate } from '../../navigation/router.ts';
 import type { SessionsQuery } from './operations.generated.ts';
 import { sessionsQuery, endSessionMutation } from './operations.generated.ts';
 
@@ -28,7 +28,7 @@ export function Sessions() {
   }, []);
   const end = async ({ id }: Session) => {
     try {
-      await send(endSessionMutation, { id });
+      await mutateOnce(endSessionMutation, { id });
       setSessions((all) => all.filter((session) => session.id !== id));
     } catch (error) {
       showToast((error as ApiError).message);
@@ -68,7 +68,7 @@ function LogOut({ hasOtherSessions }: { readonly hasOtherSessions: boolean }) {
       if (everywhere) await logOutEverywhere();
       else logOut();
       discardAllDrafts(handle);
-      go('/');
+      navigate('/');
       offerProviderLogout();
       if (everywhere) showToast(t('sessions.loggedOutEverywhere'));
     } catch (error) {

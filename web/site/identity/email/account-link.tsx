@@ -7,9 +7,9 @@ import { Spinner } from '../../../ui/spinner.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 import { logOut } from '../accounts/session.ts';
-import { go, route } from '../../navigation/router.ts';
+import { navigate, route } from '../../navigation/router.ts';
 import { StepPage, useForgetEndedSession } from './step-page.tsx';
 import type { AccountLinkQuery } from './operations.generated.ts';
 import type { FormValues } from '../../../ui/form.tsx';
@@ -57,12 +57,12 @@ function LinkPage({ token }: { readonly token: string }) {
 
 function Reset({ handle, redeem }: StepProps) {
   const choose = async ({ password = '' }: FormValues) => {
-    const result = await redeem((token) => send(resetPasswordMutation, { input: { token, password } }));
+    const result = await redeem((token) => mutateOnce(resetPasswordMutation, { input: { token, password } }));
     if (session.peek() !== null) logOut();
     session.value = result.token;
     // The attacker who changed the email address may also have added a passkey.
     const isUndone = route.peek().query.has('undone');
-    go(isUndone ? '/settings' : '/', { replace: true });
+    navigate(isUndone ? '/settings' : '/', { replace: true });
     if (isUndone) showToast(t('password.changedAfterUndo'));
     else showToast(t('password.changed'));
   };
@@ -91,7 +91,7 @@ function Confirm({ handle, address, redeem }: StepProps) {
       ) : (
         <Form
           submit={t('common.confirm')}
-          onSubmit={() => redeem((token) => send(confirmEmailMutation, { input: { token } })).then(() => setDone(true))}
+          onSubmit={() => redeem((token) => mutateOnce(confirmEmailMutation, { input: { token } })).then(() => setDone(true))}
         >
           {null}
         </Form>
@@ -102,8 +102,8 @@ function Confirm({ handle, address, redeem }: StepProps) {
 
 function Undo({ handle, address, redeem }: StepProps) {
   const undo = async () => {
-    const { resetToken } = await redeem((token) => send(undoEmailChangeMutation, { input: { token } }));
-    go(`/reset?undone#${resetToken}`, { replace: true });
+    const { resetToken } = await redeem((token) => mutateOnce(undoEmailChangeMutation, { input: { token } }));
+    navigate(`/reset?undone#${resetToken}`, { replace: true });
   };
   return (
     <StepPage title={t('email.undoTitle')} handle={handle}>

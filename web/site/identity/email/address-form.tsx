@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { language, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 import { viewer } from '../../model/viewer.ts';
 import { withReauthentication } from '../accounts/reauthentication.tsx';
 import { awaitingConfirmation } from './unconfirmed.ts';
@@ -40,7 +40,7 @@ export function AddressForm({ onSent }: { readonly onSent: () => void }) {
 
 /** Sends a confirmation link. Returns false if the user cancels reauthentication. */
 export async function requestEmailChange(address: string): Promise<boolean> {
-  const sent = await withReauthentication(() => send(changeEmailMutation, { input: { address, language } }));
+  const sent = await withReauthentication(() => mutateOnce(changeEmailMutation, { input: { address, language } }));
   if (sent === undefined) return false;
   awaitingConfirmation.value = viewer.peek()?.handle ?? '';
   showToast(t('email.linkSent', { address }));

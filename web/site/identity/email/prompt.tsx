@@ -7,7 +7,7 @@ import { awaitingConfirmation } from './unconfirmed.ts';
 import type { EmailStatusQuery } from './prompt.generated.ts';
 import { emailStatusQuery } from './prompt.generated.ts';
 
-const Card = lazy(async () => (await import('./prompt-card.tsx')).PromptCard, { isQuiet: true });
+const Card = lazy(async () => (await import('./prompt-card.tsx')).PromptCard, { hideSpinner: true });
 
 const newForMs = 14 * 24 * 3_600_000;
 

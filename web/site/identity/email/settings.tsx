@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { execute } from '../../../base/api.ts';
 import { language, t } from '../../../base/texts.ts';
 import { showToast } from '../../../ui/toast.tsx';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 import { withReauthentication } from '../accounts/reauthentication.tsx';
 import { AddressForm, requestEmailChange } from './address-form.tsx';
 import { UndoLinks } from './undo-links.tsx';
@@ -46,13 +46,13 @@ function CurrentAddress({ addresses, load }: { readonly addresses: Addresses; re
       <p>{t('email.intro')}</p>
       {email && (
         <Address {...email} state={t('email.confirmed')}>
-          {button(t('common.remove'), () => withReauthentication(() => send(removeEmailMutation, { input: {} })))}
+          {button(t('common.remove'), () => withReauthentication(() => mutateOnce(removeEmailMutation, { input: {} })))}
         </Address>
       )}
       {unconfirmedEmail && (
         <Address {...unconfirmedEmail} state={t('email.unconfirmed')}>
           {button(t('email.resend'), () => requestEmailChange(unconfirmedEmail.address))}
-          {button(t('common.cancel'), () => send(cancelEmailChangeMutation))}
+          {button(t('common.cancel'), () => mutateOnce(cancelEmailChangeMutation))}
         </Address>
       )}
       {isEditing && <AddressForm onSent={changed} />}
@@ -89,7 +89,7 @@ function useAddresses(): [Addresses | undefined, () => void] {
   // Keep the language of emails in sync with the language chosen on this page.
   const emailLanguage = addresses?.email?.language ?? language;
   useEffect(() => {
-    if (emailLanguage !== language) void send(setEmailLanguageMutation, { input: { language } }).catch(() => undefined);
+    if (emailLanguage !== language) void mutateOnce(setEmailLanguageMutation, { input: { language } }).catch(() => undefined);
   }, [emailLanguage]);
   return [addresses, load];
 }

@@ -4,12 +4,12 @@ import { execute, token } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { Form } from '../../../ui/form.tsx';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 import { viewer } from '../../model/viewer.ts';
-import { LoginPage, Secret } from '../accounts/login-controls.tsx';
+import { LoginPage, CopyableSecret } from '../accounts/login-controls.tsx';
 import { withReauthentication } from '../accounts/reauthentication.tsx';
 import { UserAvatar } from '../../components/user-avatar.tsx';
-import { go, route } from '../../navigation/router.ts';
+import { navigate, route } from '../../navigation/router.ts';
 import { Login } from '../accounts/login.tsx';
 import { describeScopes } from './scopes.ts';
 import type { App } from './scopes.ts';
@@ -56,7 +56,7 @@ function applyForceLogin(): void {
   if (!/^(?:true|1)$/i.test(query.get('force_login') ?? '')) return;
   excludedToken.value = token.peek();
   query.delete('force_login');
-  go(`${route.peek().path}?${query.toString()}`, { replace: true });
+  navigate(`${route.peek().path}?${query.toString()}`, { replace: true });
 }
 
 function Consent({ app, refusalUrl, handle }: Request & { readonly handle: string }) {
@@ -65,7 +65,7 @@ function Consent({ app, refusalUrl, handle }: Request & { readonly handle: strin
     setDecision(result);
     if (result?.url) location.replace(result.url);
   };
-  const allow = async () => decide(await withReauthentication(() => send(allowAppMutation, { input: { query: location.search } })));
+  const allow = async () => decide(await withReauthentication(() => mutateOnce(allowAppMutation, { input: { query: location.search } })));
   if (decision) return <Decided {...decision} app={app} />;
   return (
     <div class="permission">
@@ -82,7 +82,7 @@ function Consent({ app, refusalUrl, handle }: Request & { readonly handle: strin
             <li key={permission}>{permission}</li>
           ))}
         </ul>
-        {refusalUrl && <p>{rich('oauth.redirect', { place: <bdi>{receiverOf(refusalUrl)}</bdi> })}</p>}
+        {refusalUrl && <p>{rich('oauth.redirect', { place: <bdi>{describeRedirectTarget(refusalUrl)}</bdi> })}</p>}
         <div class="login-options">
           <Form submit={t('oauth.allow')} onSubmit={allow}>
             {null}
@@ -110,7 +110,7 @@ function Decided({ app, code, url }: Decision & { readonly app: App }) {
       {!url && code && (
         <>
           <p>{t('oauth.copyCode', { app: app.name })}</p>
-          <Secret text={code} />
+          <CopyableSecret text={code} />
         </>
       )}
     </LoginPage>
@@ -118,6 +118,6 @@ function Decided({ app, code, url }: Decision & { readonly app: App }) {
 }
 
 /** Returns the redirect URL's host or custom scheme. Unlike the app's name, it cannot be faked. */
-function receiverOf(url: string): string {
+function describeRedirectTarget(url: string): string {
   return /^https?:/i.test(url) ? new URL(url).host : `${url.split(':')[0]}://`;
 }

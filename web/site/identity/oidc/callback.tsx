@@ -10,7 +10,7 @@ import { showToast } from '../../../ui/toast.tsx';
 import { Rules } from '../../instance/about/about.tsx';
 import { site } from '../../../base/site.ts';
 import { savedInvitation } from '../registration/invitation.ts';
-import { go } from '../../navigation/router.ts';
+import { navigate } from '../../navigation/router.ts';
 import { loadProvider, provider } from '../accounts/login-methods.ts';
 import { LoginPage } from '../accounts/login-controls.tsx';
 import { providerLogout, takePendingRedirect } from './redirect.tsx';
@@ -24,7 +24,7 @@ import {
   linkProviderMutation,
   joinByProviderMutation,
 } from './operations.generated.ts';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 
 interface SignUpData extends RegistrationRulesQuery {
   readonly redirect: PendingRedirect;
@@ -55,12 +55,12 @@ async function finish(redirect: PendingRedirect | null): Promise<SignUpData | un
   await loadProvider();
   const name = provider.peek() ?? '';
   if (redirect.purpose !== 'Login') {
-    await send(redirect.purpose === 'Link' ? linkProviderMutation : proveByProviderMutation, { input });
-    go(redirect.from, { replace: true });
+    await mutateOnce(redirect.purpose === 'Link' ? linkProviderMutation : proveByProviderMutation, { input });
+    navigate(redirect.from, { replace: true });
     showToast(redirect.purpose === 'Link' ? t('oidc.linked', { provider: name }) : t('oidc.reauthenticated'));
     return undefined;
   }
-  const { newcomer, logoutUrl, ...session } = await send(loginByProviderMutation, { input });
+  const { newcomer, logoutUrl, ...session } = await mutateOnce(loginByProviderMutation, { input });
   providerLogout.value = logoutUrl === null ? null : { name, url: logoutUrl };
   if (newcomer) return { redirect, newcomer, ...(await execute(registrationRulesQuery)) };
   completeLogin(redirect, session);
@@ -68,7 +68,7 @@ async function finish(redirect: PendingRedirect | null): Promise<SignUpData | un
 }
 
 function completeLogin({ from }: PendingRedirect, session: { readonly token: string | null }): void {
-  go(from, { replace: true });
+  navigate(from, { replace: true });
   token.value = session.token;
 }
 
@@ -80,7 +80,9 @@ function Join({ redirect, newcomer, about }: SignUpData) {
     try {
       completeLogin(
         redirect,
-        await send(joinByProviderMutation, { input: { handle, name, reason, ticket: newcomer.ticket, invitation: redirect.invitation } }),
+        await mutateOnce(joinByProviderMutation, {
+          input: { handle, name, reason, ticket: newcomer.ticket, invitation: redirect.invitation },
+        }),
       );
       savedInvitation.value = '';
     } catch (error) {

@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { loadProvider, provider } from '../accounts/login-methods.ts';
-import { Action } from '../accounts/login-controls.tsx';
+import { ActionButton } from '../accounts/login-controls.tsx';
 import { goToProvider } from './redirect.tsx';
 
 export function ProviderButton({ invitation }: { readonly invitation?: string | undefined }) {
@@ -9,7 +9,7 @@ export function ProviderButton({ invitation }: { readonly invitation?: string | 
   if (provider.value === null) return null;
   return (
     <div class="login-options">
-      <Action text={t('oidc.continue', { provider: provider.value })} run={() => goToProvider('Login', invitation)} />
+      <ActionButton text={t('oidc.continue', { provider: provider.value })} run={() => goToProvider('Login', invitation)} />
     </div>
   );
 }

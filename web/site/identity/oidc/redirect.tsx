@@ -5,7 +5,7 @@ import { forgetViewer } from '../../model/viewer.ts';
 import { pathAfterLogin } from '../../navigation/router.ts';
 import { showDialog } from '../accounts/login-controls.tsx';
 import { beginProviderProofMutation, beginProviderLoginMutation, beginProviderLinkMutation } from './operations.generated.ts';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 
 /** State kept in `sessionStorage` during the redirect to the identity provider. */
 export interface PendingRedirect {
@@ -22,7 +22,7 @@ const beginMutations = { Login: beginProviderLoginMutation, Link: beginProviderL
 export const providerLogout = storedSignal<{ readonly name: string; readonly url: string } | null>('provider-logout', null);
 
 export async function goToProvider(purpose: PendingRedirect['purpose'], invitation?: string): Promise<void> {
-  const { url, ticket } = await send(beginMutations[purpose]);
+  const { url, ticket } = await mutateOnce(beginMutations[purpose]);
   sessionStorage.setItem(
     redirectKey,
     JSON.stringify({ purpose, ticket: ticket!, from: pathAfterLogin(), invitation } satisfies PendingRedirect),
@@ -38,7 +38,7 @@ export function takePendingRedirect(): PendingRedirect | null {
   return redirect;
 }
 
-/** Otherwise, the next user of a shared computer could log in with one click. */
+/** Offers to log out of the identity provider too. Otherwise, the next user of a shared computer could log in with one click. */
 export function offerProviderLogout(): void {
   const { name, url } = providerLogout.peek() ?? {};
   providerLogout.value = null;

@@ -1,9 +1,9 @@
 import { t } from '../../../base/texts.ts';
-import { Action } from '../accounts/login-controls.tsx';
+import { ActionButton } from '../accounts/login-controls.tsx';
 import { withReauthentication } from '../accounts/reauthentication.tsx';
 import { goToProvider } from './redirect.tsx';
 import { changeLoginMethod } from '../accounts/change-login-method.ts';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 import { unlinkProviderMutation } from './operations.generated.ts';
 
 export function ProviderSettings({ name, isLinked }: { readonly name: string; readonly isLinked: boolean }) {
@@ -14,9 +14,9 @@ export function ProviderSettings({ name, isLinked }: { readonly name: string; re
       <h2>{name}</h2>
       <p>{isLinked ? t('oidc.linked', named) : unlinked}</p>
       {isLinked ? (
-        <Action text={t('oidc.unlink')} run={() => changeLoginMethod(() => send(unlinkProviderMutation), unlinked)} />
+        <ActionButton text={t('oidc.unlink')} run={() => changeLoginMethod(() => mutateOnce(unlinkProviderMutation), unlinked)} />
       ) : (
-        <Action text={t('oidc.link', named)} run={() => withReauthentication(() => goToProvider('Link'))} />
+        <ActionButton text={t('oidc.link', named)} run={() => withReauthentication(() => goToProvider('Link'))} />
       )}
     </section>
   );

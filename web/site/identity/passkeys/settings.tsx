@@ -3,15 +3,15 @@ import { fullTime } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { deviceName } from '../accounts/device-name.ts';
 import type { LoginMethods } from '../accounts/login-methods.ts';
-import { Action } from '../accounts/login-controls.tsx';
+import { ActionButton } from '../accounts/login-controls.tsx';
 import { canUsePasskeys, createPasskey } from './webauthn.ts';
 import { changeLoginMethod } from '../accounts/change-login-method.ts';
 import { removePasskeyMutation } from './operations.generated.ts';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 
 export function PasskeySettings({ passkeys }: LoginMethods) {
   const remove = (id: string) =>
-    changeLoginMethod(() => send(removePasskeyMutation, { input: { id } }), t('passkeys.removed')).catch((error: Error) =>
+    changeLoginMethod(() => mutateOnce(removePasskeyMutation, { input: { id } }), t('passkeys.removed')).catch((error: Error) =>
       showToast(error.message),
     );
   return (
@@ -34,7 +34,7 @@ export function PasskeySettings({ passkeys }: LoginMethods) {
         ))}
       </ul>
       {canUsePasskeys ? (
-        <Action text={t('passkeys.add')} run={() => changeLoginMethod(createPasskey, t('passkeys.added'))} />
+        <ActionButton text={t('passkeys.add')} run={() => changeLoginMethod(createPasskey, t('passkeys.added'))} />
       ) : (
         <p>{t('passkeys.unsupported')}</p>
       )}

@@ -2,7 +2,7 @@ import { t } from '../../../base/texts.ts';
 import type { BeginPasskeyMutation } from './operations.generated.ts';
 import type { Operation, NoVariables } from '../../../base/operation.ts';
 import { beginPasskeyMutation, addPasskeyMutation } from './operations.generated.ts';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 
 // Binary fields are converted to and from base64url here, because older browsers and some password managers lack WebAuthn's JSON helpers.
 
@@ -14,35 +14,35 @@ export const canUsePasskeys = 'PublicKeyCredential' in window && !/^[\d.]+$|:/.t
 
 /** @throws {Error} with a translated message. */
 export async function createPasskey(): Promise<void> {
-  const publicKey = await optionsOf<PublicKeyCredentialCreationOptions>(beginPasskeyMutation);
+  const publicKey = await fetchOptions<PublicKeyCredentialCreationOptions>(beginPasskeyMutation);
   const credential = await navigator.credentials.create({ publicKey }).then(serialize, throwTranslated);
-  await send(addPasskeyMutation, { input: { credential } });
+  await mutateOnce(addPasskeyMutation, { input: { credential } });
 }
 
 /** Lets the user choose a passkey, and returns the signed assertion. @throws {Error} with a translated message. */
-export async function sign(begin: BeginCeremony, requestOptions: CredentialRequestOptions = {}): Promise<string> {
-  const publicKey = await optionsOf<PublicKeyCredentialRequestOptions>(begin);
+export async function getPasskeyAssertion(begin: BeginCeremony, requestOptions: CredentialRequestOptions = {}): Promise<string> {
+  const publicKey = await fetchOptions<PublicKeyCredentialRequestOptions>(begin);
   return navigator.credentials.get({ ...requestOptions, publicKey }).then(serialize, throwTranslated);
 }
 
-async function optionsOf<Options>(begin: BeginCeremony): Promise<Options> {
-  const { options } = await send(begin);
+async function fetchOptions<Options>(begin: BeginCeremony): Promise<Options> {
+  const { options } = await mutateOnce(begin);
   const { challenge, user, allowCredentials, excludeCredentials, ...plain } = JSON.parse(
     options!,
   ) as PublicKeyCredentialRequestOptionsJSON & Partial<PublicKeyCredentialCreationOptionsJSON>;
   return {
     ...plain,
-    challenge: bytesOf(challenge),
-    user: user && withBytes(user),
-    allowCredentials: allowCredentials?.map(withBytes),
-    excludeCredentials: excludeCredentials?.map(withBytes),
+    challenge: decodeBase64Url(challenge),
+    user: user && withDecodedId(user),
+    allowCredentials: allowCredentials?.map(withDecodedId),
+    excludeCredentials: excludeCredentials?.map(withDecodedId),
   } as Options;
 }
 
 function serialize(credential: Credential | null): string {
   const { id, type, response } = credential as Credential & { response: Record<string, ArrayBuffer | null> };
   const parts = ['clientDataJSON', 'attestationObject', 'authenticatorData', 'signature', 'userHandle'].flatMap((name) =>
-    response[name] ? [[name, base64Of(response[name])] as const] : [],
+    response[name] ? [[name, encodeBase64Url(response[name])] as const] : [],
   );
   return JSON.stringify({ id, rawId: id, type, response: Object.fromEntries(parts) });
 }
@@ -51,9 +51,10 @@ function throwTranslated({ name }: DOMException): never {
   throw new Error(name === 'InvalidStateError' ? t('passkeys.duplicate') : t('passkeys.failed'));
 }
 
-const withBytes = (named: { readonly id: string }) => ({ ...named, id: bytesOf(named.id) });
-const bytesOf = (text: string) => Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (byte) => byte.charCodeAt(0));
-const base64Of = (bytes: ArrayBuffer) =>
+const withDecodedId = (named: { readonly id: string }) => ({ ...named, id: decodeBase64Url(named.id) });
+const decodeBase64Url = (text: string) =>
+  Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (byte) => byte.charCodeAt(0));
+const encodeBase64Url = (bytes: ArrayBuffer) =>
   btoa(String.fromCharCode(...new Uint8Array(bytes)))
     .replaceAll('+', '-')
     .replaceAll('/', '_')

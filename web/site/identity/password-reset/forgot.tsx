@@ -4,7 +4,7 @@ import { execute } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { Form } from '../../../ui/form.tsx';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 import { StepPage, useForgetEndedSession } from '../email/step-page.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import { sendsMailQuery, requestPasswordResetMutation } from './operations.generated.ts';
@@ -21,7 +21,7 @@ export function Forgot() {
     );
   }, []);
   const request = async ({ account = '' }: FormValues) => {
-    await send(requestPasswordResetMutation, { input: { account } });
+    await mutateOnce(requestPasswordResetMutation, { input: { account } });
     setRequestedFor(account);
   };
 

@@ -10,7 +10,7 @@ import {
   approveApplicationMutation,
   applicationsQuery,
 } from './operations.generated.ts';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 
 const pageSize = 50;
 
@@ -80,7 +80,7 @@ function Page({ applications, applicationCount, onChange, onNext, onPrevious }: 
               aria-disabled={selected.length === 0}
               onClick={() =>
                 selected.length > 0 &&
-                reportOutcome(send(refuseApplicationsMutation, { ids: selected }), t('registration.declinedMany'), onChange)
+                reportOutcome(mutateOnce(refuseApplicationsMutation, { ids: selected }), t('registration.declinedMany'), onChange)
               }
             >
               {t('registration.declineSelected')}
@@ -133,14 +133,14 @@ function ApplicationCard({ id, handle, name, reason, createdAt, refusedAt, isSel
         <button
           class="button main small"
           type="button"
-          onClick={() => reportOutcome(send(approveApplicationMutation, { id }), t('registration.approved', { handle }), onChange)}
+          onClick={() => reportOutcome(mutateOnce(approveApplicationMutation, { id }), t('registration.approved', { handle }), onChange)}
         >
           {t('registration.approve')}
         </button>
         <button
           class="button danger small"
           type="button"
-          onClick={() => reportOutcome(send(refuseApplicationMutation, { id }), t('registration.declined'), onChange)}
+          onClick={() => reportOutcome(mutateOnce(refuseApplicationMutation, { id }), t('registration.declined'), onChange)}
         >
           {t('common.decline')}
         </button>

@@ -12,7 +12,7 @@ import { registrationModeTexts } from '../../instance/about/registration-modes.t
 import type { FormValues } from '../../../ui/form.tsx';
 import type { RegistrationSettingsQuery, Joining } from './operations.generated.ts';
 import { setJoiningMutation, registrationSettingsQuery, endInvitationMutation, createInvitationMutation } from './operations.generated.ts';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 import '../../instance/about/about.css';
 import './registration.css';
 
@@ -46,10 +46,10 @@ function Sections({ viewerRole, about: { joining }, invitations, applicationCoun
     try {
       // An operator who selects "Invitation only" and then creates a link expects both to take effect.
       if (chosen !== joining && (chosen === 'INVITED' || chosen === 'APPROVAL')) {
-        await send(setJoiningMutation, { way: chosen });
+        await mutateOnce(setJoiningMutation, { way: chosen });
         showToast(t('registration.saved', { setting: modeNames[chosen] }));
       }
-      await send(createInvitationMutation, { input: { note, uses: Number(uses), days: Number(days) } });
+      await mutateOnce(createInvitationMutation, { input: { note, uses: Number(uses), days: Number(days) } });
     } finally {
       onChange();
     }
@@ -102,7 +102,7 @@ function ModePicker({
           type="button"
           aria-disabled={chosen === mode}
           onClick={() =>
-            chosen !== mode && reportOutcome(send(setJoiningMutation, { way: chosen }), registrationModeTexts[chosen], onChange)
+            chosen !== mode && reportOutcome(mutateOnce(setJoiningMutation, { way: chosen }), registrationModeTexts[chosen], onChange)
           }
         >
           {t('common.save')}
@@ -152,7 +152,7 @@ function InvitationCard({ code, url, note, uses, used, expiresAt, createdBy, onC
         <button
           class="button danger small"
           type="button"
-          onClick={() => reportOutcome(send(endInvitationMutation, { code }), t('moderationLog.invitationRevoked'), onChange)}
+          onClick={() => reportOutcome(mutateOnce(endInvitationMutation, { code }), t('moderationLog.invitationRevoked'), onChange)}
         >
           {t('invitations.revoke')}
         </button>

@@ -2,7 +2,7 @@ import type { Role } from '../../instance/about/operations.generated.ts';
 import { signal } from '@preact/signals';
 import { t } from '../../../base/texts.ts';
 import type { MenuItem } from '../../../ui/menu.tsx';
-import { go } from '../../navigation/router.ts';
+import { navigate } from '../../navigation/router.ts';
 
 export const role = signal<Role | null>(null);
 
@@ -12,5 +12,5 @@ export function casePath(handle: string, postId?: string): string {
 
 /** The items that moderators see in the menu of a post or profile. */
 export function moderatorItems(handle: string, postId?: string): MenuItem[] {
-  return role.value ? [{ icon: 'warning', text: t('moderation.moderate'), run: () => go(casePath(handle, postId)) }] : [];
+  return role.value ? [{ icon: 'warning', text: t('moderation.moderate'), run: () => navigate(casePath(handle, postId)) }] : [];
 }

@@ -4,7 +4,7 @@ import { ApiError, execute } from '../../../base/api.ts';
 import { language, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
-import { go } from '../../navigation/router.ts';
+import { navigate } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
 import { Contact, Paragraph, Rules } from './about.tsx';
 import { Query } from '../../components/query.tsx';
@@ -37,7 +37,7 @@ function Editor({ about }: { readonly about: About }) {
     const { result } = await execute(describeSiteMutation, { input });
     const [userError] = result.userErrors;
     identity.value = result.about;
-    if (!userError) return go('/about');
+    if (!userError) return navigate('/about');
     setNewer(result.about);
     throw new ApiError(userError, userError.code);
   };

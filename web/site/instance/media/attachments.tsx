@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { fileOf } from './files.ts';
+import { loadFile } from './files.ts';
 import type { Attachment } from '../../model/drafts.ts';
 import { uploadAgain, uploadOf } from './uploads.ts';
 import { useObjectUrl } from './file-picker.tsx';
@@ -83,7 +83,7 @@ export function Thumbnail({ image: { key }, number }: { readonly image: Attachme
   const [file, setFile] = useState<Blob>();
   const [isBroken, setBroken] = useState(false);
   // Retry on each state change, because another tab may still be storing the file.
-  useEffect(() => void (file ?? fileOf(key).then(setFile)), [key, upload.state]);
+  useEffect(() => void (file ?? loadFile(key).then(setFile)), [key, upload.state]);
   const url = useObjectUrl(file);
   const isShown = url && !isBroken && upload.state !== 'refused';
   return (

@@ -19,16 +19,16 @@ export function saveFile(key: string, file: File): void {
     // Other types are replaced, so that a blob URL can never render SVG or HTML in the site's origin.
     const storedFile = { bytes: await file.arrayBuffer(), type: imageTypes.includes(file.type) ? file.type : 'application/octet-stream' };
     if (files.has(key)) await ignoringErrors(() => set(key, storedFile, store));
-    return blobOf(storedFile);
+    return toBlob(storedFile);
   };
   files.set(key, ignoringErrors(copy));
 }
 
 /** Returns undefined if the file could not be read or stored. */
-export async function fileOf(key: string): Promise<Blob | undefined> {
+export async function loadFile(key: string): Promise<Blob | undefined> {
   if (files.has(key)) return files.get(key);
   const storedFile = await ignoringErrors(() => get<StoredFile>(key, store));
-  return storedFile && blobOf(storedFile);
+  return storedFile && toBlob(storedFile);
 }
 
 /** Deletes all unwanted files, including those left by closed pages. */
@@ -37,7 +37,7 @@ export async function keepOnlyFiles(isWanted: (key: string) => boolean): Promise
   await ignoringErrors(async () => Promise.all((await keys<string>(store)).filter((key) => !isWanted(key)).map((key) => del(key, store))));
 }
 
-const blobOf = ({ bytes, type }: StoredFile): Blob => new Blob([bytes], { type });
+const toBlob = ({ bytes, type }: StoredFile): Blob => new Blob([bytes], { type });
 
 async function ignoringErrors<T>(run: () => Promise<T>): Promise<T | undefined> {
   try {

@@ -2,7 +2,7 @@ import { signal } from '@preact/signals';
 import { ApiError, token } from '../../../base/api.ts';
 import { storedSignal } from '../../../base/storage.ts';
 import { t } from '../../../base/texts.ts';
-import { fileOf, keepOnlyFiles } from './files.ts';
+import { loadFile, keepOnlyFiles } from './files.ts';
 import { sendImage } from './send-image.ts';
 
 // An image is uploaded as soon as it is attached, and retried until the server accepts or rejects it. Uploads run one at a time, so that a
@@ -55,7 +55,7 @@ async function sendWithRetries(key: string, stopped: AbortSignal): Promise<void>
     outcomes.value = { ...outcomes.peek(), [key]: outcome };
     stopUpload(key);
   };
-  const file = await fileOf(key);
+  const file = await loadFile(key);
   while (!stopped.aborted) {
     try {
       if (!file) throw new ApiError(t('media.unreadable'), 'UNREADABLE');

@@ -12,10 +12,10 @@ import { mutate } from '../../model/mutate.ts';
 import { draftOf } from '../../model/drafts.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { Gallery } from '../../instance/media/gallery.tsx';
-import { report } from '../../model/report-target.ts';
+import { openReportDialog } from '../../model/report-target.ts';
 import { RichText } from '../../components/rich-text.tsx';
 import type { Chat } from './chat.ts';
-import { isGroup, namesOf } from './members.tsx';
+import { isGroup, formatNames } from './members.tsx';
 import { discardUnsent, sendAgain, unsent } from './unsent.ts';
 import type { Unsent } from './unsent.ts';
 import type { Message, Conversation } from './operations.generated.ts';
@@ -25,7 +25,8 @@ import { unlikeMessageMutation, likeMessageMutation, deleteMessageMutation } fro
 const timestampGapMs = 20 * 60_000;
 
 const clock = new Intl.DateTimeFormat(locale, { timeStyle: 'short' });
-const timeOf = (at: string) => (new Date(at).toDateString() === new Date().toDateString() ? clock.format(new Date(at)) : fullTime(at));
+const formatTimestamp = (at: string) =>
+  new Date(at).toDateString() === new Date().toDateString() ? clock.format(new Date(at)) : fullTime(at);
 
 export function Bubbles({ chat, details }: { readonly chat: Chat; readonly details: Conversation }) {
   const [toDelete, setToDelete] = useState<Message>();
@@ -50,7 +51,7 @@ export function Bubbles({ chat, details }: { readonly chat: Chat; readonly detai
           const showsSender = isGroup(details) && !isViewer(sender.handle) && (showsTime || before.sender.handle !== sender.handle);
           return (
             <Fragment key={id}>
-              {showsTime && <time dateTime={createdAt}>{timeOf(createdAt)}</time>}
+              {showsTime && <time dateTime={createdAt}>{formatTimestamp(createdAt)}</time>}
               {showsSender ? (
                 <a class="bubble-sender" href={siteUrl(`/@${sender.handle}`)}>
                   <bdi>{sender.name}</bdi>
@@ -60,7 +61,7 @@ export function Bubbles({ chat, details }: { readonly chat: Chat; readonly detai
               )}
               <Bubble message={message} isRequest={details.isRequest} onChange={chat.replace} onDelete={() => setToDelete(message)} />
               {message === lastOwn && readers.length > 0 && (
-                <p class="bubble-state">{isGroup(details) ? t('messages.readBy', { names: namesOf(readers) }) : t('messages.read')}</p>
+                <p class="bubble-state">{isGroup(details) ? t('messages.readBy', { names: formatNames(readers) }) : t('messages.read')}</p>
               )}
             </Fragment>
           );
@@ -99,7 +100,7 @@ function Bubble({ message, isRequest, onChange, onDelete }: BubbleProps) {
   const [isShown, setShown] = useState(false);
   const isOwn = isViewer(sender.handle);
   const label = isOwn ? t('messages.delete') : t('reports.report');
-  const onReport = () => report({ messageId: id, author: sender.handle }, t('messages.report'));
+  const onReport = () => openReportDialog({ messageId: id, author: sender.handle }, t('messages.report'));
   const toggleLike = () =>
     void mutate(viewerLikes ? unlikeMessageMutation : likeMessageMutation, { id }).then(
       (result) => result.message && onChange(result.message),

@@ -7,11 +7,11 @@ import { Icon } from '../../../ui/icon.tsx';
 import { Menu } from '../../../ui/menu.tsx';
 import type { MenuItem } from '../../../ui/menu.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { send } from '../../model/mutate.ts';
+import { mutateOnce } from '../../model/mutate.ts';
 import { PageHeader } from '../../components/page-header.tsx';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 import { relationshipMenuItems } from '../../graph/relationships/menu-items.ts';
-import { go } from '../../navigation/router.ts';
+import { navigate } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
 import { Bubbles } from './bubbles.tsx';
 import { createChat } from './chat.ts';
@@ -53,7 +53,7 @@ function ConversationView({ chat, details }: { readonly chat: Chat; readonly det
   return (
     <div class="chat" style={useSpaceAboveKeyboard()}>
       <PageHeader title={titleOf(details)} hasBack>
-        <Menu label={t('common.more')} items={() => itemsOf(details, newest)} />
+        <Menu label={t('common.more')} items={() => conversationMenuItems(details, newest)} />
       </PageHeader>
       <div class="chat-scroller" ref={scroller} onScroll={({ currentTarget }) => setAtEnd(currentTarget.scrollTop > -nearEndPixels)}>
         <div>
@@ -111,23 +111,23 @@ function ChatError({ chat }: { readonly chat: Chat }) {
 
 const showError = ({ message }: ApiError) => showToast(message);
 
-function itemsOf(details: Conversation, newest: string | undefined): MenuItem[] {
+function conversationMenuItems(details: Conversation, newest: string | undefined): MenuItem[] {
   const { id, muted, others } = details;
   const archive = async () => {
-    await send(archiveConversationMutation, { input: { id, upTo: newest } });
-    go('/messages', { replace: true });
+    await mutateOnce(archiveConversationMutation, { input: { id, upTo: newest } });
+    navigate('/messages', { replace: true });
     showToast(t('messages.archived'));
   };
   const conversationItems: MenuItem[] = [
     {
       icon: 'bell',
       text: muted ? t('messages.unmute') : t('messages.mute'),
-      run: () => void send(muteConversationMutation, { id, muted: !muted }).catch(showError),
+      run: () => void mutateOnce(muteConversationMutation, { id, muted: !muted }).catch(showError),
     },
     { icon: 'leave', text: t('messages.archive'), run: () => void archive().catch(showError) },
   ];
   return [
-    ...others.map(({ handle }): MenuItem => ({ icon: 'person', text: `\u2066@${handle}\u2069`, run: () => go(`/@${handle}`) })),
+    ...others.map(({ handle }): MenuItem => ({ icon: 'person', text: `\u2066@${handle}\u2069`, run: () => navigate(`/@${handle}`) })),
     ...(newest ? conversationItems : []),
     ...(others[0] && !isGroup(details) ? relationshipMenuItems(others[0].handle) : []),
   ];
@@ -137,7 +137,7 @@ function itemsOf(details: Conversation, newest: string | undefined): MenuItem[] 
 function useReadMarker(id: string, upTo: string | undefined): void {
   useEffect(() => {
     const mark = () => {
-      if (upTo && !document.hidden) void send(markConversationReadMutation, { input: { id, upTo } }).catch(() => undefined);
+      if (upTo && !document.hidden) void mutateOnce(markConversationReadMutation, { input: { id, upTo } }).catch(() => undefined);
     };
     mark();
     document.addEventListener('visibilitychange', mark);

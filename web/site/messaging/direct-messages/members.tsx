@@ -11,7 +11,7 @@ const list = new Intl.ListFormat(locale, { style: 'short' });
 const direction = directionOf(language) === 'rtl' ? '\u200F' : '\u200E';
 
 /** Isolates each name, so that mixed text directions do not displace the commas. */
-export function namesOf(users: readonly Pick<UserName, 'name'>[]): string {
+export function formatNames(users: readonly Pick<UserName, 'name'>[]): string {
   if (users.length > 1) return direction + list.format(users.map(({ name }) => `\u2068${name}\u2069`));
   return users[0]?.name ?? '';
 }
@@ -20,7 +20,7 @@ export const isGroup = ({ others, unavailableCount }: Members): boolean => other
 
 /** Includes the suspended and deleted members, so that a group never looks like a conversation of two. */
 export function titleOf({ others, unavailableCount }: Members): string {
-  return namesOf([...others, ...Array.from({ length: unavailableCount }, () => ({ name: t('profile.unavailable') }))]);
+  return formatNames([...others, ...Array.from({ length: unavailableCount }, () => ({ name: t('profile.unavailable') }))]);
 }
 
 export function UnavailableAvatar({ size = 'm' }: { readonly size?: 's' | 'm' }) {

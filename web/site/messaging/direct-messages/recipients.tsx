@@ -7,7 +7,7 @@ import { Icon } from '../../../ui/icon.tsx';
 import { storeUser } from '../../model/users.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
-import { go } from '../../navigation/router.ts';
+import { navigate } from '../../navigation/router.ts';
 import { conversationPath } from './unread.ts';
 import type { User } from '../../model/fragments.generated.ts';
 import { expectType } from '../../../base/operation.ts';
@@ -28,7 +28,7 @@ export function Recipients({ onClose }: { readonly onClose: () => void }) {
     setText('');
     field.current!.focus();
   };
-  const proceed = () => chosen.length > 0 && go(conversationPath(chosen));
+  const proceed = () => chosen.length > 0 && navigate(conversationPath(chosen));
   const onSubmit = (event: SubmitEvent) => {
     event.preventDefault();
     if (text.trim() === '') proceed();

@@ -2,8 +2,8 @@ import { batch, computed, signal } from '@preact/signals';
 import { ApiError } from '../../../base/api.ts';
 import { connection } from '../../../base/live.ts';
 import { storedSignal } from '../../../base/storage.ts';
-import { newCommandId, send } from '../../model/mutate.ts';
-import { draftOf, isEmpty, saveDraft } from '../../model/drafts.ts';
+import { newCommandId, mutateOnce } from '../../model/mutate.ts';
+import { draftOf, isDraftEmpty, saveDraft } from '../../model/drafts.ts';
 import { hasUnsentDrafts, discardDraft } from '../../model/outbox.ts';
 import { upload, uploadAgain, uploadOf } from '../../instance/media/uploads.ts';
 import { viewer } from '../../model/viewer.ts';
@@ -28,7 +28,7 @@ const retryMs = 3_000;
 const all = storedSignal<readonly Unsent[]>('unsent messages', []);
 
 export const unsent = computed(() =>
-  all.value.filter(({ author, commandId }) => author === viewer.value?.handle && !isEmpty(draftOf(commandId))),
+  all.value.filter(({ author, commandId }) => author === viewer.value?.handle && !isDraftEmpty(draftOf(commandId))),
 );
 
 /** The last message that the server accepted. */
@@ -48,7 +48,7 @@ export function sendDraft(where: Pick<Unsent, 'conversationId' | 'to' | 'after'>
 export function sendAgain(pending: Unsent): void {
   // The server may have expired the uploads.
   for (const { key } of draftOf(pending.commandId).pictures ?? []) uploadAgain(key);
-  setRefusal(pending, undefined);
+  setFailureReason(pending, undefined);
   void deliverAll();
 }
 
@@ -57,7 +57,7 @@ export function discardUnsent({ commandId }: Unsent): void {
   discardDraft(commandId);
 }
 
-function setRefusal({ commandId }: Unsent, refusal: string | undefined): void {
+function setFailureReason({ commandId }: Unsent, refusal: string | undefined): void {
   all.value = all.peek().map((other) => (other.commandId === commandId ? { ...other, refusal } : other));
 }
 
@@ -71,7 +71,7 @@ export async function deliverAll(): Promise<void> {
       await deliver(next);
     } catch (error) {
       if ((error as ApiError).isTransient) await new Promise((resolve) => setTimeout(resolve, retryMs));
-      else setRefusal(next, (error as ApiError).message);
+      else setFailureReason(next, (error as ApiError).message);
     }
   }
   isDelivering = false;
@@ -90,7 +90,7 @@ async function deliver(pending: Unsent): Promise<void> {
   });
   if (media.length < pictures.length) return;
   const input = { ...(to ? { to } : { conversationId }), text: text.trim(), media, commandId };
-  const { message } = await send(sendMessageMutation, { input });
+  const { message } = await mutateOnce(sendMessageMutation, { input });
   batch(() => {
     if (message) lastSent.value = { conversationId, message };
     discardUnsent(pending);
@@ -102,5 +102,5 @@ viewer.subscribe((me) => {
   if (me === null) all.value = all.peek().filter(({ author }) => hasUnsentDrafts(author));
 });
 
-// Every tab loads this module. If each reacted to the shared list, they would all send each new message at once.
+// Delivery is not triggered by changes to the stored list, because every open tab would then send each new message.
 for (const trigger of [viewer, connection]) trigger.subscribe(() => void deliverAll());

@@ -2,7 +2,7 @@ import { effect, signal, untracked } from '@preact/signals';
 import { execute, token } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
 import { unreadNotices } from '../../model/unread.ts';
-import { pass } from '../../model/suspension-pass.ts';
+import { suspensionPass } from '../../model/suspension-pass.ts';
 import { role } from '../../identity/roles/role.ts';
 import { roleAndNoticesQuery, queueLengthQuery, accountStatusChangesSubscription } from './live.generated.ts';
 
@@ -25,7 +25,7 @@ async function loadCounters(): Promise<void> {
 }
 
 effect(() => {
-  [role.value, unreadNotices.value, queueLength.value, pass.value] = [null, 0, 0, null];
+  [role.value, unreadNotices.value, queueLength.value, suspensionPass.value] = [null, 0, 0, null];
   if (token.value === null) return undefined;
   void loadCounters();
   return untracked(() =>

@@ -11,10 +11,10 @@ import { mutate } from '../../model/mutate.ts';
 import { discardAllDrafts } from '../../model/outbox.ts';
 import { forgetViewer } from '../../model/viewer.ts';
 import { PageHeader } from '../../components/page-header.tsx';
-import { go } from '../../navigation/router.ts';
+import { navigate } from '../../navigation/router.ts';
 import { Query } from '../../components/query.tsx';
 import type { Reload } from '../../components/query.tsx';
-import { pass } from '../../model/suspension-pass.ts';
+import { suspensionPass } from '../../model/suspension-pass.ts';
 import { unreadNotices } from '../../model/unread.ts';
 import { Handle, PlainText, MessageField } from '../evidence/text.tsx';
 import { RecordEntry } from '../record/entry.tsx';
@@ -26,13 +26,13 @@ import { markNoticesReadMutation, deleteSuspendedAccountMutation, appealMutation
 export function AccountStatusPage() {
   useEffect(() => {
     // Suppress the "session ended" dialog.
-    if (pass.peek() !== null) forgetViewer();
-    return () => void (pass.value = null);
+    if (suspensionPass.peek() !== null) forgetViewer();
+    return () => void (suspensionPass.value = null);
   }, []);
   return (
     <>
       <PageHeader title={t('accountStatus.title')} hasBack />
-      <Query query={accountStatusQuery} variables={{ pass: pass.value }}>
+      <Query query={accountStatusQuery} variables={{ pass: suspensionPass.value }}>
         {({ standing }, reload) => <AccountStatus standing={standing} reload={reload} />}
       </Query>
     </>
@@ -75,7 +75,7 @@ function AccountStatus({ standing, reload }: { readonly standing: AccountStatusQ
 function AppealButton({ decisionId, reload }: { readonly decisionId: string; readonly reload: Reload }) {
   const [isOpen, setOpen] = useState(false);
   const appeal = async ({ words = '' }: FormValues) => {
-    await mutate(appealMutation, { decisionId, words, pass: pass.peek() });
+    await mutate(appealMutation, { decisionId, words, pass: suspensionPass.peek() });
     setOpen(false);
     await reload();
   };
@@ -98,9 +98,9 @@ function AppealButton({ decisionId, reload }: { readonly decisionId: string; rea
 function SuspendedActions({ handle }: { readonly handle: string }) {
   const [isConfirming, setConfirming] = useState(false);
   const deleteAccount = async () => {
-    await mutate(deleteSuspendedAccountMutation, { pass: pass.peek() ?? '' });
+    await mutate(deleteSuspendedAccountMutation, { pass: suspensionPass.peek() ?? '' });
     discardAllDrafts(handle);
-    go('/', { replace: true });
+    navigate('/', { replace: true });
     showToast(t('deleteAccount.done'));
   };
   return (

@@ -3,7 +3,7 @@ import { rich, t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { mutate, send } from '../../model/mutate.ts';
+import { mutate, mutateOnce } from '../../model/mutate.ts';
 import { withReauthentication } from '../../identity/accounts/reauthentication.tsx';
 import { copyToClipboard } from '../../components/clipboard.ts';
 import type { Reload } from '../../components/query.tsx';
@@ -23,7 +23,7 @@ export function AccountActions({
   const { handle, role, suspended } = person;
   const [link, setLink] = useState<string>();
   const createLink = async () => {
-    const created = await withReauthentication(() => send(giveResetLinkMutation, { input: { handle } }));
+    const created = await withReauthentication(() => mutateOnce(giveResetLinkMutation, { input: { handle } }));
     setLink(created?.url ?? undefined);
     await reload();
   };

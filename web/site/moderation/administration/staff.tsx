@@ -3,7 +3,7 @@ import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { HandleField } from '../../../ui/handle-field.tsx';
 import { isViewer } from '../../model/viewer.ts';
-import { go } from '../../navigation/router.ts';
+import { navigate } from '../../navigation/router.ts';
 import { Query } from '../../components/query.tsx';
 import { casePath, role } from '../../identity/roles/role.ts';
 import { UserSummary } from '../evidence/evidence.tsx';
@@ -14,7 +14,7 @@ export function Staff() {
     <Query query={staffQuery} forbidden={t('moderation.forbidden')}>
       {({ moderation: { staff } }) => (
         <>
-          <Form submit={t('moderation.lookUp')} onSubmit={async ({ handle = '' }) => go(casePath(handle.trim()))}>
+          <Form submit={t('moderation.lookUp')} onSubmit={async ({ handle = '' }) => navigate(casePath(handle.trim()))}>
             <HandleField autocomplete="off" hint={t('moderation.lookUpHint')} />
           </Form>
           <h2>{t('moderation.staff')}</h2>

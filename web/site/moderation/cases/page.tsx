@@ -1,7 +1,7 @@
 import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { PageHeader } from '../../components/page-header.tsx';
-import { go, route } from '../../navigation/router.ts';
+import { navigate, route } from '../../navigation/router.ts';
 import { CasePage } from './case.tsx';
 import { role } from '../../identity/roles/role.ts';
 import { Queue } from './queue.tsx';
@@ -23,7 +23,7 @@ export function ModerationPage() {
       <PageHeader title={t('moderation.title')} />
       <div class="tabs" role="group" aria-label={t('moderation.title')}>
         {tabs.map((tab) => (
-          <button key={tab.path} type="button" aria-pressed={tab === chosen} onClick={() => go(tab.path, { replace: true })}>
+          <button key={tab.path} type="button" aria-pressed={tab === chosen} onClick={() => navigate(tab.path, { replace: true })}>
             {t(tab.name)}
           </button>
         ))}

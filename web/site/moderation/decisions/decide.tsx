@@ -5,7 +5,7 @@ import { locale, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { go } from '../../navigation/router.ts';
+import { navigate } from '../../navigation/router.ts';
 import type { Reload } from '../../components/query.tsx';
 import { RecordEntry } from '../record/entry.tsx';
 import { MessageField } from '../evidence/text.tsx';
@@ -61,7 +61,7 @@ export function DecisionForm({
       throw error;
     }
     showToast(headlineOf({ kind: 'DECISION', measures, post }, t));
-    go('/moderation', { replace: true });
+    navigate('/moderation', { replace: true });
   };
   const verbOf = (action: Measure) => t(action === 'DELETE' && post?.isMessage ? 'messages.delete' : verbs[action]);
   const toggle = (action: Measure) =>

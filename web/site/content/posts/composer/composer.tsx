@@ -3,23 +3,23 @@ import { t } from '../../../../base/texts.ts';
 import { Icon } from '../../../../ui/icon.tsx';
 import { Counter } from './counter.tsx';
 import { FurtherPosts } from './further-posts.tsx';
-import { excessAt } from './post-length.ts';
+import { overflowIndex } from './post-length.ts';
 import { TextField } from './text-field.tsx';
 import { attach } from '../../../instance/media/draft-images.ts';
 import { draftOf, saveDraft } from '../../../model/drafts.ts';
 import { publishDraft } from '../publish.ts';
 import type { Attachment } from '../../../model/drafts.ts';
-import { postOf } from '../../../model/posts.ts';
+import { cachedPost } from '../../../model/posts.ts';
 import { viewer } from '../../../model/viewer.ts';
 import { isForFollowers, VisibilityPicker, VisibilityNote } from './visibility.tsx';
 import { Attachments, isPostable } from '../../../instance/media/attachments.tsx';
 import { FilePicker, handlePastedFiles, useDrop } from '../../../instance/media/file-picker.tsx';
 import { UserAvatar } from '../../../components/user-avatar.tsx';
-import { filledPoll, isValidPoll, PollOfDraft, PollToggle } from '../../polls/draft.tsx';
-import { QuoteOfDraft } from '../../quotes/draft.tsx';
+import { withoutEmptyOptions, isValidPoll, DraftPoll, PollToggle } from '../../polls/draft.tsx';
+import { DraftQuote } from '../../quotes/draft.tsx';
 import { Addressees, ReplyControlPicker, replyControlLabels } from '../../threads/audience.tsx';
 import { participationOf } from '../../threads/participation.ts';
-import { languageOf } from './language.ts';
+import { guessLanguage } from './language.ts';
 import './composer.css';
 
 interface ComposerProps {
@@ -44,7 +44,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
   const form = useRef<HTMLFormElement>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
-  const fits = [text, ...further].every((each) => excessAt(each) === undefined);
+  const fits = [text, ...further].every((each) => overflowIndex(each) === undefined);
   const canPost = hasContent && !isReplyForbidden && fits && pictures.every(isPostable) && (!poll || isValidPoll(poll));
   const onFiles = (files: readonly File[]) => {
     setAttachError(attach(draftKey, files));
@@ -66,7 +66,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
     event.preventDefault();
     if (!canPost) return;
     setAttachError(undefined);
-    const language = languageOf(text, navigator.languages);
+    const language = guessLanguage(text, navigator.languages);
     publishDraft(draftKey, {
       text: text.trim(),
       visibility: isForFollowers(draftKey) ? 'FOLLOWERS' : isUnlisted ? 'UNLISTED' : 'PUBLIC',
@@ -75,7 +75,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
       ...(inReplyTo === undefined && whoMayAnswer !== 'EVERYBODY' && { whoMayAnswer }),
       ...(warning?.trim() && { contentWarning: warning.trim() }),
       ...(quote && { quote }),
-      ...(poll && { poll: filledPoll(poll) }),
+      ...(poll && { poll: withoutEmptyOptions(poll) }),
       ...(language !== undefined && { language }),
     });
     // Keep focus for the next post, except on phones, where the keyboard would cover the new post.
@@ -102,7 +102,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
     field.current?.focus();
     saveDraft(draftKey, { warning: warning === null ? '' : null });
   };
-  const parent = inReplyTo === undefined ? null : postOf(inReplyTo).value;
+  const parent = inReplyTo === undefined ? null : cachedPost(inReplyTo).value;
   const label = parent ? t('composer.replyTo', { name: parent.author.name }) : t('composer.placeholder');
   return (
     <form
@@ -142,8 +142,8 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
             {attachError}
           </p>
         )}
-        <PollOfDraft draftKey={draftKey} />
-        <QuoteOfDraft draftKey={draftKey} />
+        <DraftPoll draftKey={draftKey} />
+        <DraftQuote draftKey={draftKey} />
         <FurtherPosts draftKey={draftKey} inReplyTo={inReplyTo} />
         {inReplyTo !== undefined && <Addressees to={inReplyTo} draftKey={draftKey} />}
         {isReplyForbidden && (

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { t } from '../../../../base/texts.ts';
 import { Dialog } from '../../../../ui/dialog.tsx';
-import { refreshPost, postOf } from '../../../model/posts.ts';
+import { refreshPost, cachedPost } from '../../../model/posts.ts';
 import { Composer } from './composer.tsx';
 import { PostText } from '../post-text.tsx';
 import { composeDetached, composerState } from './open.ts';
@@ -30,7 +30,7 @@ function ReplyDialog({ to, draftKey, onClose }: ReplyDialogProps) {
     // The reply may have been rejected because its parent was deleted. After a reload, the parent may also not be cached yet.
     if (draftKey !== undefined) void refreshPost(to).then((isFound) => setGone(!isFound));
   }, [to, draftKey]);
-  const post = postOf(to).value;
+  const post = cachedPost(to).value;
   if (isGone) {
     return (
       <Dialog title={t('composer.title')} onClose={onClose}>

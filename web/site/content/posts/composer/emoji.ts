@@ -1,6 +1,9 @@
 import shortcodes from 'emojibase-data/en/shortcodes/github.json';
 
-const all = Object.entries<string | string[]>(shortcodes).map(([hexcode, names]) => ({ emoji: emojiOf(hexcode), names: [names].flat() }));
+const all = Object.entries<string | string[]>(shortcodes).map(([hexcode, names]) => ({
+  emoji: hexcodeToEmoji(hexcode),
+  names: [names].flat(),
+}));
 
 /** Finds shortcodes with a word that starts with `typed`. Matches on the first word rank first, then shorter names. */
 export function findEmoji(typed: string): { readonly emoji: string; readonly name: string }[] {
@@ -16,7 +19,7 @@ export function findEmoji(typed: string): { readonly emoji: string; readonly nam
 }
 
 /** Old symbols such as the heart are drawn as text unless a variation selector follows. */
-function emojiOf(hexcode: string): string {
+function hexcodeToEmoji(hexcode: string): string {
   const emoji = String.fromCodePoint(...hexcode.split('-').map((digits) => Number.parseInt(digits, 16)));
   return /^\P{Emoji_Presentation}$/u.test(emoji) ? `${emoji}\ufe0f` : emoji;
 }

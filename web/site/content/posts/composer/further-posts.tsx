@@ -2,7 +2,7 @@ import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../../../../base/texts.ts';
 import { draftOf, saveDraft } from '../../../model/drafts.ts';
 import { Counter } from './counter.tsx';
-import { excessAt, splitIntoPosts } from './post-length.ts';
+import { overflowIndex, splitIntoPosts } from './post-length.ts';
 import { TextField } from './text-field.tsx';
 
 /** Edits the posts after the first in a draft thread. To move a split, the user merges two posts and splits again at the caret. */
@@ -40,7 +40,7 @@ export function FurtherPosts({ draftKey, inReplyTo }: { readonly draftKey: strin
     save(posts);
     setCaret({ post: posts.length - 1, at: posts.at(-1)!.length });
   };
-  const isTooLong = texts.some((each) => excessAt(each) !== undefined);
+  const isTooLong = texts.some((each) => overflowIndex(each) !== undefined);
   return (
     <div class="further-posts" ref={box}>
       {further.map((each, index) => {

@@ -33,7 +33,7 @@ const words: Readonly<Record<string, string>> = {
 export const knownLanguages = [...Object.keys(words), ...scripts.map(([, language]) => language)];
 
 /** Returns a BCP 47 tag, or undefined. `preferred` lists the user's languages, which break ties. */
-export function languageOf(text: string, preferred: readonly string[]): string | undefined {
+export function guessLanguage(text: string, preferred: readonly string[]): string | undefined {
   const preferredLanguages = preferred.map((tag) => tag.toLowerCase().split('-')[0]!);
   const plainText = textParts(text)
     .map((part) => (part.type === 'text' ? part.text : ' '))

@@ -6,9 +6,9 @@ import { viewer } from '../../../model/viewer.ts';
 const load = () => Promise.all([import('./composer.tsx'), import('./outbox-list.tsx'), import('./dialog.tsx')]);
 token.subscribe((sessionToken) => void (sessionToken && load().catch(() => undefined)));
 
-export const Composer = lazy(async () => (await load())[0].Composer, { isQuiet: true });
-export const Outbox = lazy(async () => (await load())[1].Outbox, { isQuiet: true });
-const LoadedDialog = lazy(async () => (await load())[2].ComposerDialog, { isQuiet: true });
+export const Composer = lazy(async () => (await load())[0].Composer, { hideSpinner: true });
+export const Outbox = lazy(async () => (await load())[1].Outbox, { hideSpinner: true });
+const LoadedDialog = lazy(async () => (await load())[2].ComposerDialog, { hideSpinner: true });
 
 export function ComposerDialog() {
   return viewer.value ? <LoadedDialog /> : null;

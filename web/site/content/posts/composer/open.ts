@@ -1,10 +1,10 @@
 import { signal } from '@preact/signals';
-import { draftOf, isEmpty, saveDraft } from '../../../model/drafts.ts';
+import { draftOf, isDraftEmpty, saveDraft } from '../../../model/drafts.ts';
 import { restoreDraft } from '../../../model/outbox.ts';
 import type { PendingPost } from '../../../model/outbox.ts';
-import { postOf } from '../../../model/posts.ts';
+import { cachedPost } from '../../../model/posts.ts';
 import { viewer } from '../../../model/viewer.ts';
-import { go } from '../../../navigation/router.ts';
+import { navigate } from '../../../navigation/router.ts';
 
 interface ComposerState {
   /** The id of the post being replied to. */
@@ -19,13 +19,16 @@ export const composerState = signal<ComposerState | null>(null);
 /** Opens the composer dialog. Logged-out visitors are sent to the sign-up page. */
 export function openComposer(to?: string): void {
   if (viewer.peek()) composerState.value = { to };
-  else go('/join');
+  else navigate('/join');
 }
 
 export function composeQuote(quote: string): void {
   const draftKey = `quote ${quote}`;
   // A public quote would carry an unlisted post into the public timeline.
-  saveDraft(draftKey, { quote, ...(isEmpty(draftOf(draftKey)) && { isUnlisted: postOf(quote).peek()?.visibility === 'UNLISTED' }) });
+  saveDraft(draftKey, {
+    quote,
+    ...(isDraftEmpty(draftOf(draftKey)) && { isUnlisted: cachedPost(quote).peek()?.visibility === 'UNLISTED' }),
+  });
   composerState.value = { draftKey };
 }
 

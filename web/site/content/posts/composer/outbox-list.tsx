@@ -1,7 +1,7 @@
 import { t } from '../../../../base/texts.ts';
-import { draftOf, isEmpty } from '../../../model/drafts.ts';
+import { draftOf, isDraftEmpty } from '../../../model/drafts.ts';
 import { markFailed, outbox, discardDraft } from '../../../model/outbox.ts';
-import { inputOf } from '../publish.ts';
+import { toCreatePostInput } from '../publish.ts';
 import type { PendingPost } from '../../../model/outbox.ts';
 import { uploadOf } from '../../../instance/media/uploads.ts';
 import { Thumbnail } from '../../../instance/media/attachments.tsx';
@@ -23,8 +23,8 @@ export function Outbox({ parentIds }: { readonly parentIds?: readonly string[] }
 function PendingPostRow({ pending }: { readonly pending: PendingPost }) {
   const { commandId, author, input, refusal } = pending;
   const draft = draftOf(commandId);
-  const { text, pictures = [] } = isEmpty(draft) ? { ...pending, ...input } : draft;
-  const further = (isEmpty(draft) ? pending.further?.map((next) => next.text) : draft.further) ?? [];
+  const { text, pictures = [] } = isDraftEmpty(draft) ? { ...pending, ...input } : draft;
+  const further = (isDraftEmpty(draft) ? pending.further?.map((next) => next.text) : draft.further) ?? [];
   const delay = pictures.map(({ key }) => uploadOf(key)).find((upload) => upload.state === 'waiting');
   return (
     <article class={`post waiting${refusal === undefined ? '' : ' rejected'}`}>
@@ -42,7 +42,7 @@ function PendingPostRow({ pending }: { readonly pending: PendingPost }) {
         )}
         <p class="waiting-status" role="status">
           <span>{refusal ?? (delay ? `${delay.why} ${t('connection.retrying')}` : t('composer.sending'))}</span>
-          {refusal === undefined && !inputOf(pending) && (
+          {refusal === undefined && !toCreatePostInput(pending) && (
             <button class="button small" type="button" onClick={() => markFailed(pending, t('composer.notPosted'))}>
               {t('composer.stop')}
             </button>

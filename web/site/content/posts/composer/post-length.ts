@@ -15,7 +15,7 @@ export function graphemesLeft(text: string): number {
 }
 
 /** Returns the index of the first character over the limit, or undefined if the text fits. */
-export function excessAt(text: string): number | undefined {
+export function overflowIndex(text: string): number | undefined {
   const posted = text.trim();
   const { read: withinBytes } = new TextEncoder().encodeInto(posted, new Uint8Array(bytesMax));
   const end = Math.min(withinBytes, overflowOffset(posted, graphemesMax) ?? Infinity);
@@ -26,7 +26,7 @@ export function excessAt(text: string): number | undefined {
 export function splitIntoPosts(text: string): string[] | undefined {
   const posts: string[] = [];
   let rest = text.trim();
-  for (let end; (end = excessAt(rest)) !== undefined;) {
+  for (let end; (end = overflowIndex(rest)) !== undefined;) {
     const cut = bestCut(rest, end);
     if (cut === undefined) return undefined;
     posts.push(rest.slice(0, cut).trimEnd());

@@ -1,7 +1,7 @@
 import type { RefObject } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { useCompletion } from './completion.tsx';
-import { excessAt } from './post-length.ts';
+import { overflowIndex } from './post-length.ts';
 import './text-field.css';
 
 interface TextFieldProps {
@@ -19,7 +19,7 @@ export function TextField({ label, describedBy, inReplyTo, text, onText, ...prop
   const own = useRef<HTMLTextAreaElement>(null);
   const field = props.field ?? own;
   const completion = useCompletion(field, text, inReplyTo);
-  const excess = excessAt(text);
+  const excess = overflowIndex(text);
   useAutoHeight(field, text);
   return (
     <>

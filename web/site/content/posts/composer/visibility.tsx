@@ -1,18 +1,18 @@
 import { useEffect } from 'preact/hooks';
 import { t } from '../../../../base/texts.ts';
-import { draftOf, isEmpty, saveDraft } from '../../../model/drafts.ts';
-import { postOf } from '../../../model/posts.ts';
+import { draftOf, isDraftEmpty, saveDraft } from '../../../model/drafts.ts';
+import { cachedPost } from '../../../model/posts.ts';
 import { viewer } from '../../../model/viewer.ts';
 import './visibility.css';
 
 /** A draft defaults to followers-only if the account is private or its parent is followers-only. */
 export function isForFollowers(draftKey: string): boolean {
-  return draftOf(draftKey).isForFollowers ?? (viewer.value?.locked === true || postOf(draftKey).value?.visibility === 'FOLLOWERS');
+  return draftOf(draftKey).isForFollowers ?? (viewer.value?.locked === true || cachedPost(draftKey).value?.visibility === 'FOLLOWERS');
 }
 
 export function VisibilityPicker({ draftKey }: { readonly draftKey: string }) {
   const isFollowersOnly = isForFollowers(draftKey);
-  const hasContent = !isEmpty(draftOf(draftKey));
+  const hasContent = !isDraftEmpty(draftOf(draftKey));
   // Store the choice, so that the draft stays followers-only if its parent is deleted.
   useEffect(
     () => void (isFollowersOnly && hasContent && saveDraft(draftKey, { isForFollowers: true })),
@@ -33,7 +33,7 @@ export function VisibilityPicker({ draftKey }: { readonly draftKey: string }) {
 }
 
 export function VisibilityNote({ draftKey }: { readonly draftKey: string }) {
-  if (!isForFollowers(draftKey) || isEmpty(draftOf(draftKey))) return null;
+  if (!isForFollowers(draftKey) || isDraftEmpty(draftOf(draftKey))) return null;
   return (
     <p class="visibility-note">
       {t('composer.followersOnlyHint')} {!viewer.value?.locked && t('privateAccount.off')}

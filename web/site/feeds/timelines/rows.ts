@@ -30,7 +30,7 @@ export interface Row {
 }
 
 /** Pages and entries come newest first. A page may end up empty. */
-export function foldReposts(pages: readonly (readonly Entry[])[]): Row[][] {
+export function buildRows(pages: readonly (readonly Entry[])[]): Row[][] {
   const reposters = new Map<string, UserName[]>();
   for (const { postId, repostedBy } of pages.flat()) {
     const names = reposters.get(postId) ?? [];
@@ -38,23 +38,23 @@ export function foldReposts(pages: readonly (readonly Entry[])[]): Row[][] {
   }
   // Skip posts that an earlier group showed or collapsed, so that loading older pages does not shift existing rows.
   const seen = new Set<string | undefined>();
-  const rowsOf = ({ cursor, postId, group }: Entry): Row[] => {
+  const toRows = ({ cursor, postId, group }: Entry): Row[] => {
     if (seen.has(postId)) return [];
     const members = group?.filter(({ id }) => !seen.has(id)) ?? [{ id: postId, parentId: undefined, foldedIds: [] }];
-    return members.map(({ id, parentId, foldedIds }, at) => {
+    return members.map(({ id, parentId, foldedIds }, index) => {
       const row = { key: id === postId ? cursor : `${cursor} ${id}`, postId: id, reposters: reposters.get(id) ?? [] };
       const showsParentExcerpt = seen.has(parentId);
       for (const each of [id, ...foldedIds]) seen.add(each);
       if (!group) return row;
-      const isInThread = at > 0 && members[at - 1]!.id === parentId;
+      const isInThread = index > 0 && members[index - 1]!.id === parentId;
       return {
         ...row,
         isInThread,
-        hasReplyBelow: members[at + 1]?.parentId === id,
+        hasReplyBelow: members[index + 1]?.parentId === id,
         showsParentExcerpt,
         folded: showsParentExcerpt ? 0 : foldedIds.length,
       };
     });
   };
-  return pages.map((page) => page.flatMap(rowsOf));
+  return pages.map((page) => page.flatMap(toRows));
 }

@@ -1,7 +1,7 @@
 import type { ApiError } from '../../../base/api.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { userOf, needsRequest } from '../../model/users.ts';
+import { cachedUser, needsFollowRequest } from '../../model/users.ts';
 import { unmuteMutation, unfollowMutation, unblockMutation, muteMutation, followMutation, blockMutation } from './operations.generated.ts';
 
 const relations = {
@@ -13,10 +13,10 @@ const relations = {
 /** Toggles a relationship optimistically, and rolls it back if the request fails. */
 export async function toggleRelationship(relation: keyof typeof relations, handle: string): Promise<boolean> {
   const { on, off } = relations[relation];
-  const cached = userOf(handle);
+  const cached = cachedUser(handle);
   const before = cached.peek();
   if (!before) return false;
-  const flag = relation === 'follow' && needsRequest(before) ? 'viewerRequested' : relations[relation].flag;
+  const flag = relation === 'follow' && needsFollowRequest(before) ? 'viewerRequested' : relations[relation].flag;
   const isOn = !before[flag];
   cached.value = { ...before, [flag]: isOn, ...(relation === 'block' && isOn && { viewerFollows: false }) };
   try {

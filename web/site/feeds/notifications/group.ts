@@ -7,7 +7,7 @@ export interface NotificationGroup extends Notification {
 }
 
 /** Groups all likes of a post, all reposts of a post, and consecutive follows. Mentions and replies are never grouped. */
-export function foldNotifications(pages: readonly (readonly Notification[])[]): NotificationGroup[][] {
+export function groupNotifications(pages: readonly (readonly Notification[])[]): NotificationGroup[][] {
   const groups = new Map<string, NotificationGroup>();
   const seen = new Set<string>();
   return pages.map((page) => {
