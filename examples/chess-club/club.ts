@@ -28,7 +28,7 @@ const join: CommandDefinition<Join, Player, string> = {
   conflictKey: () => undefined,
   decide: ({ name }, player) => (player.isMember ? reject('already-a-member') : accept({ type: 'Joined', name })),
 };
-const changes = { Joined: (player: Player) => void (player.isMember = true) };
+const handlers = { Joined: (player: Player) => void (player.isMember = true) };
 
 const members = table({
   name: 'members',
@@ -53,7 +53,7 @@ const Mutation = {
 
 export const club: Application = {
   eventTypes: { ...engineEvents, Joined: defineIdEvent<Joined>('Joined', 'name', 1) },
-  decider: createDecider<Player>([{ initial: { isMember: false }, commands: [join], rejections: ['already-a-member'], changes }]),
+  decider: createDecider<Player>([{ initial: { isMember: false }, commands: [join], rejections: ['already-a-member'], handlers }]),
   projections: [createProjection({ name: 'club', schema: 'club', version: 1, tables: [members] })],
   loadApi: async () => ({ api: { typeDefs, resolvers: [{ Query, Mutation }] } }),
 };

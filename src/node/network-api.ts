@@ -64,7 +64,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
   const rateLimiter = startRateLimiter({ ...ports, decider }, config);
   stack.push('rates', () => rateLimiter.stop());
   const messageWatchers = new MessageWatchers(ports);
-  stack.push(' watchers of messages', () => messageWatchers.close());
+  stack.push('watchers of messages', () => messageWatchers.close());
   const bytesPerGateway = (megabytes: number) => Math.floor((megabytes * 1024 ** 2) / siblings.count);
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
@@ -123,7 +123,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
     stack.push('sweeper of pictures', () => sweeper.stop());
     if (images.storage) stack.push('rebuild of uploads', startRebuildingUploads(ports, images.storage.store));
     stack.push('registration mode', await startRegistrationSync(services.registrationMode, ports));
-    stack.push('migration ofdefault visibilities', startVisibilityMigration(services));
+    stack.push('migration of default visibilities', startVisibilityMigration(services));
     stack.push('ends of mutes', startMuteExpiry(services));
     stack.push('ends of polls', startPollExpiry(services));
     stack.push('ends of measures', startMeasureExpiry(services));

@@ -169,6 +169,6 @@ it('reports an uncertain outcome for a request sent before its permission was re
     await connection.flush();
     return Promise.race([delivered, connection.flush().then(() => undefined)]);
   };
-  expect(await eventually(isRejected, 'the server rejects new requests')).toMatchObject({ why: 'not-allowed', certain: false });
+  expect(await eventually(isRejected, 'the server rejects new requests')).toMatchObject({ why: 'not-allowed', isUndelivered: false });
   expect(await later.at(-1)).toMatchObject({ why: 'not-allowed' });
 });

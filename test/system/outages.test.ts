@@ -113,7 +113,7 @@ test('recovers from a PostgreSQL crash under load without losing or duplicating 
   expect(replayed.exitCode, replayed.output).toBe(0);
 });
 
-test('preserves read-your-writes after aPostgreSQL crash on an idle site', { timeout: 60_000 }, async () => {
+test('preserves read-your-writes after a PostgreSQL crash on an idle site', { timeout: 60_000 }, async () => {
   const data = await livedInData('crash');
   const node = await startNode(data);
   const alma = createRetryingClient({ handle: 'alma', url: () => node.url });

@@ -72,7 +72,7 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
     const directory = await openDataDirectory(config.dataDirectory);
     stack.push('data directory', () => directory.release());
     const started = await openPidFiles(directory.inside('processes'), clock);
-    for (const name of await started.killOrphans()) terminal.print(`stopped${name}, which was left over from an earlier run`);
+    for (const name of await started.killOrphans()) terminal.print(`stopped ${name}, which was left over from an earlier run`);
     const natsPorts = natsPort === 0 ? await freePorts(nats.count) : Array.from({ length: nats.count }, (_, index) => natsPort + index);
     await assertFree(natsPorts, 'choose other ports with --nats-port');
     await assertFree([config.port], 'choose another port with --port', config.host);

@@ -135,7 +135,7 @@ function table({ sound, postponed, looked, faults }: Report, terminal: Terminal)
   const examples = faults.flatMap(({ section: name, says, count: number, examples: some }) =>
     number === 0
       ? []
-      : ['', `${name}: ${says}${number > some.length ? `, the first ${some.length}` : ''}:`, ...some.map((each) => `  ${each}`)],
+      : ['', `${labelOf(name)}: ${says}${number > some.length ? `, the first ${some.length}` : ''}:`, ...some.map((each) => `  ${each}`)],
   );
   const reason = postponed
     ? 'rows of deleted accounts have not been removed yet. Start Starling so that it removes them, then verify again.'
@@ -144,13 +144,24 @@ function table({ sound, postponed, looked, faults }: Report, terminal: Terminal)
   return [...lines.slice(1), ...examples, ...skipped, '', sound ? terminal.bold('sound') : terminal.bold('NOT SOUND')];
 }
 
+/** The terminal's words for names that the JSON output must keep. */
+const labels: Readonly<Record<string, string>> = { pictures: 'images', pushes: 'subscription events' };
+const labelOf = (name: string): string => labels[name] ?? name;
+
+/** Replaces the row count of each table with their total. Table names are the only facts without a space. */
+function sumRows(facts: Readonly<Record<string, number>>): Record<string, number> {
+  const entries = Object.entries(facts);
+  const rows = entries.filter(([name]) => !name.includes(' ')).reduce((sum, [, value]) => sum + value, 0);
+  return { rows, ...Object.fromEntries(entries.filter(([name]) => name.includes(' '))) };
+}
+
 function headingOf(name: Section, facts: Readonly<Record<string, number>>): string {
-  const { 'of users': users, ...others } = facts;
+  const { 'of users': users, ...others } = name === 'read models' ? sumRows(facts) : facts;
   const words = Object.entries(others).map(([what, value]) => {
     if (what === 'users' && users !== undefined) return `${count(value)} of ${count(users)} users`;
-    return what.endsWith('at commit') ? `${what} ${count(value)}` : `${count(value)} ${what}`;
+    return what.endsWith('at commit') ? `${what} ${count(value)}` : `${count(value)} ${labelOf(what)}`;
   });
-  return `${name} (${words.join(', ')})`;
+  return `${labelOf(name)} (${words.join(', ')})`;
 }
 
 function rowOf({ says, count: number }: Report['faults'][number]): readonly [string, string] {

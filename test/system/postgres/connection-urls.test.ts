@@ -67,8 +67,8 @@ describe('DATABASE_URL', () => {
   it.each([
     ['encrypted', '?sslmode=verify-full', /^DATABASE_URL: .*certificate.*: set the certificate authority with sslrootcert=FILE/],
     ['encrypted', '?sslmode=disable', /^DATABASE_URL: .*no encryption: the server requires TLS: add sslmode=require/],
-    ['encrypted', '?sslmode=require&sslrootcert=/nowhere', /^DATABASE_URL: sslrootcert .*ENOENT/],
-    ['nobody', '', /^DATABASE_URL: no pg_hba.conf entry for host .*: correct the address/],
+    ['encrypted', '?sslmode=require&sslrootcert=/nowhere', /^DATABASE_URL: cannot read the sslrootcert .*ENOENT/],
+    ['nobody', '', /^DATABASE_URL: no pg_hba.conf entry for host .*: correct the URL/],
   ])('explains the error for %s%s', async (role, more, message) => {
     await expect(open(urlOf(role, more))).rejects.toThrow(message);
     await expect(open(urlOf(role, more))).rejects.not.toThrow(password);
@@ -76,7 +76,7 @@ describe('DATABASE_URL', () => {
 
   it('reports a wrong or missing password', async () => {
     await expect(open(`postgresql://plain:x@localhost:${server.port}/postgres`)).rejects.toThrow(
-      'DATABASE_URL: password authentication failed for user "plain": correct the address',
+      'DATABASE_URL: password authentication failed for user "plain": correct the URL',
     );
     await expect(open(`postgresql://plain@localhost:${server.port}/postgres`)).rejects.toThrow('but the URL has none');
   });

@@ -227,7 +227,7 @@ describe('at the deadline', () => {
     expect(result.tookMs).toBeGreaterThanOrEqual(7_900);
   });
 
-  test('a hung canAppend check results in " unavailable"', async () => {
+  test('a hung canAppend check results in "unavailable"', async () => {
     const { reply, attempts, tookMs } = await send([accepted], { canAppendMs: Infinity });
     expect([reply, attempts]).toEqual([logUnavailable, []]);
     expect(tookMs).toBeLessThanOrEqual(limits.commandDeadlineMs + 1);
@@ -280,7 +280,7 @@ describe('a log outage', () => {
   });
 });
 
-test.each([1, 2, 3, 4, 5])('keeps retrying whilea newly started node discovers the cluster (seed %i)', async (seed) => {
+test.each([1, 2, 3, 4, 5])('keeps retrying while a newly started node discovers the cluster (seed %i)', async (seed) => {
   const upgrading: CommandReply = { outcome: 'unavailable', reason: 'upgrade-in-progress' };
   const result = await send([(sinceMs) => (sinceMs < limits.memberSilentMs ? upgrading : accepted)], { seed });
   expect(result.reply).toEqual(accepted);

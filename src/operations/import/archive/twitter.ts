@@ -91,7 +91,7 @@ async function missingParts(folder: Folder): Promise<Skipped[]> {
     .flatMap((type) => getRecords(getRecord(manifest, 'dataTypes', type), 'files'))
     .map(({ fileName }) => basename(asString(fileName) ?? ''))
     .filter((name) => !present.has(name))
-    .map((name) => skippedItem(' files of tweets that the archive lists but lacks: unpack all its ZIP files into one folder', name));
+    .map((name) => skippedItem('files of tweets that the archive lists but lacks: unpack all its ZIP files into one folder', name));
 }
 
 async function isProtected(history: AsyncIterable<JsonRecord>): Promise<boolean> {

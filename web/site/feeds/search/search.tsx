@@ -1,4 +1,4 @@
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { siteUrl } from '../../../base/urls.ts';
 import { locale, rich, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
@@ -63,12 +63,12 @@ export function Search() {
 }
 
 function SearchField({ text, onSearch }: { readonly text: string; readonly onSearch: (text: string) => void }) {
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  useEffect(() => () => clearTimeout(timer), []);
+  const timer = useRef<ReturnType<typeof setTimeout>>();
+  useEffect(() => () => clearTimeout(timer.current), []);
   const onInput = (event: Event) => {
     const { value } = event.currentTarget as HTMLInputElement;
-    clearTimeout(timer);
-    timer = setTimeout(() => onSearch(value.trim()), debounceMs);
+    clearTimeout(timer.current);
+    timer.current = setTimeout(() => onSearch(value.trim()), debounceMs);
   };
   return (
     <label class="search-field">
