@@ -30,7 +30,10 @@ export async function compareRuns(folders: readonly [string, string]): Promise<s
   ];
 }
 
-/** Accepts the folder of a run, or a numbered folder of a sweep, which contains the run in a subfolder. @throws {LabUsageError} */
+/**
+ * Accepts the folder of a run, or a numbered folder of a sweep, which contains the run in a subfolder.
+ * @throws {LabUsageError}
+ */
 async function readRun(folder: string): Promise<LabResult> {
   const inside: readonly string[] = await readdir(folder).catch(() => []);
   const found = await Promise.all([folder, ...inside.map((name) => join(folder, name))].map(readResult));

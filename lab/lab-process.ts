@@ -49,7 +49,10 @@ export class LabProcess {
     return this.tail;
   }
 
-  /** Resolves when the output matches. @throws if the process exits or the timeout expires first. */
+  /**
+   * Resolves when the output matches.
+   * @throws if the process exits or the timeout expires first.
+   */
   waitForOutput(pattern: RegExp, withinMs: number): Promise<RegExpExecArray> {
     return new Promise((resolve, reject) => {
       const end = (settle: () => void) => {

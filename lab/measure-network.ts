@@ -21,7 +21,10 @@ export interface MeasuredPath {
   readonly pings: number;
 }
 
-/** Pings each kind of gateway from each kind of client before a run. @throws if the network does not match its configuration. */
+/**
+ * Pings each kind of gateway from each kind of client before a run.
+ * @throws if the network does not match its configuration.
+ */
 export async function measureNetwork(network: LabNetwork): Promise<MeasuredPath[]> {
   if (network.emulation === 'none') return [];
   const linkKeyOf = ({ name }: LabHost) => JSON.stringify(network.links.find(({ from, to }) => from === name || to === name)?.shape);

@@ -60,7 +60,10 @@ export async function untilIdle({ pid }: Program): Promise<void> {
   }
 }
 
-/** Waits until the rows of deleted accounts have been removed. @throws after `ms`. */
+/**
+ * Waits until the rows of deleted accounts have been removed.
+ * @throws after `ms`.
+ */
 export function untilCleanedUp(data: string, ms: number): Promise<void> {
   const signal = AbortSignal.timeout(Math.round(ms));
   return withDatabase(data, async (database) => {

@@ -11,7 +11,10 @@ export interface RedisServer {
   stop(): Promise<void>;
 }
 
-/** Starts the `redis-server` on PATH, configured to sync every write. @throws if it is not installed. */
+/**
+ * Starts the `redis-server` on PATH, configured to sync every write.
+ * @throws if it is not installed.
+ */
 export async function startRedisServer(directory: string): Promise<RedisServer> {
   await mkdir(directory, { recursive: true });
   const socket = join(directory, 'redis.sock');

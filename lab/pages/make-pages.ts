@@ -31,8 +31,8 @@ export interface PagePorts {
 }
 
 /**
- * Runs the experiments for the named pages, or for all, and writes the pages. Resolves with the worst exit code. @throws if the machine is
- * busy.
+ * Runs the experiments for the named pages, or for all, and writes the pages. Resolves with the worst exit code.
+ * @throws if the machine is busy.
  */
 export async function makePages(argv: readonly string[], { out, docs, run, takenByOthers }: PagePorts): Promise<number> {
   const given = argv.filter((word) => word !== oldRuns);

@@ -35,7 +35,9 @@ export interface AttemptPorts {
 
 /**
  * Sends up to `limits.commandsTogetherMax` commands of one user, in one message, to the owner of the user's shard.
- * Returns one outcome per command, in order. @throws {CommandRefused} @throws {MessageTooLarge}
+ * Returns one outcome per command, in order.
+ * @throws {CommandRefused}
+ * @throws {MessageTooLarge}
  */
 export type SendOnce = (userId: UserId, commands: NonEmpty<CommandRequest>, timeoutMs: number) => Promise<readonly Outcome[]>;
 

@@ -15,7 +15,10 @@ export interface CommandContext {
   readonly terminal: Terminal;
   readonly clock: Clock;
   readonly interrupts: Interrupts;
-  /** Runs a job in the node that owns the data directory. @throws {JobFailed}, or a startup error if a temporary node cannot start. */
+  /**
+   * Runs a job in the node that owns the data directory.
+   * @throws {JobFailed}, or a startup error if a temporary node cannot start.
+   */
   doJob<Result>(job: Job<Result>, args: ControlRequest['arguments'], where: JobTarget): Promise<Result>;
 }
 

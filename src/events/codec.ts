@@ -56,7 +56,10 @@ export function encodeEvent(event: DomainEvent, types: EventTypes): unknown[] {
   return row;
 }
 
-/** Decodes a commit, upcasting older events. @throws {LogCorrupt} if it is invalid. The message never includes the commit's content. */
+/**
+ * Decodes a commit, upcasting older events.
+ * @throws {LogCorrupt} if it is invalid. The message never includes the commit's content.
+ */
 export function decodeCommit(bytes: Uint8Array, commit: number, types: EventTypes): RecordedCommit {
   let envelope: unknown;
   try {
@@ -68,7 +71,10 @@ export function decodeCommit(bytes: Uint8Array, commit: number, types: EventType
   return decodeEnvelope(envelope, commit, types);
 }
 
-/** Like `decodeCommit`, for JSON that has already been parsed. @throws {LogCorrupt} */
+/**
+ * Like `decodeCommit`, for JSON that has already been parsed.
+ * @throws {LogCorrupt}
+ */
 export function decodeEnvelope(envelope: unknown, commit: number, types: EventTypes): RecordedCommit {
   // This is a hot path, because every subscriber decodes the whole log. Fields are read by index: destructuring costs as much as parsing.
   const fail = (problem: string): never => {

@@ -19,8 +19,8 @@ export async function confirmedEnd(log: Ends): ReturnType<EventLog['tail']> {
 }
 
 /**
- * Returns the last commit number. Confirms it only if the log appears to end before `seen`, a commit that was read earlier. @throws
- * {LogUnavailable}
+ * Returns the last commit number. Confirms it only if the log appears to end before `seen`, a commit that was read earlier.
+ * @throws {LogUnavailable}
  */
 export async function findLastCommit(log: Ends, seen: number): Promise<number> {
   const end = (await log.tail())?.position.commit ?? 0;

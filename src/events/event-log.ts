@@ -46,7 +46,10 @@ export interface EventLog {
    */
   read(stream: StreamName, fromVersion?: number): AsyncIterable<readonly RecordedCommit[]>;
 
-  /** Returns the commit at a position with a single lookup, or undefined if there is none. @throws {PositionOfAnotherLog} */
+  /**
+   * Returns the commit at a position with a single lookup, or undefined if there is none.
+   * @throws {PositionOfAnotherLog}
+   */
   commitAt(position: Position): Promise<RecordedCommit | undefined>;
 
   /**
@@ -78,7 +81,8 @@ export interface EventLog {
   readOnlyReason?(): Promise<string | undefined>;
 
   /**
-   * Returns the status of the replicas. Only replicated logs implement this. @throws {LogUnavailable} if the status cannot be determined.
+   * Returns the status of the replicas. Only replicated logs implement this.
+   * @throws {LogUnavailable} if the status cannot be determined.
    */
   replicas?(): Promise<LogReplicas>;
 

@@ -19,7 +19,11 @@ export function serializeDescriptor(descriptor: LogDescriptor): object {
   return { format: formatVersion, ...descriptor };
 }
 
-/** `path` identifies the log in error messages. @throws {LogUnavailable} for a newer format. @throws {LogCorrupt} */
+/**
+ * `path` identifies the log in error messages.
+ * @throws {LogUnavailable} for a newer format.
+ * @throws {LogCorrupt}
+ */
 export function parseDescriptor(descriptor: unknown, path: string): LogDescriptor {
   const { format, id, namespace, copyOf, copyUnfinished } = (descriptor ?? {}) as Record<string, unknown>;
   if (typeof format === 'number' && format > formatVersion) {

@@ -100,7 +100,10 @@ export type CommandGate = (
   send: (command: Command) => Promise<CommandResult>,
 ) => Promise<CommandResult>;
 
-/** Returns the id of the logged-in user. @throws UNAUTHENTICATED */
+/**
+ * Returns the id of the logged-in user.
+ * @throws UNAUTHENTICATED
+ */
 export function viewerOf(context: GatewayContext): UserId {
   if (context.viewerId === null) throw apiError('UNAUTHENTICATED');
   return context.viewerId;

@@ -32,7 +32,10 @@ export function formatCursor(kind: CursorKind, position: Position, id: string): 
   return bytes.toString('base64url');
 }
 
-/** Decodes a cursor. @throws CURSOR_INVALID if it is malformed or belongs to another connection or log. */
+/**
+ * Decodes a cursor.
+ * @throws CURSOR_INVALID if it is malformed or belongs to another connection or log.
+ */
 export function parseCursor(kind: CursorKind, text: string, logId: LogId): Position {
   if (!formattedPattern.test(text)) throw apiError('CURSOR_INVALID');
   const bytes = Buffer.from(text, 'base64url');
@@ -58,7 +61,10 @@ export interface ResumeArguments {
   readonly since?: Position | null;
 }
 
-/** Returns the position to resume from, or undefined to start now. @throws BAD_USER_INPUT, CURSOR_INVALID */
+/**
+ * Returns the position to resume from, or undefined to start now.
+ * @throws BAD_USER_INPUT, CURSOR_INVALID
+ */
 export function resumePosition(
   { after, since }: ResumeArguments,
   kind: CursorKind,

@@ -28,6 +28,6 @@ export class Operators {
 
   /** @throws FORBIDDEN unless the viewer is an operator. */
   authorize(viewerId: UserId | null): void {
-    if (!this.has(viewerId)) throw apiError('FORBIDDEN', serverMessage( 'error.operatorRequired'));
+    if (!this.has(viewerId)) throw apiError('FORBIDDEN', serverMessage('error.operatorRequired'));
   }
 }

@@ -26,7 +26,10 @@ const signatureBytes = 8;
 const channels = 4;
 const colorChunks = new Set(['PLTE', 'tRNS', 'iCCP', 'sRGB', 'gAMA', 'cHRM']);
 
-/** Returns undefined for a still PNG. Stops reading once there are more than `framesMax` frames. @throws {RangeError} if an animation is damaged. */
+/**
+ * Returns undefined for a still PNG. Stops reading once there are more than `framesMax` frames.
+ * @throws {RangeError} if an animation is damaged.
+ */
 export function parseApng(file: Buffer, framesMax: number): Apng | undefined {
   const header = file.subarray(16, 29);
   const size = { width: header.readUInt32BE(0), height: header.readUInt32BE(4) };

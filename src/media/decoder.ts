@@ -45,7 +45,10 @@ export class Decoder {
     return this.#semaphore.size;
   }
 
-  /** `isWanted` is checked just before the job starts. @throws {MediaError} */
+  /**
+   * `isWanted` is checked just before the job starts.
+   * @throws {MediaError}
+   */
   async encode(job: Job, isWanted = () => true): Promise<Encoded> {
     if (this.waiting >= limits.mediaWaitingMax) throw new MediaError('media-unavailable', serverMessage('error.mediaOverloaded'));
     const outcome = await this.#semaphore.run<Outcome>(async () =>

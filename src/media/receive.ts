@@ -14,7 +14,8 @@ const formBytesMax = limits.mediaBytesMax + limits.bodyBytesMax;
 /**
  * Reads a multipart form, writes its `file` part to `path`, and returns the other fields. The declared file name and content type are
  * ignored.
- * @throws {MediaError} @throws {MediaStoreUnavailable}
+ * @throws {MediaError}
+ * @throws {MediaStoreUnavailable}
  */
 export async function receiveForm(request: IncomingMessage, path: string): Promise<ReadonlyMap<string, string>> {
   if (Number(request.headers['content-length']) > formBytesMax) throw new MediaError('media-file-too-large');

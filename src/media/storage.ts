@@ -19,7 +19,10 @@ const prefix = 'starling-upload-';
 export interface Storage {
   readonly address: StoreAddress;
   readonly store: MediaStore;
-  /** Runs `work` with an empty temporary folder. @throws {MediaStoreUnavailable} */
+  /**
+   * Runs `work` with an empty temporary folder.
+   * @throws {MediaStoreUnavailable}
+   */
   withFolder<T>(work: (folder: string) => Promise<T>): Promise<T>;
   /** Removes temporary folders left behind by killed processes. */
   removeAbandoned(): Promise<void>;
@@ -59,7 +62,10 @@ export function storeAt(address: StoreAddress, clock: Clock, job?: StoreJob): Me
   return 'folder' in address ? fileStoreAt(filesFolder(address)) : openS3Store(address, clock, job);
 }
 
-/** Returns the ids of all images with a stored file. The set is empty if the folder does not exist yet. @throws {MediaStoreUnavailable} */
+/**
+ * Returns the ids of all images with a stored file. The set is empty if the folder does not exist yet.
+ * @throws {MediaStoreUnavailable}
+ */
 export async function listImageIds(address: StoreAddress, clock: Clock, signal: AbortSignal): Promise<Set<string>> {
   const ids = new Set<string>();
   for await (const id of scanImageIds(address, clock, signal)) ids.add(id);

@@ -7,7 +7,10 @@ import { newestGeneration } from '../events/codec.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import type { Application } from './application.ts';
 
-/** Announces this node to the cluster. @throws {NodeOutdated} if the other nodes may have written events that it cannot read. */
+/**
+ * Announces this node to the cluster.
+ * @throws {NodeOutdated} if the other nodes may have written events that it cannot read.
+ */
 export async function joinCluster(
   { eventTypes, decider, projections }: Application,
   ports: Omit<MembershipPorts, 'understands'>,

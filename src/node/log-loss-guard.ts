@@ -41,7 +41,11 @@ export class LogLossGuard {
     this.#ports = ports;
   }
 
-  /** Returns the problem and its remedy, or undefined if the log is intact. @throws {DatabaseUnavailable} @throws {LogUnavailable} */
+  /**
+   * Returns the problem and its remedy, or undefined if the log is intact.
+   * @throws {DatabaseUnavailable}
+   * @throws {LogUnavailable}
+   */
   async check(): Promise<string | undefined> {
     const { log, database, projections, transport, clock, logger } = this.#ports;
     const losses = transport.losses();

@@ -45,8 +45,9 @@ export interface ReadSide {
 }
 
 /**
- * Returns the status of each projection, preferring the more detailed status of local runners. @throws {DatabaseUnavailable} @throws
- * {LogUnavailable}
+ * Returns the status of each projection, preferring the more detailed status of local runners.
+ * @throws {DatabaseUnavailable}
+ * @throws {LogUnavailable}
  */
 export async function readStatuses({ database, projections, running: own }: ReadSide, log: EventLog): Promise<readonly ProjectionStatus[]> {
   return own.length > 0 ? Promise.all(own.map((projection) => projection.status())) : readProjectionStatuses(database, log, projections);
@@ -79,8 +80,8 @@ export interface ReadSidePorts {
 }
 
 /**
- * Opens and migrates the database, and starts the projections if this node has that role. @throws {DatabaseUnavailable} with a suggested
- * fix.
+ * Opens and migrates the database, and starts the projections if this node has that role.
+ * @throws {DatabaseUnavailable} with a suggested fix.
  */
 export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts, stack: ShutdownStack): Promise<ReadSide> {
   const { log, projections, stateMigrations = [], roles, clock, logger } = ports;

@@ -34,7 +34,10 @@ export async function transferOwnership(db: Queryable, schema: string): Promise<
   });
 }
 
-/** Checks that the current role owns the schemas that a replay will replace. @throws {Error} with a suggested fix. */
+/**
+ * Checks that the current role owns the schemas that a replay will replace.
+ * @throws {Error} with a suggested fix.
+ */
 export async function assertOwnsSchemas(db: Queryable, live: SchemaName): Promise<void> {
   const [other] = await db.query<{ schema: string; owner: string; self: string }>({
     text: `select nspname as schema, pg_get_userbyid(nspowner) as owner, current_user as self from pg_namespace

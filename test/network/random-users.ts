@@ -112,7 +112,10 @@ function textOf({ handle }: User, random: Random) {
   };
 }
 
-/** Retries transient errors with the same command id. User errors are expected. @throws for any other GraphQL error. */
+/**
+ * Retries transient errors with the same command id. User errors are expected.
+ * @throws for any other GraphQL error.
+ */
 async function execute(url: string, { user, mutation, input }: Operation, commandId: string): Promise<Outcome> {
   const type = inputTypes[mutation] ?? `${mutation[0]!.toUpperCase()}${mutation.slice(1)}Input`;
   const fields = mutation === 'createPost' ? 'post { id } userErrors { code }' : 'userErrors { code }';

@@ -35,7 +35,8 @@ const metrics: Metrics = createMetrics();
 /**
  * Simulates four clients, three users, and two nodes that both serve every user. Faults are injected at first. After they end, every
  * command without a definite outcome must get one, and the history is checked against the log.
- * Returns the client history. @throws if a guarantee is violated.
+ * Returns the client history.
+ * @throws if a guarantee is violated.
  */
 export async function simulate(seed: number, mutant?: LogMutant): Promise<readonly Sent[]> {
   const random = seededRandom(seed);

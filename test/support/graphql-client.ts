@@ -48,7 +48,10 @@ export async function gqlResponse<Data = AnyData>(
   return { status, data: body.data ?? null, errors: body.errors ?? [], extensions: body.extensions ?? {} };
 }
 
-/** Sends an operation and returns its data. @throws if the response has errors. */
+/**
+ * Sends an operation and returns its data.
+ * @throws if the response has errors.
+ */
 export async function gql<Data = AnyData>(url: string, query: string, variables?: object, token?: string): Promise<Data> {
   const response = await gqlResponse<Data>(url, query, variables, token);
   if (response.errors.length > 0 || response.data === null) {

@@ -50,7 +50,10 @@ export const natsMissing =
     ? `${available.problem}. Install nats-server ${standaloneVersionMin} or later, or set STARLING_NATS_SERVER to its path.`
     : undefined;
 
-/** Starts a real nats-server on a free loopback port. @throws if no installed version is new enough. */
+/**
+ * Starts a real nats-server on a free loopback port.
+ * @throws if no installed version is new enough.
+ */
 export async function startNatsServer(options: NatsServerOptions = {}, needed = standaloneVersionMin): Promise<NatsServer> {
   const found = findNatsServer(process.env, needed);
   if ('problem' in found) throw new Error(`${found.problem}: run "npx tsx scripts/nats-server.ts"`);

@@ -4,7 +4,10 @@ import { eventually } from './wait-for.ts';
 
 export const allowAppMutation = 'mutation ($query: String!) { allowApp(input: { query: $query }) { code url userErrors { code } } }';
 
-/** Sends a request such as `POST /api/v1/apps`. @throws if the response does not match the Mastodon schema. */
+/**
+ * Sends a request such as `POST /api/v1/apps`.
+ * @throws if the response does not match the Mastodon schema.
+ */
 export async function requestAsApp(url: string, line: string, token?: string, body?: object) {
   const [method, path] = line.split(' ') as [string, string];
   const headers = { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }) };

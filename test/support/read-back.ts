@@ -26,7 +26,10 @@ interface Input {
   readonly text?: string;
 }
 
-/** Checks read-your-writes for an acknowledged command. @throws if its effect is not visible. */
+/**
+ * Checks read-your-writes for an acknowledged command.
+ * @throws if its effect is not visible.
+ */
 export async function readBack(
   client: RetryingClient,
   field: CommandField,

@@ -42,11 +42,14 @@ export interface RetryingClient {
   readonly errors: ReadonlySet<string>;
   token(): string;
   /**
-   * Retries a command with the same id until it is accepted or rejected. Returns the error code for a rejection. @throws on a permanent
-   * error.
+   * Retries a command with the same id until it is accepted or rejected. Returns the error code for a rejection.
+   * @throws on a permanent error.
    */
   command(field: CommandField, input: object): Promise<Acknowledged | string>;
-  /** Retries a query until it succeeds. @throws on a permanent error. */
+  /**
+   * Retries a query until it succeeds.
+   * @throws on a permanent error.
+   */
   read<Data>(query: string, variables: object): Promise<Data>;
 }
 

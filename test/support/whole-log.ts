@@ -11,12 +11,18 @@ export interface WholeLog {
   readonly id: EventLog['id'];
   readonly namespace: string;
   readonly commits: readonly RecordedCommit[];
-  /** Indexes the commits by command id. @throws if a command has two commits. */
+  /**
+   * Indexes the commits by command id.
+   * @throws if a command has two commits.
+   */
   byCommand(): Map<string, RecordedCommit>;
   events<Type extends EventType>(type: Type): (Extract<DomainEvent, { type: Type }> & { readonly stream: StreamName })[];
 }
 
-/** Reads a data directory's whole log, even while a node is running. @throws if the log or a stream has a gap. */
+/**
+ * Reads a data directory's whole log, even while a node is running.
+ * @throws if the log or a stream has a gap.
+ */
 export async function readWholeLog(dataDirectory: string): Promise<WholeLog> {
   const log = await openLmdbLog({
     eventTypes,

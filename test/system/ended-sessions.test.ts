@@ -24,25 +24,26 @@ test(
     const { token } = await register(first.url, 'ada', 'correct horse');
 
     // Lock the session rows, so that the gateway cannot delete them before it is killed.
-  await database.transaction({}, async (session) => {
-    await session.query({ text: 'select from starling.sessions for update' });
-    const loggingOut = gqlResponse(first.url, 'mutation { logoutEverywhere { userErrors { code } } }', {}, token).catch(() => undefined);
-    await eventually(
-      async () => (await database.query({ text: 'select from network5.users where sessions_from > place' })).length === 1,
-      'the revocation is in the read model',
-    );
-    await first.kill();
-    await loggingOut;
-    await session.query({
-      text: `select pg_terminate_backend(pid) from pg_stat_activity where query like 'delete from starling.sessions%'`,
+    await database.transaction({}, async (session) => {
+      await session.query({ text: 'select from starling.sessions for update' });
+      const loggingOut = gqlResponse(first.url, 'mutation { logoutEverywhere { userErrors { code } } }', {}, token).catch(() => undefined);
+      await eventually(
+        async () => (await database.query({ text: 'select from network5.users where sessions_from > place' })).length === 1,
+        'the revocation is in the read model',
+      );
+      await first.kill();
+      await loggingOut;
+      await session.query({
+        text: `select pg_terminate_backend(pid) from pg_stat_activity where query like 'delete from starling.sessions%'`,
       });
     });
     expect(await database.query({ text: 'select from starling.sessions' })).toHaveLength(1);
 
-  running = await startStarling({ dataDirectory: data, env });
-  expect((await gqlResponse(running.url, '{ viewer { id } }', {}, token)).errors).toMatchObject([
-    { extensions: { code: 'UNAUTHENTICATED' } },
-  ]);
-  const { login } = await gql(running.url, 'mutation { login(input: { handle: "ada", password: "correct horse" }) { token } }');
-  expect((await gql(running.url, '{ viewer { handle } }', {}, login.token)).viewer).toEqual({ handle: 'ada' });
-},);
+    running = await startStarling({ dataDirectory: data, env });
+    expect((await gqlResponse(running.url, '{ viewer { id } }', {}, token)).errors).toMatchObject([
+      { extensions: { code: 'UNAUTHENTICATED' } },
+    ]);
+    const { login } = await gql(running.url, 'mutation { login(input: { handle: "ada", password: "correct horse" }) { token } }');
+    expect((await gql(running.url, '{ viewer { handle } }', {}, login.token)).viewer).toEqual({ handle: 'ada' });
+  },
+);

@@ -39,20 +39,20 @@ test(
     first.child.kill('SIGKILL');
     expect(await first.ended, first.output()).toBe('SIGKILL');
 
-  let running: Promise<StarlingProcess> = startStarling({ dataDirectory: data });
-  let isDone = false;
-  onTestFinished(async () => {
+    let running: Promise<StarlingProcess> = startStarling({ dataDirectory: data });
+    let isDone = false;
+    onTestFinished(async () => {
       isDone = true;
-    await (await running.catch(() => undefined))?.kill();
-    await endOrphans(data);
-  });
-  const url = async () => (await running).url;
-  const clients = Array.from({ length: clientCount }, (_, index) => createRetryingClient({ handle: `client_${index}`, url }));
-  const simulations = clients.map((client, index) => simulateUser(client, seededRandom(seed + index + 1), input.handles, () => isDone));
-  const failed = new Promise<never>((_, reject) => {
-    for (const simulation of simulations) simulation.catch(reject);
-  });
-  failed.catch(() => undefined);
+      await (await running.catch(() => undefined))?.kill();
+      await endOrphans(data);
+    });
+    const url = async () => (await running).url;
+    const clients = Array.from({ length: clientCount }, (_, index) => createRetryingClient({ handle: `client_${index}`, url }));
+    const simulations = clients.map((client, index) => simulateUser(client, seededRandom(seed + index + 1), input.handles, () => isDone));
+    const failed = new Promise<never>((_, reject) => {
+      for (const simulation of simulations) simulation.catch(reject);
+    });
+    failed.catch(() => undefined);
 
     const sum = () => clients.reduce((total, { acknowledged }) => total + acknowledged.length, 0);
     for (let kill = 1; kill <= killsOfRunningNodes; kill += 1) {
@@ -150,8 +150,12 @@ interface Profile {
 }
 
 /** Posts, deletes, follows and unfollows at random, and returns the expected profile. */
-async function simulateUser(client: RetryingClient, random: { float(): number }, handles: readonly string[],
-  isDone: () => boolean,): Promise<Profile> {
+async function simulateUser(
+  client: RetryingClient,
+  random: { float(): number },
+  handles: readonly string[],
+  isDone: () => boolean,
+): Promise<Profile> {
   const posts: string[] = [];
   const following = new Set<string>();
   const someone = () => handles[Math.floor(random.float() * handles.length)]!;

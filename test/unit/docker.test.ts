@@ -70,7 +70,10 @@ const starlingServices = ({ services }: Compose): [string, Service][] =>
 const example = Object.fromEntries([...text('.env.example').matchAll(/^([A-Z_]+)=(.*)$/gm)].map((match) => [match[1]!, match[2]!]));
 const variable = /\$\{([A-Z_]+)(?::([-?])([^{}]*))?\}/g;
 
-/** Expands Compose's `${NAME}`, `${NAME:-default}` and `${NAME:?message}`. @throws if a required variable is unset. */
+/**
+ * Expands Compose's `${NAME}`, `${NAME:-default}` and `${NAME:?message}`.
+ * @throws if a required variable is unset.
+ */
 function interpolate(value: string, values: Readonly<Record<string, string>>): string {
   const result = value.replace(variable, (_, name: string, sign?: string, rest?: string) => {
     if (values[name]) return values[name];

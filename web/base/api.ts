@@ -44,7 +44,10 @@ interface GraphqlResponse<T> {
   readonly errors?: readonly GraphqlError[];
 }
 
-/** Sends a query or mutation, and returns its data. @throws {ApiError} */
+/**
+ * Sends a query or mutation, and returns its data.
+ * @throws {ApiError}
+ */
 export function execute<T>(query: Operation<T, NoVariables>): Promise<T>;
 export function execute<T, Variables>(query: Operation<T, Variables>, variables: NoInfer<Variables>, signal?: AbortSignal): Promise<T>;
 export async function execute<T>(query: string, variables: unknown = {}, signal?: AbortSignal): Promise<T> {

@@ -86,7 +86,10 @@ export class ActorStream {
     return heads;
   }
 
-  /** Confirms that the cached state is current. @throws {WrongExpectedVersion} if the stream has newer commits. Log errors propagate. */
+  /**
+   * Confirms that the cached state is current.
+   * @throws {WrongExpectedVersion} if the stream has newer commits. Log errors propagate.
+   */
   async confirmHead(cached: CachedStream): Promise<void> {
     const head = await this.#ports.log.head(this.name);
     if (!isExpected(cached.head, head === 'no-stream' ? undefined : head)) throw new WrongExpectedVersion(this.name);

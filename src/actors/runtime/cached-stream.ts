@@ -38,7 +38,10 @@ export function applyCommit(cached: CachedStream, commit: NewCommit, head: Strea
   cached.time = commit.time;
 }
 
-/** Applies a commit that was read from the stream. @throws {LogCorrupt} if it is out of sequence. */
+/**
+ * Applies a commit that was read from the stream.
+ * @throws {LogCorrupt} if it is out of sequence.
+ */
 export function applyRecorded(cached: CachedStream, commit: RecordedCommit, log: LogIdentity, decider: Decider): void {
   const predecessor = cached.head === 'no-stream' ? null : cached.head.position.commit;
   if (commit.predecessor !== predecessor || commit.firstVersion !== versionOf(cached.head) + 1) {

@@ -21,7 +21,8 @@ export interface KvSnapshotsOptions extends NatsOptions {
 /**
  * Stores the latest snapshot of each stream in a JetStream key-value bucket that all nodes share. If two nodes save concurrently, the older
  * snapshot may win, which only makes recovery slower.
- * @throws {NatsUnreachable} @throws {NatsError} if JetStream is not enabled.
+ * @throws {NatsUnreachable}
+ * @throws {NatsError} if JetStream is not enabled.
  */
 export async function openKvSnapshots(options: KvSnapshotsOptions): Promise<SnapshotStore & { close(): Promise<void> }> {
   const { space, replicas, clock } = options;

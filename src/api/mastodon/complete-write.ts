@@ -19,7 +19,8 @@ const statuses: Partial<Record<UserErrorCode, number>> = {
 
 /**
  * Awaits a use case, and then waits for the read model to catch up, because apps cannot send `atLeast`. If `isLate` is set, that wait timed
- * out: the change is durable but not yet readable, so build the response from the request. @throws {MastodonError} if the use case fails.
+ * out: the change is durable but not yet readable, so build the response from the request.
+ * @throws {MastodonError} if the use case fails.
  */
 export async function completeWrite<Value extends Success>(
   context: Context,

@@ -25,7 +25,10 @@ export async function findPostByNumericId(numericId: string, context: Context): 
   return entry && context.loaders.posts.load(entry.id);
 }
 
-/** Loads the entity in the route's `:id` parameter. @throws {MastodonError} */
+/**
+ * Loads the entity in the route's `:id` parameter.
+ * @throws {MastodonError}
+ */
 export const requireUser = async ({ params, context }: Call): Promise<UserRow> =>
   orNotFound(await findUserByNumericId(params.required('id'), context));
 export const requirePost = async ({ params, context }: Call): Promise<PostRow> =>

@@ -36,7 +36,10 @@ export async function respondWithPage<Row extends Positioned>(
   return awaitNonNull(rows.map((row) => serialize(row)));
 }
 
-/** Limits a list by the request's `max_id`, and its `min_id` or `since_id`. Each may be an id or a time. @throws {MastodonError} */
+/**
+ * Limits a list by the request's `max_id`, and its `min_id` or `since_id`. Each may be an id or a time.
+ * @throws {MastodonError}
+ */
 export async function boundedByIds<Row extends Positioned>(read: Reader<Row>, call: Call): Promise<Reader<Row>> {
   const {
     params,
@@ -61,7 +64,10 @@ export async function awaitNonNull<Row>(rows: readonly Promise<Row | null | unde
 /** A limit above the maximum is clamped. */
 export const parseLimit = ({ params }: Call, size: number, max = 2 * size): number => Math.min(params.count('limit') || size, max);
 
-/** Parses a pagination bound. It need not be the id of anything, or even look like our ids. @throws {MastodonError} */
+/**
+ * Parses a pagination bound. It need not be the id of anything, or even look like our ids.
+ * @throws {MastodonError}
+ */
 export function parseBound(name: string, { params, context: { services } }: Call): Position | undefined {
   const bound = params.text(name);
   if (bound === undefined) return undefined;

@@ -17,7 +17,10 @@ export function redactStatus<Status extends object>(status: Status, post: PostRo
   return isOutsideScopes(post, context) ? { ...status, ...emptyContent, text: '', filtered: [] } : status;
 }
 
-/** Prevents a token from reading a post by adding it to a list that it can read with `listScope`. @throws {MastodonError} */
+/**
+ * Prevents a token from reading a post by adding it to a list that it can read with `listScope`.
+ * @throws {MastodonError}
+ */
 export function assertCanAddToList(post: PostRow, listScope: Scope, context: Context): void {
   if (isOutsideScopes(post, context) && hasScope(context.session!, listScope))
     throw new MastodonError(403, 'This action is outside the authorized scopes: it needs "read:statuses" for a followers-only post.');

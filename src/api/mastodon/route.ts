@@ -15,7 +15,10 @@ export interface Route {
   readonly isLongLived?: true;
   /** Consumes a file from a multipart body. The result becomes the value of that parameter. */
   readonly onFile?: (name: string, file: Readable, context: Context) => Promise<string>;
-  /** Returns the JSON response body, or `reply` if it has sent the response itself. @throws {MastodonError} and the errors of use cases. */
+  /**
+   * Returns the JSON response body, or `reply` if it has sent the response itself.
+   * @throws {MastodonError} and the errors of use cases.
+   */
   readonly run: (call: Call) => unknown;
 }
 

@@ -150,7 +150,10 @@ export async function addSiteRoutes(
       content = await page(context, language);
     } catch (error) {
       // Still serve the app, which retries the request and shows the error.
-      return send(request, reply, httpStatusOf(maskError(error).extensions?.['code']), (site) => ({ ...notFoundPage(site), title: site.name, }));
+      return send(request, reply, httpStatusOf(maskError(error).extensions?.['code']), (site) => ({
+        ...notFoundPage(site),
+        title: site.name,
+      }));
     }
     return send(request, reply, content === null ? 404 : 200, (site) => content ?? notFoundPage(site));
   }

@@ -49,7 +49,10 @@ export function fromUserError(error: Pick<UserError, 'code' | 'message'>): RestE
   return new RestError(statuses[error.code] ?? 422, error.code, messageOf(error));
 }
 
-/** Awaits a use case. @throws {RestError} if it fails. */
+/**
+ * Awaits a use case.
+ * @throws {RestError} if it fails.
+ */
 export async function unwrap<Value>(pending: Promise<Result<Value>>): Promise<Success & Value> {
   const result = await pending;
   if (!result.ok) throw fromUserError(result.error);

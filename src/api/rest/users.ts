@@ -25,13 +25,19 @@ export async function requireUser(context: Context, idOrHandle: string): Promise
   return user;
 }
 
-/** Also finds suspended users. Each use case decides whether it applies to them. @throws {RestError} */
+/**
+ * Also finds suspended users. Each use case decides whether it applies to them.
+ * @throws {RestError}
+ */
 export async function requireAccount(context: Context, idOrHandle: string): Promise<Account> {
   const { id, handle } = (await getSuspendedAccount(context, { idOrHandle })) ?? (await requireUser(context, idOrHandle));
   return { id, handle };
 }
 
-/** Some paths name a user although their use case always acts as the viewer. @throws {RestError} if they name someone else. */
+/**
+ * Some paths name a user although their use case always acts as the viewer.
+ * @throws {RestError} if they name someone else.
+ */
 export async function requireSelf(context: Context, idOrHandle: string): Promise<void> {
   const viewer = await getViewer(context);
   if (viewer === null) throw apiError('UNAUTHENTICATED');

@@ -112,8 +112,8 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
 }
 
 /**
- * Determines the number of NATS servers, and finds a suitable executable. @throws {UsageError} if the existing log uses a different number,
- * or if no executable is suitable.
+ * Determines the number of NATS servers, and finds a suitable executable.
+ * @throws {UsageError} if the existing log uses a different number, or if no executable is suitable.
  */
 function chooseNatsServers(args: Arguments, dataDirectory: string): { readonly count: number; readonly path: string } {
   const existingCount = countNatsServers(dataDirectory);

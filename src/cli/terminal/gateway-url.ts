@@ -1,7 +1,10 @@
 import { UsageError } from '../../config/usage-error.ts';
 import { parseUrl } from '../../text/parse-url.ts';
 
-/** Returns the gateway's base URL, without `/graphql` or a trailing slash. @throws {UsageError} */
+/**
+ * Returns the gateway's base URL, without `/graphql` or a trailing slash.
+ * @throws {UsageError}
+ */
 export function parseGatewayUrl(text: string): string {
   const address = text.includes('://') ? text : `http://${text}`;
   const url = parseUrl(address);

@@ -1,7 +1,10 @@
 import type { Arguments } from './arguments.ts';
 import { UsageError } from '../../config/usage-error.ts';
 
-/** Parses an integer option and checks its range. @throws {UsageError} */
+/**
+ * Parses an integer option and checks its range.
+ * @throws {UsageError}
+ */
 export function wholeNumber(args: Arguments, name: string, fallback: number, min: number, max: number): number {
   const text = args.text[name];
   if (text === undefined) return fallback;

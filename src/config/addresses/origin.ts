@@ -1,7 +1,8 @@
 import { parseUrl } from '../../text/parse-url.ts';
 
 /**
- * Normalizes an origin to the form that browsers send. `*` means any origin, and `null` means pages opened from a file. @throws {TypeError}
+ * Normalizes an origin to the form that browsers send. `*` means any origin, and `null` means pages opened from a file.
+ * @throws {TypeError}
  */
 export function parseOrigin(text: string): string {
   const plain = text.trim().toLowerCase();
@@ -13,7 +14,10 @@ export function parseOrigin(text: string): string {
   throw new TypeError(`"${text}" is not a valid origin: use a URL without a path, such as https://app.example.org, or * for any origin`);
 }
 
-/** Returns the URL without a trailing slash. @throws {TypeError} */
+/**
+ * Returns the URL without a trailing slash.
+ * @throws {TypeError}
+ */
 export function parsePublicUrl(text: string): string {
   const url = parseUrl(text);
   const isPlain = url !== undefined && /^https?:$/.test(url.protocol) && `${url.username}${url.password}${url.search}${url.hash}` === '';

@@ -6,8 +6,8 @@ export interface TrustedProxies {
 }
 
 /**
- * Parses IP addresses and networks, such as `127.0.0.1`, `10.0.0.0/8` and `2001:db8::/32`. @throws {TypeError} that names the invalid
- * entry.
+ * Parses IP addresses and networks, such as `127.0.0.1`, `10.0.0.0/8` and `2001:db8::/32`.
+ * @throws {TypeError} that names the invalid entry.
  */
 export function parseTrustedProxies(list: readonly string[]): TrustedProxies {
   const trusted = new BlockList();

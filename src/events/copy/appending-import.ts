@@ -15,7 +15,8 @@ export interface AppendingImportOptions {
 /**
  * Imports into a log by appending one commit at a time, which preserves the source's order. Scans the target first, so that a copy can
  * resume.
- * @throws {LogCorrupt} @throws {LogUnavailable}
+ * @throws {LogCorrupt}
+ * @throws {LogUnavailable}
  */
 export async function openAppendingImport(log: EventLog, { setUnfinished, keepsPositions }: AppendingImportOptions): Promise<LogImport> {
   const existing = await scanLog(log);

@@ -44,7 +44,10 @@ export function assertCopyOf(source: SourceLog, target: LogDescriptor, keepsPosi
   );
 }
 
-/** Checks that a commit directly follows `before`, the previous head of its stream. @throws {LogCorrupt} */
+/**
+ * Checks that a commit directly follows `before`, the previous head of its stream.
+ * @throws {LogCorrupt}
+ */
 export function assertVersionFollows({ commit, stream, firstVersion }: RecordedCommit, before: StreamHead | undefined): void {
   const version = before === undefined ? 0 : before.version + 1;
   if (firstVersion === version) return;

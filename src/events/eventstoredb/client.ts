@@ -74,16 +74,24 @@ interface ReadOptions {
 export interface EsdbClient {
   /**
    * Appends events atomically, and returns the revision and position of the last one.
-   * @throws {WrongExpectedVersion} @throws {AppendOutcomeUnknown} @throws {LogUnavailable}
+   * @throws {WrongExpectedVersion}
+   * @throws {AppendOutcomeUnknown}
+   * @throws {LogUnavailable}
    */
   append(
     stream: string,
     expectedRevision: number | 'no-stream',
     events: readonly NewEsdbEvent[],
   ): Promise<{ revision: number; position: number }>;
-  /** Reads a stream, where `from` is a revision. A stream that does not exist is empty. @throws {LogUnavailable} */
+  /**
+   * Reads a stream, where `from` is a revision. A stream that does not exist is empty.
+   * @throws {LogUnavailable}
+   */
   readStream(stream: string, options: ReadOptions): AsyncGenerator<EsdbEvent[]>;
-  /** Reads all streams on the server, including those of other applications. `from` is a position. @throws {LogUnavailable} */
+  /**
+   * Reads all streams on the server, including those of other applications. `from` is a position.
+   * @throws {LogUnavailable}
+   */
   readAll(options: ReadOptions): AsyncGenerator<EsdbEvent[]>;
   /**
    * Yields the existing and new events after a position, in streams with the given prefix. Returns normally if the server ends the
@@ -109,7 +117,10 @@ const toLeader = { requiresLeader: true };
 // The client pipes events through a Transform. Buffer on its readable side, because events on the writable side cannot be consumed yet.
 const buffered = { objectMode: true, readableHighWaterMark: eventsBufferedMax, writableHighWaterMark: 16 };
 
-/** Wraps the vendor's client, which only this file and failures.ts import. @throws {LogUnavailable} if the URL is invalid. */
+/**
+ * Wraps the vendor's client, which only this file and failures.ts import.
+ * @throws {LogUnavailable} if the URL is invalid.
+ */
 export function openEsdbClient(url: string, clock: Clock): EsdbClient {
   const client = connect(url);
   const internals = client as unknown as Internals;

@@ -45,19 +45,28 @@ export function toEsdbEvents(commit: Omit<RecordedCommit, 'commit'>, types: Even
   }));
 }
 
-/** Returns the event's index in its commit, and the commit's event count. @throws {LogCorrupt} */
+/**
+ * Returns the event's index in its commit, and the commit's event count.
+ * @throws {LogCorrupt}
+ */
 export function indexInCommit(event: EsdbEvent): { readonly index: number; readonly count: number } {
   return parseMetadata(event);
 }
 
-/** Time of the commit that the event belongs to. @throws {LogCorrupt} */
+/**
+ * Time of the commit that the event belongs to.
+ * @throws {LogCorrupt}
+ */
 export function timeOf(event: EsdbEvent): number {
   const { time } = parseMetadata(event);
   return Number.isSafeInteger(time) ? (time as number) : fail(event, 'has no time');
 }
 
 export interface CommitAssembler {
-  /** Adds the next event, and returns the commit if it is now complete. @throws {LogCorrupt} if the event is out of sequence. */
+  /**
+   * Adds the next event, and returns the commit if it is now complete.
+   * @throws {LogCorrupt} if the event is out of sequence.
+   */
   add(event: EsdbEvent): SizedCommit | undefined;
 }
 

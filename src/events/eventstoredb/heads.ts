@@ -36,7 +36,10 @@ export function createStreamHeads(client: EsdbClient, logId: LogId, prefix: stri
   return {
     find,
     remember: (stream: StreamName, head: StreamHead) => void cache.set(stream, head),
-    /** Returns whether `expected` is the latest known head of the stream. @throws {LogUnavailable} */
+    /**
+     * Returns whether `expected` is the latest known head of the stream.
+     * @throws {LogUnavailable}
+     */
     async isHead(stream: StreamName, expected: StreamHead): Promise<boolean> {
       const head = cache.get(stream);
       if (head !== undefined && head.version >= expected.version) return isExpected(expected, head);

@@ -10,14 +10,19 @@ const attemptsMax = 3;
 /** The log's descriptor, which is stored as the last event of a dedicated stream. */
 export interface Identity {
   readonly descriptor: LogDescriptor;
-  /** Replaces the descriptor. The id and namespace must not change. @throws {LogUnavailable} @throws {AppendOutcomeUnknown} */
+  /**
+   * Replaces the descriptor. The id and namespace must not change.
+   * @throws {LogUnavailable}
+   * @throws {AppendOutcomeUnknown}
+   */
   writeDescriptor(descriptor: LogDescriptor): Promise<void>;
 }
 
 /**
  * Reads the log's descriptor. If there is none, writes the result of `describeNew`, or fails if `describeNew` is undefined.
  * The write expects an empty stream, so if two nodes race, the loser reads the winner's descriptor.
- * @throws {LogUnavailable} @throws {LogCorrupt}
+ * @throws {LogUnavailable}
+ * @throws {LogCorrupt}
  */
 export async function openIdentity(
   client: EsdbClient,

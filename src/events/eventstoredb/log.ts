@@ -19,7 +19,8 @@ const spacePattern = new RegExp(`^[a-z0-9_]{1,${spaceLengthMax}}$`);
 /**
  * Opens a log in EventStoreDB 22.6 or later. Streams and events map one to one, and an append is a single write.
  * Durability depends on the server's configuration. At best, an append is on the disks of a majority of its nodes.
- * @throws {LogUnavailable} with a suggested fix if the server cannot be used. @throws {LogCorrupt}
+ * @throws {LogUnavailable} with a suggested fix if the server cannot be used.
+ * @throws {LogCorrupt}
  */
 export async function openEventStoreDbLog(options: EventStoreDbLogOptions): Promise<EventLog> {
   const { space, random, logger, existing = false } = options;
@@ -35,7 +36,8 @@ export async function openEventStoreDbLog(options: EventStoreDbLogOptions): Prom
 /**
  * Opens a log in EventStoreDB as the target of a copy of `source`, or resumes an earlier copy. The server assigns its own positions, so the
  * copy gets a new log id.
- * @throws {LogUnavailable} if the space contains a different log. @throws {LogCorrupt}
+ * @throws {LogUnavailable} if the space contains a different log.
+ * @throws {LogCorrupt}
  */
 export async function openEventStoreDbImport(options: EventStoreDbLogOptions & { readonly source: SourceLog }): Promise<LogImport> {
   const { space, random, source } = options;

@@ -64,7 +64,10 @@ export async function* subscribeToCommits(options: SubscriptionOptions): AsyncGe
   }
 }
 
-/** Checks that the position exists, because the server would wait forever at a position past its end. @throws {LogEndLost} */
+/**
+ * Checks that the position exists, because the server would wait forever at a position past its end.
+ * @throws {LogEndLost}
+ */
 async function assertReached(client: EsdbClient, after: number | undefined): Promise<void> {
   if (after === undefined) return;
   const last = await readLast(client.readAll({ backwards: true, count: 1 }));

@@ -14,7 +14,10 @@ interface LogEnd {
 export interface LogEndFinder {
   /** Records a successful append, which is a lower bound for the end of the log. */
   observe(end: LogEnd): void;
-  /** Returns the last event of this space, as of some moment after the call began. @throws {LogUnavailable} */
+  /**
+   * Returns the last event of this space, as of some moment after the call began.
+   * @throws {LogUnavailable}
+   */
   find(): Promise<LogEnd | undefined>;
 }
 

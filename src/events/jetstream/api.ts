@@ -136,14 +136,20 @@ export function createJetStreamApi(requests: NatsRequests, clock: Clock) {
   };
 }
 
-/** Parses a JSON reply. @throws {JetStreamError} if it reports an error. */
+/**
+ * Parses a JSON reply.
+ * @throws {JetStreamError} if it reports an error.
+ */
 function parseReply(message: Msg): unknown {
   const reply = JSON.parse(Buffer.from(message.data).toString()) as { error?: { err_code?: number; description?: string } };
   if (reply.error) throw new JetStreamError(reply.error.err_code ?? 0, reply.error.description ?? 'no reason given');
   return reply;
 }
 
-/** Awaits a read. A failed read changes nothing, so its outcome is never unknown. @throws {LogUnavailable} */
+/**
+ * Awaits a read. A failed read changes nothing, so its outcome is never unknown.
+ * @throws {LogUnavailable}
+ */
 export async function orUnavailable<T>(read: Promise<T>): Promise<T> {
   try {
     return await read;

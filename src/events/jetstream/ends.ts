@@ -71,7 +71,10 @@ export function createEnds({ api, space, logId, commits, leadership, clock, asse
     }
   }
 
-  /** Checks that the log still contains a commit. Only a confirmed leader is trusted to report that it was lost. @throws {LogEndLost} */
+  /**
+   * Checks that the log still contains a commit. Only a confirmed leader is trusted to report that it was lost.
+   * @throws {LogEndLost}
+   */
   async function assertReached(commit: number): Promise<void> {
     if ((await orUnavailable(api.messageAt(natsStreamOf(space), sequenceOf(commit)))) !== undefined) return;
     await orUnavailable(leadership.confirm());
@@ -81,7 +84,8 @@ export function createEnds({ api, space, logId, commits, leadership, clock, asse
 
   /**
    * Checks that the last message that a reader saw is still in the log, before the reader resumes. `data` is its content, if known.
-   * @throws {LogEndLost} @throws {LogCorrupt} if a different commit now has that number.
+   * @throws {LogEndLost}
+   * @throws {LogCorrupt} if a different commit now has that number.
    */
   async function assertSame(sequence: number, data: Uint8Array | undefined): Promise<void> {
     for (let attempts = 0; attempts < replicaAttemptsMax; attempts++) {

@@ -10,7 +10,9 @@ import { markCopy } from './opening/stream.ts';
 /**
  * Opens a log in JetStream as the target of a copy of `source`, or resumes an earlier copy. Commits are appended sequentially, so that they
  * keep their numbers.
- * @throws {NatsUnreachable} @throws {LogUnavailable} if the space contains a different log. @throws {LogCorrupt}
+ * @throws {NatsUnreachable}
+ * @throws {LogUnavailable} if the space contains a different log.
+ * @throws {LogCorrupt}
  */
 export async function openJetStreamImport(options: JetStreamLogOptions & { readonly source: SourceLog }): Promise<LogImport> {
   const { space, random, source } = options;

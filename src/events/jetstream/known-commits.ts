@@ -38,13 +38,19 @@ export function createKnownCommits({
     return commit;
   }
 
-  /** @throws {LogUnavailable} @throws {LogCorrupt} */
+  /**
+   * @throws {LogUnavailable}
+   * @throws {LogCorrupt}
+   */
   async function find(commit: number): Promise<RecordedCommit | undefined> {
     const message = await orUnavailable(api.messageAt(stream, sequenceOf(commit)));
     return message && decode(message);
   }
 
-  /** @throws {LogUnavailable} @throws {LogCorrupt} if the commit is damaged or missing. */
+  /**
+   * @throws {LogUnavailable}
+   * @throws {LogCorrupt} if the commit is damaged or missing.
+   */
   async function read(commit: number): Promise<RecordedCommit> {
     const found = await find(commit);
     if (found === undefined) throw new LogCorrupt(`commit ${commit} is missing from the log`);

@@ -36,8 +36,8 @@ export interface Leadership {
   /** The last known replica count. An operator can change it at any time. */
   readonly replicas: number;
   /**
-   * Returns the monotonic time until which the caller can trust reads from the leader. @throws {LogUnavailable} if leadership cannot be
-   * confirmed.
+   * Returns the monotonic time until which the caller can trust reads from the leader.
+   * @throws {LogUnavailable} if leadership cannot be confirmed.
    */
   confirm(): Promise<number>;
 }

@@ -32,7 +32,9 @@ const resendMs = 600;
 /**
  * Opens a log that is stored in a JetStream stream (see `message.ts` for the format). An append resolves once a majority of the replicas
  * has it in memory. The servers' `sync_interval` determines when it reaches their disks.
- * @throws {NatsUnreachable} @throws {LogUnavailable} with a suggested fix if the log cannot be opened. @throws {LogCorrupt}
+ * @throws {NatsUnreachable}
+ * @throws {LogUnavailable} with a suggested fix if the log cannot be opened.
+ * @throws {LogCorrupt}
  */
 export async function openJetStreamLog(options: JetStreamLogOptions): Promise<EventLog> {
   const { random, space, existing = false } = options;

@@ -9,7 +9,10 @@ import { isOlder, versionMin, versionMinReplicated } from './server-version.ts';
 /** How long replies from a former leader may still be in flight. */
 const lateReplyMs = 100;
 
-/** Checks only the connected server, not the rest of the cluster. @throws {LogUnavailable} with a suggested fix. */
+/**
+ * Checks only the connected server, not the rest of the cluster.
+ * @throws {LogUnavailable} with a suggested fix.
+ */
 export function assertServerCompatible(
   info: { readonly version: string; readonly max_payload: number } | undefined,
   replicas: number,

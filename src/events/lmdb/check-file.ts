@@ -16,7 +16,8 @@ const metaBytes = 160;
 
 /**
  * Checks the file's header and size. An empty file counts as a new log.
- * @throws {LogCorrupt} if the file is truncated or not a log. @throws {LogUnavailable} if it is empty and opened read-only.
+ * @throws {LogCorrupt} if the file is truncated or not a log.
+ * @throws {LogUnavailable} if it is empty and opened read-only.
  */
 export async function assertLmdbFile(path: string, readOnly: boolean): Promise<void> {
   const file = await open(path, readOnly ? 'r' : 'a+', 0o600);

@@ -62,7 +62,10 @@ export function decodeStored(commit: number, stored: Uint8Array, types: EventTyp
   return decodeCommit(bytes.subarray(headerBytes), commit, types);
 }
 
-/** Reads only the header fields needed to walk back through a stream, without parsing the JSON. @throws {LogCorrupt} */
+/**
+ * Reads only the header fields needed to walk back through a stream, without parsing the JSON.
+ * @throws {LogCorrupt}
+ */
 export function decodeLink(commit: number, stored: Uint8Array): { readonly predecessor: number; readonly firstVersion: number } {
   const bytes = asBuffer(stored);
   if (bytes.length <= headerBytes) throw new LogCorrupt(`commit ${commit}: is truncated`);

@@ -25,7 +25,11 @@ export interface GroupCommitOptions {
   readonly last: number;
   /** Returns a stream's head among the commits on disk. */
   readonly headOf: (stream: StreamName) => StreamHead | undefined;
-  /** Resolves once the group is synced. @throws {LogUnavailable} if nothing was written. @throws {AppendOutcomeUnknown} */
+  /**
+   * Resolves once the group is synced.
+   * @throws {LogUnavailable} if nothing was written.
+   * @throws {AppendOutcomeUnknown}
+   */
   readonly write: (group: readonly EncodedCommit[]) => Promise<void>;
   /** Called once a group is durable and may become visible to readers. */
   readonly onWritten: (group: readonly EncodedCommit[]) => void;

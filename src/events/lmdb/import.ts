@@ -14,7 +14,10 @@ export interface ImportStore extends CommitStore {
   writeDescriptor(descriptor: LogDescriptor): Promise<void>;
 }
 
-/** Each `append` is one transaction with one sync. @throws {LogUnavailable} if the store contains a different log. */
+/**
+ * Each `append` is one transaction with one sync.
+ * @throws {LogUnavailable} if the store contains a different log.
+ */
 export function createStoredImport(store: ImportStore, source: SourceLog): LogImport {
   const { id, descriptor, eventTypes } = store;
   assertCopyOf(source, descriptor, source.dense, store.path);
@@ -57,7 +60,10 @@ export function createStoredImport(store: ImportStore, source: SourceLog): LogIm
   };
 }
 
-/** Checks that a commit has the same number and predecessor in the copy as in the source. @throws {LogCorrupt} */
+/**
+ * Checks that a commit has the same number and predecessor in the copy as in the source.
+ * @throws {LogCorrupt}
+ */
 function assertSamePosition({ commit, stream, predecessor }: RecordedCommit, next: number, before: StreamHead | undefined): void {
   if (commit !== next) throw new LogCorrupt(`commit ${next} is missing from the log: found commit ${commit} instead`);
   const expected = before?.position.commit ?? null;

@@ -60,7 +60,8 @@ export const journalFileName = 'journal';
 
 /**
  * Opens the embedded log. An append resolves once it is on disk, and all appends that arrive during one sync share the next.
- * @throws {LogUnavailable} with a suggested fix if the log cannot be opened. @throws {LogCorrupt}
+ * @throws {LogUnavailable} with a suggested fix if the log cannot be opened.
+ * @throws {LogCorrupt}
  */
 export async function openLmdbLog(options: LmdbLogOptions): Promise<LmdbEventLog> {
   const { directory, eventTypes, random, logger, readOnly = false, clock = systemClock, metrics, onStopped } = options;
@@ -93,7 +94,9 @@ export async function openLmdbLog(options: LmdbLogOptions): Promise<LmdbEventLog
 
 /**
  * Gives a restored log a new id. The original may keep growing, and the same position would then refer to two different events.
- * Streams, versions and user ids are unchanged. The caller must hold the directory's lock. @throws {LogUnavailable} @throws {LogCorrupt}
+ * Streams, versions and user ids are unchanged. The caller must hold the directory's lock.
+ * @throws {LogUnavailable}
+ * @throws {LogCorrupt}
  */
 export async function renewLogId({ directory, eventTypes, random, logger }: Omit<LmdbLogOptions, 'readOnly'>): Promise<LogId> {
   const path = join(directory, logFileName);
@@ -112,7 +115,8 @@ export async function renewLogId({ directory, eventTypes, random, logger }: Omit
 
 /**
  * Opens an embedded log as the target of a copy of `source`, or resumes an earlier copy. The caller must hold the directory's lock.
- * @throws {LogUnavailable} if the directory contains a different log. @throws {LogCorrupt}
+ * @throws {LogUnavailable} if the directory contains a different log.
+ * @throws {LogCorrupt}
  */
 export async function openLmdbImport(options: Omit<LmdbLogOptions, 'readOnly'> & { readonly source: SourceLog }): Promise<LogImport> {
   const { directory, eventTypes, random, logger, source } = options;

@@ -32,7 +32,8 @@ export interface CommitStore {
   /**
    * Writes atomically, and resolves once the commits are on disk. Heads are only an index, and may be written later.
    * Returns false without writing if the first commit number already exists.
-   * @throws {LogUnavailable} if nothing was written. @throws {AppendOutcomeUnknown}
+   * @throws {LogUnavailable} if nothing was written.
+   * @throws {AppendOutcomeUnknown}
    */
   write(commits: readonly EncodedCommit[], heads: HeadSlice | undefined): Promise<boolean>;
   close(): Promise<void>;
@@ -60,8 +61,9 @@ export interface LmdbStore extends CommitStore {
 }
 
 /**
- * Opens the file of an embedded log. This is the only module that calls LMDB. @throws {LogUnavailable} with a suggested fix. @throws
- * {LogCorrupt}
+ * Opens the file of an embedded log. This is the only module that calls LMDB.
+ * @throws {LogUnavailable} with a suggested fix.
+ * @throws {LogCorrupt}
  */
 export async function openLmdbStore(options: LmdbStoreOptions): Promise<LmdbStore> {
   const { directory, path, readOnly } = options;

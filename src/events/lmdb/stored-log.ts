@@ -190,7 +190,8 @@ export function readStored(store: CommitStore, commit: number): SizedCommit {
 }
 
 /**
- * Walks back from the head to list a stream's commit numbers, starting with the commit that contains `fromVersion`. @throws {LogCorrupt}
+ * Walks back from the head to list a stream's commit numbers, starting with the commit that contains `fromVersion`.
+ * @throws {LogCorrupt}
  */
 async function listStreamCommits(
   store: CommitStore,

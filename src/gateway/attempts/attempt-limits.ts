@@ -10,7 +10,8 @@ export type Attempt = { readonly allowed: true } | { readonly allowed: false; re
 export interface AttemptLimits {
   /**
    * Limits concurrent logins per IP address. An attempt counts as a failure until its password is verified, so many valid logins at once
-   * (from a classroom, say) would otherwise hit the rate limit. @throws OVERLOADED if the queue is full.
+   * (from a classroom, say) would otherwise hit the rate limit.
+   * @throws OVERLOADED if the queue is full.
    */
   enqueue<T>(address: string, logIn: () => Promise<T>): Promise<T>;
   /** Counts an attempt before its password is verified. `handle` is the lowercased input, whether or not the account exists. */

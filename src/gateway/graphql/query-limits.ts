@@ -14,8 +14,9 @@ export function checkShape({ depth, aliases }: QueryAnalysis): void {
 }
 
 /**
- * Returns the running complexity total of a batch. `spent` is the total of its earlier operations. @throws QUERY_TOO_COMPLEX @throws
- * BAD_USER_INPUT
+ * Returns the running complexity total of a batch. `spent` is the total of its earlier operations.
+ * @throws QUERY_TOO_COMPLEX
+ * @throws BAD_USER_INPUT
  */
 export function checkComplexity(
   analysis: QueryAnalysis,

@@ -8,7 +8,10 @@ export interface GraphqlRequest {
   readonly operationName?: string;
 }
 
-/** Converts GET parameters to the shape of a POST body. `variables` and `extensions` contain JSON. @throws BAD_USER_INPUT */
+/**
+ * Converts GET parameters to the shape of a POST body. `variables` and `extensions` contain JSON.
+ * @throws BAD_USER_INPUT
+ */
 export function readQueryString({ query, operationName, variables, extensions }: Readonly<Record<string, unknown>>): object {
   const others = { query, operationName, ...(typeof extensions === 'string' && { extensions: parseRecord(extensions) }) };
   if (typeof variables !== 'string' || variables === '') return others;
@@ -20,7 +23,9 @@ export function readQueryString({ query, operationName, variables, extensions }:
 }
 
 /**
- * Ignores unknown properties. @throws BAD_USER_INPUT @throws PERSISTED_QUERY_NOT_SUPPORTED if the request has a query hash but no query.
+ * Ignores unknown properties.
+ * @throws BAD_USER_INPUT
+ * @throws PERSISTED_QUERY_NOT_SUPPORTED if the request has a query hash but no query.
  */
 export function parseRequest(body: unknown): GraphqlRequest {
   if (!isRecord(body)) throw badUserInput('The request must be a JSON object with a "query", or an array of such objects.');

@@ -6,7 +6,8 @@ const printedItemsMax = 10;
 
 /**
  * Bounds the cost of coercing variables. graphql-js reports up to 50 errors and prints the offending object in each, so one object with thousands of
- * unknown fields would block the event loop. @throws BAD_USER_INPUT
+ * unknown fields would block the event loop.
+ * @throws BAD_USER_INPUT
  */
 export function checkVariableSize(values: readonly unknown[]): void {
   const { requestFieldsMax, inputObjectFieldsMax } = limits;

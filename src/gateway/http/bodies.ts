@@ -16,7 +16,8 @@ export async function readText(payload: IncomingMessage): Promise<string> {
 
 /**
  * Reads the body into a single buffer. Fastify retains every chunk until the end, at hundreds of bytes each, which a client could exploit
- * by sending one byte at a time. @throws if the body exceeds `limits.bodyBytesMax` or the client disconnects.
+ * by sending one byte at a time.
+ * @throws if the body exceeds `limits.bodyBytesMax` or the client disconnects.
  */
 function readBody(payload: IncomingMessage): Promise<Buffer> {
   return new Promise((resolve, reject) => {

@@ -9,7 +9,10 @@ export function toListenError(host: string, port: number, cause: unknown): Liste
   return new ListenFailed(describe(host, port, cause), { cause });
 }
 
-/** Lets startup fail before it writes anything if the port is in use. @throws {ListenFailed} */
+/**
+ * Lets startup fail before it writes anything if the port is in use.
+ * @throws {ListenFailed}
+ */
 export async function assertCanListen({ host, port }: { readonly host: string; readonly port: number }): Promise<void> {
   const server = createServer();
   try {

@@ -19,7 +19,8 @@ export class CompressedBody extends Error {
 
 /** Messages by error code. Most of the codes are Fastify's. */
 const messages: Readonly<Record<string, string | ServerMessage>> = {
-  NOT_ACCEPTABLE: 'Responses are JSON, so the Accept header must allow "application/graphql-response+json". Subscriptions require a WebSocket.',
+  NOT_ACCEPTABLE:
+    'Responses are JSON, so the Accept header must allow "application/graphql-response+json". Subscriptions require a WebSocket.',
   COMPRESSED_BODY: 'Send the body without compression, and without the header "Content-Encoding".',
   FST_ERR_CTP_INVALID_MEDIA_TYPE: 'Send JSON, with the header "Content-Type: application/json".',
   FST_ERR_CTP_BODY_TOO_LARGE: serverMessage('error.requestTooLarge', { max: limits.bodyBytesMax }),

@@ -64,7 +64,10 @@ export interface GatewayOptions {
 
 /** The HTTP server for GraphQL, application routes, health checks and metrics. */
 export interface Gateway {
-  /** Port 0 picks a free port. @throws {ListenFailed} if the port is in use or the host is not local. */
+  /**
+   * Port 0 picks a free port.
+   * @throws {ListenFailed} if the port is in use or the host is not local.
+   */
   listen(at: { host: string; port: number }): Promise<{ readonly url: string; readonly port: number }>;
   /** Waits `stopDelayMs`, stops accepting connections, then gives in-flight requests up to `limits.drainMs` to finish. */
   close(): Promise<void>;

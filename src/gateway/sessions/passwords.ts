@@ -25,7 +25,10 @@ export function hashPassword(password: string): Promise<string> {
   return hash(normalize(password), parameters);
 }
 
-/** Checks the minimum length of a new password. @throws BAD_USER_INPUT if it is too long. */
+/**
+ * Checks the minimum length of a new password.
+ * @throws BAD_USER_INPUT if it is too long.
+ */
 export function isLongEnough(password: string): boolean {
   const length = [...password].length;
   if (length > limits.passwordLengthMax) throw badUserInput(serverMessage('error.passwordTooLong', { max: limits.passwordLengthMax }));

@@ -156,7 +156,10 @@ function checkCount(operations: number): void {
   throw apiError('RATE_LIMITED', message, { retryAfterMs });
 }
 
-/** The message and document stay in memory for the life of the subscription. @throws QUERY_TOO_COMPLEX */
+/**
+ * The message and document stay in memory for the life of the subscription.
+ * @throws QUERY_TOO_COMPLEX
+ */
 function checkSize(messageBytes: number, { tokenCount = 0 }: DocumentNode): void {
   const { subscribeBytesMax, subscribeTokensMax } = limits;
   if (messageBytes > subscribeBytesMax)

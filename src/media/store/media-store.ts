@@ -2,15 +2,30 @@ import type { Readable } from 'node:stream';
 
 /** Stores immutable files by key. */
 export interface MediaStore {
-  /** Moves the file at `path` into the store. The write is atomic, and durable once this resolves. @throws {MediaStoreUnavailable} */
+  /**
+   * Moves the file at `path` into the store. The write is atomic, and durable once this resolves.
+   * @throws {MediaStoreUnavailable}
+   */
   put(key: MediaKey, path: string): Promise<void>;
-  /** Returns undefined if the file does not exist. @throws {MediaStoreUnavailable} */
+  /**
+   * Returns undefined if the file does not exist.
+   * @throws {MediaStoreUnavailable}
+   */
   get(key: MediaKey): Promise<StoredFile | undefined>;
-  /** Like `get` followed by `read`, in one request. You must consume or destroy the body. @throws {MediaStoreUnavailable} */
+  /**
+   * Like `get` followed by `read`, in one request. You must consume or destroy the body.
+   * @throws {MediaStoreUnavailable}
+   */
   open(key: MediaKey): Promise<OpenedFile | undefined>;
-  /** Succeeds if the file does not exist. @throws {MediaStoreUnavailable} */
+  /**
+   * Succeeds if the file does not exist.
+   * @throws {MediaStoreUnavailable}
+   */
   delete(key: MediaKey): Promise<void>;
-  /** All files, in any order. @throws {MediaStoreUnavailable} */
+  /**
+   * All files, in any order.
+   * @throws {MediaStoreUnavailable}
+   */
   list(): AsyncIterable<{ readonly key: MediaKey; readonly bytes: number }>;
 }
 
@@ -50,7 +65,10 @@ export function isMediaKey(text: string): text is MediaKey {
   return keyPattern.test(text);
 }
 
-/** Keys become part of a path, so they must be validated. @throws {TypeError} */
+/**
+ * Keys become part of a path, so they must be validated.
+ * @throws {TypeError}
+ */
 export function checkKey(key: MediaKey): MediaKey {
   if (!isMediaKey(key)) throw new TypeError(`${JSON.stringify(key)} is not a valid media key`);
   return key;

@@ -16,7 +16,10 @@ interface ReadFile {
   readonly found: { readonly content: readonly Buffer[]; readonly bytes: number; readonly sha256: string } | undefined;
 }
 
-/** Yields the files of these images in order, holding only a few in memory. @throws {MediaStoreUnavailable} */
+/**
+ * Yields the files of these images in order, holding only a few in memory.
+ * @throws {MediaStoreUnavailable}
+ */
 export function readFiles(store: MediaStore, ids: Iterable<string>, signal: AbortSignal): AsyncIterable<ReadFile> {
   async function read(key: MediaKey): Promise<ReadFile['found']> {
     const file = await store.open(key);

@@ -24,7 +24,10 @@ export interface S3Response {
 }
 
 export interface S3Client {
-  /** Makes one attempt. @throws {S3Failure} */
+  /**
+   * Makes one attempt.
+   * @throws {S3Failure}
+   */
   send(path: string, request?: S3Request): Promise<S3Response>;
   /** Repeats `attempt` after transient failures. That is safe for all our requests, because objects never change. */
   retry<T>(attempt: () => Promise<T>): Promise<T>;

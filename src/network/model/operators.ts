@@ -4,7 +4,11 @@ import type { GatewayContext } from '../../gateway/context.ts';
 import { apiError } from '../../gateway/errors.ts';
 import { serverMessage } from '../../i18n/server-message.ts';
 
-/** Returns the viewer's id if `--operators` lists them. @throws UNAUTHENTICATED @throws FORBIDDEN */
+/**
+ * Returns the viewer's id if `--operators` lists them.
+ * @throws UNAUTHENTICATED
+ * @throws FORBIDDEN
+ */
 export function requireOperator(context: GatewayContext): UserId {
   const viewerId = viewerOf(context);
   if (context.services.operators.named.includes(viewerId)) return viewerId;

@@ -9,7 +9,10 @@ import type { Context } from './context.ts';
 // Each session records the log position at which it was created. A missing user row only means that the account is gone once the read model
 // has reached that position. Waiting for the end of the log is not enough, because a lagging server may report an old end.
 
-/** Returns null if the viewer's account no longer exists. @throws NOT_CAUGHT_UP */
+/**
+ * Returns null if the viewer's account no longer exists.
+ * @throws NOT_CAUGHT_UP
+ */
 export async function loadViewer(context: LoggedInContext): Promise<UserRow | null> {
   const { services, viewerId } = context;
   const { users } = context.loaders;

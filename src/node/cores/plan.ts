@@ -21,7 +21,10 @@ const gatewaysMax = 8;
 /** Connections per process. One is used for LISTEN, and a replay or the projections use up to four. */
 const [connectionsMin, connectionsPreferred] = [6, 8];
 
-/** Returns undefined if the node should run as a single process. @throws {ConfigError} */
+/**
+ * Returns undefined if the node should run as a single process.
+ * @throws {ConfigError}
+ */
 export function planProcesses(settings: Settings): Plan | undefined {
   const { cores = 1, databaseUrl, databaseConnections } = settings;
   if (cores <= 2) return undefined;

@@ -15,7 +15,8 @@ import type { JobContext } from '../jobs/context.ts';
 import { waitUntilReadable } from '../jobs/wait.ts';
 
 /**
- * Creates the caller that a job passes to use cases. It has an operator's permissions. @throws {JobFailed} on a node without read models.
+ * Creates the caller that a job passes to use cases. It has an operator's permissions.
+ * @throws {JobFailed} on a node without read models.
  */
 export function asOperator(node: Node, context: JobContext): CommandLine {
   const { log, clock, random, logger } = node;

@@ -33,7 +33,8 @@ export interface Files {
 
 /**
  * Packs the files, followed by `more`, into a `.tar.gz` that only its owner can read. The archive is synced and then created atomically.
- * `packInBackground` runs `packFiles` in another process. @throws {JobFailed} if `target` exists and `replace` is false.
+ * `packInBackground` runs `packFiles` in another process.
+ * @throws {JobFailed} if `target` exists and `replace` is false.
  */
 export async function pack(
   folder: string,
@@ -110,7 +111,10 @@ async function* generateTarBlocks(folder: string, entries: Iterable<Entry> | Asy
   if (isEnd) yield Buffer.alloc(2 * blockBytes);
 }
 
-/** Unpacks into an empty folder. The archive may contain only regular files with known names. @throws {JobFailed} */
+/**
+ * Unpacks into an empty folder. The archive may contain only regular files with known names.
+ * @throws {JobFailed}
+ */
 export async function unpack(file: string, folder: string, isKnown: (name: string) => boolean): Promise<void> {
   let unknown: string | undefined;
   try {
@@ -143,7 +147,10 @@ export function refuseToReplace(target: string): (cause: unknown) => never {
   };
 }
 
-/** `--force` only replaces backups. This protects a log, a device or another file that was named by mistake. @throws {JobFailed} */
+/**
+ * `--force` only replaces backups. This protects a log, a device or another file that was named by mistake.
+ * @throws {JobFailed}
+ */
 export async function assertReplaceable(target: string): Promise<void> {
   const found = await stat(target).catch((cause: NodeJS.ErrnoException) => {
     if (cause.code === 'ENOENT') return undefined;

@@ -96,7 +96,10 @@ export const backupJob = defineJob('backup', parameters, async (node, { file, fo
   });
 });
 
-/** Saves the rows of uploads. The files are read later, while they are packed. @throws {MediaStoreUnavailable} */
+/**
+ * Saves the rows of uploads. The files are read later, while they are packed.
+ * @throws {MediaStoreUnavailable}
+ */
 async function collectImages(node: Node, media: Node['media'], folder: string, context: JobContext) {
   const listed = media && (await listImageIds(media, node.clock, context.signal));
   const { rows, unlisted } = await saveUploads(requireReadSide(node).database, join(folder, savedSessionsName), listed);

@@ -44,7 +44,10 @@ export async function createManifest(
   };
 }
 
-/** Reads the manifest of an unpacked backup and checks every file against it. @throws {JobFailed} */
+/**
+ * Reads the manifest of an unpacked backup and checks every file against it.
+ * @throws {JobFailed}
+ */
 export async function verifyManifest(folder: string, expected: readonly string[]): Promise<Manifest> {
   const text = await readFile(join(folder, manifestName), 'utf8').catch(() => undefined);
   if (text === undefined) throw damagedBackupError('it has no manifest');

@@ -9,7 +9,10 @@ import { JobFailed } from '../jobs/job-failed.ts';
 /** Folders in use by this process. The pid is not enough to identify them, because a container gets the same pid at every start. */
 const activeFolders = new Set<string>();
 
-/** Runs `work` with a private temporary folder next to FILE. @throws {JobFailed} if FILE is not writable or is already being written. */
+/**
+ * Runs `work` with a private temporary folder next to FILE.
+ * @throws {JobFailed} if FILE is not writable or is already being written.
+ */
 export async function withStagingFolder<T>(file: string, work: (folder: string) => Promise<T>): Promise<T> {
   const folder = `${file}.partial-${process.pid}`;
   if (activeFolders.has(folder)) throw cannotBeWritten(file, 'another backup is writing it');

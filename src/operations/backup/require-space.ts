@@ -7,7 +7,10 @@ import { JobFailed } from '../jobs/job-failed.ts';
 /** The log is copied next to the backup and then compressed into it. This assumes that it compresses to half its size. */
 const logFactor = 1.5;
 
-/** Refuses a backup that would not fit, or that would leave the running system without space. @throws {JobFailed} with the sizes. */
+/**
+ * Refuses a backup that would not fit, or that would leave the running system without space.
+ * @throws {JobFailed} with the sizes.
+ */
 export async function requireSpace(
   file: string,
   dataDirectory: string,

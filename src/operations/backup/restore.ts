@@ -25,7 +25,11 @@ export interface Restored {
   readonly media: StoreAddress;
 }
 
-/** Creates a data directory from a backup file. An interrupted restore can be run again. @throws {JobFailed} @throws {DataDirectoryError} */
+/**
+ * Creates a data directory from a backup file. An interrupted restore can be run again.
+ * @throws {JobFailed}
+ * @throws {DataDirectoryError}
+ */
 export async function restoreBackup(file: string, config: Config, clock: Clock): Promise<Restored> {
   const directory = await openDataDirectory(config.dataDirectory, { forRestore: true });
   let isUnpacked = false;

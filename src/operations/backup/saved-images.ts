@@ -52,7 +52,10 @@ export async function saveUploads(database: Database, file: string, listed: Read
   return { rows, unlisted };
 }
 
-/** Streams images directly from the store. Only their checksums are written to `folder`. @throws {MediaStoreUnavailable} */
+/**
+ * Streams images directly from the store. Only their checksums are written to `folder`.
+ * @throws {MediaStoreUnavailable}
+ */
 export async function* imageEntries(
   store: MediaStore,
   ids: ReadonlySet<string>,
@@ -71,7 +74,10 @@ export async function* imageEntries(
   yield await createFileEntry(folder, digestsName);
 }
 
-/** Checks the images of an unpacked backup against their checksums. @throws {JobFailed} */
+/**
+ * Checks the images of an unpacked backup against their checksums.
+ * @throws {JobFailed}
+ */
 export async function verifyImages(folder: string): Promise<void> {
   if (!(await exists(join(folder, digestsName)))) throw damagedBackupError(`${digestsName} is missing`);
   for await (const { key, path, sha256 } of savedFiles(folder))
@@ -79,7 +85,10 @@ export async function verifyImages(folder: string): Promise<void> {
       throw damagedBackupError(`${toEntryName(key)} does not match its checksum`);
 }
 
-/** Moves the images of an unpacked backup into the store, skipping any that already exist. @throws {MediaStoreUnavailable} */
+/**
+ * Moves the images of an unpacked backup into the store, skipping any that already exist.
+ * @throws {MediaStoreUnavailable}
+ */
 export async function restoreImages(folder: string, storage: Storage): Promise<void> {
   async function restore({ key, path }: SavedFile): Promise<void> {
     if (await storage.store.get(key)) return;

@@ -14,7 +14,8 @@ export interface Balancer {
 
 /**
  * Starts a round-robin TCP load balancer that skips unreachable targets. It is meant for a cluster on one machine: use a real load balancer
- * for several machines. Port 0 selects a free port. @throws if the port is in use.
+ * for several machines. Port 0 selects a free port.
+ * @throws if the port is in use.
  */
 export async function startBalancer(address: { host: string; port: number }, targets: readonly number[]): Promise<Balancer> {
   const open = new Set<Socket>();

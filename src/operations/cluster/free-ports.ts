@@ -30,7 +30,10 @@ async function isFree(port: number): Promise<boolean> {
   }
 }
 
-/** Run this before starting a cluster, or its nodes could connect to another cluster's NATS server. @throws {PortTaken} */
+/**
+ * Run this before starting a cluster, or its nodes could connect to another cluster's NATS server.
+ * @throws {PortTaken}
+ */
 export async function assertFree(ports: readonly number[], advice: string, host = '127.0.0.1'): Promise<void> {
   for (const port of ports) {
     const server = await open(port, host).catch((cause: NodeJS.ErrnoException) => {

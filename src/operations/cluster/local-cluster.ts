@@ -32,7 +32,10 @@ export async function findLocalCluster(dataDirectory: string): Promise<(LocalClu
   return (await exists(path)) ? { ...(JSON.parse(await readFile(path, 'utf8')) as LocalCluster), directory } : undefined;
 }
 
-/** Returns the settings that connect a command to a local cluster's servers. @throws {DataDirectoryError} if the cluster is stopped. */
+/**
+ * Returns the settings that connect a command to a local cluster's servers.
+ * @throws {DataDirectoryError} if the cluster is stopped.
+ */
 export async function localClusterSettings(dataDirectory: string): Promise<Partial<Record<SettingName, string>> | undefined> {
   const cluster = await findLocalCluster(dataDirectory);
   if (cluster === undefined) return undefined;

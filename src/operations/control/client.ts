@@ -17,7 +17,11 @@ export interface RequestOptions {
   readonly idleTimeoutMs?: number;
 }
 
-/** Runs a job in the node that listens on the socket. @throws {NotRunning} @throws {JobFailed} */
+/**
+ * Runs a job in the node that listens on the socket.
+ * @throws {NotRunning}
+ * @throws {JobFailed}
+ */
 export async function requestJob(path: string, request: ControlRequest, options: RequestOptions): Promise<unknown> {
   const socket = await connect(path);
   const cancel = (): void => void socket.destroy();
@@ -54,7 +58,10 @@ export async function requestJob(path: string, request: ControlRequest, options:
   throw new JobFailed('CONNECTION_LOST', 'the connection to the running node was lost before the job finished');
 }
 
-/** @throws {NotRunning} @throws {JobFailed} when the socket belongs to another user. */
+/**
+ * @throws {NotRunning}
+ * @throws {JobFailed} when the socket belongs to another user.
+ */
 async function connect(path: string): Promise<Socket> {
   const socket = createConnection(path);
   await new Promise<void>((resolve, reject) => {

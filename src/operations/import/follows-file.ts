@@ -23,7 +23,10 @@ export interface FollowColumns {
   readonly followee: number;
 }
 
-/** Yields batches in file order. @throws {ImportFileError} at the first invalid row. */
+/**
+ * Yields batches in file order.
+ * @throws {ImportFileError} at the first invalid row.
+ */
 export async function* readFollows(file: FollowsFile): AsyncGenerator<readonly Follow[]> {
   let rowsToSkip = file.layout.rowsAbove;
   for await (const { rows, lineOf } of readRows(file.path, file.layout)) {

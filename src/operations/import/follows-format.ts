@@ -18,7 +18,10 @@ const headerWords = new Set([
 /** The column order of a table without a header. */
 const firstFollowsSecond: FollowColumns = { follower: 0, followee: 1 };
 
-/** Detects the format from the start of the file. @throws {ImportFileError} */
+/**
+ * Detects the format from the start of the file.
+ * @throws {ImportFileError}
+ */
 export async function openFollows(path: string): Promise<FollowsFile> {
   const records = await findRecords(path);
   if (records !== undefined) return toFollowsFile(path, records);

@@ -58,7 +58,9 @@ export interface ImportSummary {
 
 /**
  * Imports users, follows, posts and reactions, in that order, using ordinary commands. All files are fully validated before the first
- * command is sent. @throws {ImportFileError} @throws {JobFailed}
+ * command is sent.
+ * @throws {ImportFileError}
+ * @throws {JobFailed}
  */
 export async function importNetwork(request: ImportRequest, context: ImportContext): Promise<ImportSummary> {
   const { clock, signal, namespace } = context;

@@ -96,7 +96,10 @@ export function hasAuthors(file: PostsFile): boolean {
   return file.format === 'archive' || file.writer !== undefined || (file.format === 'table' && file.author !== undefined);
 }
 
-/** Yields batches in file order, or reversed for a newest-first table. @throws {ImportFileError} at the first invalid post. */
+/**
+ * Yields batches in file order, or reversed for a newest-first table.
+ * @throws {ImportFileError} at the first invalid post.
+ */
 export function readPosts(file: PostsFile): AsyncGenerator<readonly Post[]> {
   if (file.format === 'archive') return inBatches(file.posts);
   if (file.format === 'lines') return readPostLines(file);

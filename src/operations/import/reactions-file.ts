@@ -55,7 +55,10 @@ function findColumn(header: readonly string[], names: readonly string[]): number
   return header.indexOf(names.find((name) => header.includes(name)) ?? '\0');
 }
 
-/** Yields batches in file order. @throws {ImportFileError} at the first invalid row. */
+/**
+ * Yields batches in file order.
+ * @throws {ImportFileError} at the first invalid row.
+ */
 export async function* readReactions(file: ReactionsFile): AsyncGenerator<readonly Reaction[]> {
   let rowsToSkip = file.layout.rowsAbove;
   for await (const { rows, lineOf } of readRows(file.path, file.layout)) {

@@ -15,8 +15,8 @@ import { signupFollowFeed } from './scenarios/signup-follow-feed.ts';
 export const scenarios: Readonly<Record<string, Scenario>> = { 'signup-follow-feed': signupFollowFeed, mix, celebrity, reconnect };
 
 /**
- * Loads a built-in scenario by name, or a JavaScript or TypeScript file. `files` is the input of the `replay` scenario. @throws
- * {UsageError}
+ * Loads a built-in scenario by name, or a JavaScript or TypeScript file. `files` is the input of the `replay` scenario.
+ * @throws {UsageError}
  */
 export async function loadScenario(name: string, files: { follows?: string; posts?: string }, users: number): Promise<Scenario> {
   if (name === 'replay') {

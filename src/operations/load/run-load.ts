@@ -62,7 +62,10 @@ export class ScenarioFailed extends Error {
   override readonly name = 'ScenarioFailed';
 }
 
-/** Runs an open-loop load test: actions start on schedule, whether or not earlier ones have finished. @throws {ScenarioFailed} */
+/**
+ * Runs an open-loop load test: actions start on schedule, whether or not earlier ones have finished.
+ * @throws {ScenarioFailed}
+ */
 export async function runLoad(
   options: LoadOptions,
   ports: {

@@ -83,7 +83,10 @@ export class VirtualUser {
     }
   }
 
-  /** Resolves when all other users have signed up too. @throws {OperationFailed} */
+  /**
+   * Resolves when all other users have signed up too.
+   * @throws {OperationFailed}
+   */
   async signUp(): Promise<void> {
     const { signUps, stopping } = this.run;
     await signUps.run(this.number, async () => {
@@ -116,7 +119,10 @@ export class VirtualUser {
     return data ?? {};
   }
 
-  /** Sends a mutation, retrying transient failures with the same command id. @throws {OperationFailed} */
+  /**
+   * Sends a mutation, retrying transient failures with the same command id.
+   * @throws {OperationFailed}
+   */
   async command(mutation: Mutation, input: object, chosenId?: string): Promise<Payload> {
     const { clock, measurements, records, id } = this.run;
     const commandId = chosenId ?? `${id}-${this.number}-${++this.commands}`;

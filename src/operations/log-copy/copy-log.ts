@@ -19,7 +19,9 @@ export interface CopySummary {
 
 /**
  * Copies the commits that the target lacks, up to the current head of the source. Calling it again resumes after an interruption, or copies
- * newer commits. @throws {JobFailed} if the target has commits that are not from the source. @throws {LogCorrupt} if a chain is broken.
+ * newer commits.
+ * @throws {JobFailed} if the target has commits that are not from the source.
+ * @throws {LogCorrupt} if a chain is broken.
  */
 export async function copyLog(source: EventLog, target: LogImport, { signal, report }: JobContext): Promise<CopySummary> {
   const upTo = (await confirmedEnd(source))?.position;
@@ -39,7 +41,10 @@ export async function copyLog(source: EventLog, target: LogImport, { signal, rep
   return { copied: target.count() - before, commits: target.count(), upTo };
 }
 
-/** The position in the source of the last commit that the target has. @throws {JobFailed} */
+/**
+ * The position in the source of the last commit that the target has.
+ * @throws {JobFailed}
+ */
 async function findCopiedEnd(source: EventLog, target: LogImport, last: number, signal: AbortSignal): Promise<Position | 'start'> {
   const copy = await target.last();
   if (copy === undefined) return 'start';

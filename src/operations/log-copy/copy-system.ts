@@ -20,8 +20,8 @@ export interface CopiedSystem extends CopySummary {
 }
 
 /**
- * Copies the log, the state tables, the images and the site key. `dense` means that the source's commit numbers have no gaps. @throws the
- * errors of `copyLog`.
+ * Copies the log, the state tables, the images and the site key. `dense` means that the source's commit numbers have no gaps.
+ * @throws the errors of `copyLog`.
  */
 export async function copySystem(
   log: EventLog,

@@ -36,7 +36,10 @@ export interface LogPorts {
 /** The address syntax, for help and error messages. */
 export const addressForms = 'lmdb:DIRECTORY (or just DIRECTORY), jetstream:SPACE or eventstoredb:SPACE';
 
-/** The addresses of servers come from the environment, as for a node. @throws {UsageError} */
+/**
+ * The addresses of servers come from the environment, as for a node.
+ * @throws {UsageError}
+ */
 export function parseLogAddress(text: string, config: Config): LogAddress {
   const [, scheme, rest = ''] = /^([a-z]{2,}):(.*)$/s.exec(text) ?? [undefined, 'lmdb', text];
   if (rest === '' || rest.includes('\0')) throw new UsageError(`"${text}" is not a valid log address: use ${addressForms}`);
@@ -46,7 +49,10 @@ export function parseLogAddress(text: string, config: Config): LogAddress {
   return eventStoreDb(rest, config);
 }
 
-/** The log that a node with this configuration uses. @throws {UsageError} */
+/**
+ * The log that a node with this configuration uses.
+ * @throws {UsageError}
+ */
 export function configuredLog(config: Config): LogAddress {
   const { logEngine, dataDirectory, space = 'starling' } = config;
   switch (logEngine) {
@@ -83,7 +89,8 @@ export async function isSameLog(a: LogAddress, b: LogAddress): Promise<boolean> 
 }
 
 /**
- * Opens a log read-only, even while another process writes to it. `dense` means that commit numbers have no gaps. @throws {LogUnavailable}
+ * Opens a log read-only, even while another process writes to it. `dense` means that commit numbers have no gaps.
+ * @throws {LogUnavailable}
  */
 export async function openLogToRead(address: LogAddress, ports: LogPorts): Promise<{ log: EventLog; dense: boolean }> {
   switch (address.engine) {
@@ -103,7 +110,11 @@ export async function openLogToRead(address: LogAddress, ports: LogPorts): Promi
   }
 }
 
-/** Opens the target of a copy for exclusive use. @throws {LogUnavailable} @throws {DirectoryInUse} */
+/**
+ * Opens the target of a copy for exclusive use.
+ * @throws {LogUnavailable}
+ * @throws {DirectoryInUse}
+ */
 export async function openCopyTarget(address: LogAddress, source: SourceLog, ports: LogPorts): Promise<LogImport> {
   switch (address.engine) {
     case 'lmdb':

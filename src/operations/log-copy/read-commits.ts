@@ -2,7 +2,11 @@ import { LogUnavailable } from '../../events/event-log.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { Position } from '../../events/position.ts';
 
-/** Batches of the commits after `after`, up to and including number `last`. @throws {LogCorrupt} @throws {LogUnavailable} */
+/**
+ * Batches of the commits after `after`, up to and including number `last`.
+ * @throws {LogCorrupt}
+ * @throws {LogUnavailable}
+ */
 export async function* readCommits(
   log: EventLog,
   after: Position | 'start',

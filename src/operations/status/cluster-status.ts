@@ -36,7 +36,12 @@ export interface ClusterReport extends Pick<StatusReport, 'pictures' | 'rateLimi
   readonly projections: readonly ReadModelStatus[] | null;
 }
 
-/** Read-only. @throws {TransportUnreachable} @throws {LogUnavailable} @throws {DatabaseUnavailable} */
+/**
+ * Read-only.
+ * @throws {TransportUnreachable}
+ * @throws {LogUnavailable}
+ * @throws {DatabaseUnavailable}
+ */
 export async function readClusterStatus(
   config: Config & { readonly natsUrl: readonly string[] },
   ports: { readonly clock: Clock; readonly logger: Logger },

@@ -5,7 +5,10 @@ import type { Clock } from '../../platform/clock.ts';
 /** The pause before reconnecting. */
 const retryMs = 1_000;
 
-/** Reconnects and resumes after a failure, until the signal aborts. Repeats of a failure are not reported. @throws {StreamRefused} */
+/**
+ * Reconnects and resumes after a failure, until the signal aborts. Repeats of a failure are not reported.
+ * @throws {StreamRefused}
+ */
 export async function* consumeSource(
   source: Source,
   onFailure: (message: string) => void,

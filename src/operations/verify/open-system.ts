@@ -15,7 +15,11 @@ import type { LogPorts } from '../log-copy/log-address.ts';
 import { allowsTemporaryTables } from './rebuild.ts';
 import type { System } from './verify-system.ts';
 
-/** Opens the log and the database of a running or stopped system, read-only. @throws {LogUnavailable} @throws {DatabaseUnavailable} */
+/**
+ * Opens the log and the database of a running or stopped system, read-only.
+ * @throws {LogUnavailable}
+ * @throws {DatabaseUnavailable}
+ */
 export async function openSystem(config: Config, ports: LogPorts, stack: ShutdownStack): Promise<System> {
   const { log } = await openLogToRead(configuredLog(config), ports);
   stack.push('event log', () => log.close());

@@ -45,8 +45,8 @@ export interface System {
 }
 
 /**
- * Checks the log, and compares the read models and client records with it. The system can keep running meanwhile. @throws
- * {DatabaseOfAnotherLog}
+ * Checks the log, and compares the read models and client records with it. The system can keep running meanwhile.
+ * @throws {DatabaseOfAnotherLog}
  */
 export async function verifySystem(system: System, options: VerifyOptions, context: JobContext): Promise<Report> {
   const { folders = [tmpdir()], onFull, sizes } = options.sort ?? {};

@@ -18,7 +18,10 @@ const reasons: Readonly<Record<string, string>> = {
   ELOOP: 'its symbolic links form a loop',
 };
 
-/** Awaits an operation on the directory, and translates known system errors into messages for the operator. @throws {DataDirectoryError} */
+/**
+ * Awaits an operation on the directory, and translates known system errors into messages for the operator.
+ * @throws {DataDirectoryError}
+ */
 export async function withDirectoryErrors<T>(directory: string, work: Promise<T>): Promise<T> {
   try {
     return await work;

@@ -32,7 +32,8 @@ export interface DataDirectory {
 /**
  * Creates the directory if necessary (mode 0700), locks it and checks its format.
  * With `forRestore`, the directory must be empty or contain only an interrupted restore.
- * @throws {DataDirectoryError} @throws {DirectoryInUse}
+ * @throws {DataDirectoryError}
+ * @throws {DirectoryInUse}
  */
 export async function openDataDirectory(path: string, { forRestore = false } = {}): Promise<DataDirectory> {
   const directory = resolve(path);

@@ -13,7 +13,10 @@ export const dataFormat = 2;
 export const versionFile = 'version';
 export const versionDraft = 'version.draft';
 
-/** Returns undefined if there is no version file. @throws {DataDirectoryError} if the file is damaged or the format is too new. */
+/**
+ * Returns undefined if there is no version file.
+ * @throws {DataDirectoryError} if the file is damaged or the format is too new.
+ */
 export async function readFormat(directory: string): Promise<number | undefined> {
   const file = join(directory, versionFile);
   const text = await readFile(file, 'utf8').catch((cause: NodeJS.ErrnoException) => {

@@ -11,7 +11,10 @@ export const siteKeyFile = 'site.key';
 /** The value of STARLING_SITE_KEY, or the data directory that holds the key. */
 export type SiteKeySource = { readonly hex: string } | { readonly directory: string };
 
-/** Returns the key in hexadecimal, or undefined if there is none. @throws {DataDirectoryError} */
+/**
+ * Returns the key in hexadecimal, or undefined if there is none.
+ * @throws {DataDirectoryError}
+ */
 export async function readSiteKey(source: SiteKeySource | undefined): Promise<string | undefined> {
   if (source === undefined || 'hex' in source) return source?.hex;
   const path = join(source.directory, siteKeyFile);
@@ -33,7 +36,10 @@ export async function writeSiteKey(directory: string, hex: string): Promise<void
   await syncPath(directory);
 }
 
-/** Returns the key, after generating it if the directory has none. The caller must hold its lock. @throws {DataDirectoryError} */
+/**
+ * Returns the key, after generating it if the directory has none. The caller must hold its lock.
+ * @throws {DataDirectoryError}
+ */
 export async function ensureSiteKey(source: SiteKeySource, random: Random): Promise<string> {
   if ('hex' in source) return source.hex;
   const existing = await readSiteKey(source);

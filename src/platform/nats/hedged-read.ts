@@ -11,7 +11,10 @@ const hedgeAfterMs = 100;
 /** How long reads are hedged immediately after a replica failed to respond. */
 const eagerHedgingMs = 5_000;
 
-/** Resolves with the first reply from any replica or the leader. @throws the error of the first request if none succeeds. */
+/**
+ * Resolves with the first reply from any replica or the leader.
+ * @throws the error of the first request if none succeeds.
+ */
 export type HedgedRead = <T>(anyReplica: () => Promise<T>, leader: () => Promise<T>) => Promise<T>;
 
 export function createHedgedRead(clock: Clock): HedgedRead {

@@ -12,7 +12,10 @@ export interface NatsAddress {
 
 const invalidUrlMessage = 'a NATS server URL must have the form nats://HOST:4222 or tls://USER:PASSWORD@HOST:4222';
 
-/** Parses `nats://host`, `tls://user:password@host:4222` or `nats://token@host`. @throws {NatsUnreachable} for any other input. */
+/**
+ * Parses `nats://host`, `tls://user:password@host:4222` or `nats://token@host`.
+ * @throws {NatsUnreachable} for any other input.
+ */
 export function parseNatsAddress(text: string): NatsAddress {
   try {
     const url = new URL(text.includes('://') ? text : `nats://${text}`);

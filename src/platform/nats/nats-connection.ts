@@ -38,7 +38,10 @@ export interface NatsOptions {
   readonly random: Random;
 }
 
-/** Opens a connection that reconnects indefinitely. @throws {NatsUnreachable} if the initial connection fails. */
+/**
+ * Opens a connection that reconnects indefinitely.
+ * @throws {NatsUnreachable} if the initial connection fails.
+ */
 export async function openNatsConnection(options: NatsOptions): Promise<NatsConnection> {
   const addresses = options.servers.map(parseNatsAddress);
   const servers = addresses.map((address) => address.server);

@@ -11,7 +11,10 @@ const requestTimeoutMs = 3_000;
 const requestRepeatMs = 600;
 
 export interface NatsRequests extends ConnectionState {
-  /** Resolves with the first reply, even if it reports an error. @throws {NatsRequestFailed} */
+  /**
+   * Resolves with the first reply, even if it reports an error.
+   * @throws {NatsRequestFailed}
+   */
   request(subject: string, payload: Uint8Array, headers?: MsgHdrs, timeoutMs?: number): Promise<Msg>;
   /** Resends an idempotent request until a reply arrives, because requests can be lost silently during a failover. */
   requestIdempotent(subject: string, payload: Uint8Array, headers?: MsgHdrs): Promise<Msg>;

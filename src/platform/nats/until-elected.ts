@@ -8,7 +8,10 @@ const retryMs = 250;
 /** From errors.json in nats-server. */
 const noLeaderYet = 10_008;
 
-/** Retries a JetStream call of the NATS client until a leader has been elected. @throws {NatsError} */
+/**
+ * Retries a JetStream call of the NATS client until a leader has been elected.
+ * @throws {NatsError}
+ */
 export async function untilElected<T>(request: () => Promise<T>, clock: Clock): Promise<T> {
   const deadline = clock.monotonicMs() + electionTimeoutMs;
   for (;;) {

@@ -15,7 +15,10 @@ const waitersPerConnectionMax = 2;
 
 /** A pool of up to `size` connections. */
 export interface Connections {
-  /** Waits for a free connection. @throws {DatabaseUnavailable} after `waitMs`, or `databaseConnectMs` if that is longer. */
+  /**
+   * Waits for a free connection.
+   * @throws {DatabaseUnavailable} after `waitMs`, or `databaseConnectMs` if that is longer.
+   */
   connect(waitMs?: number): Promise<pg.PoolClient>;
   isBusy(): boolean;
   /** Waits until all connections have been released. */

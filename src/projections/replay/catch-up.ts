@@ -43,8 +43,8 @@ export async function catchUp(shadows: readonly Pick<Shadow, 'projection' | 'hel
 }
 
 /**
- * Passes the commits after `place` and up to `targetCommit` to `work`, in order and in batches, reading ahead. @throws if the log closes
- * first.
+ * Passes the commits after `place` and up to `targetCommit` to `work`, in order and in batches, reading ahead.
+ * @throws if the log closes first.
  */
 export async function forEachCommit(
   log: EventLog,

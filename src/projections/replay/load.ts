@@ -26,7 +26,9 @@ export type AfterLoad = readonly (readonly string[])[];
 /**
  * Loads all shadows in one pass over the log, each up to its own target. Commits are converted to rows immediately, so that they are
  * collected in the young generation. Batches are pipelined: one is being written, one is waiting, and one is being filled.
- * @throws {CannotApply} @throws {LogCorrupt} @throws {DatabaseUnavailable}
+ * @throws {CannotApply}
+ * @throws {LogCorrupt}
+ * @throws {DatabaseUnavailable}
  */
 export async function load(shadows: readonly LoadTarget[], options: LoadOptions): Promise<AfterLoad> {
   const loads = shadows.map((shadow) => createLoad(shadow, options));

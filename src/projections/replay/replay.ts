@@ -84,8 +84,10 @@ export class ReplayRunning extends Error {
 
 /**
  * Rebuilds projections. All of them are compared first: if any differs, none is swapped unless `force` is set.
- * @throws {ReplayRunning} if another replay is running on this database. @throws {DatabaseOfAnotherLog} @throws {CannotApply} @throws
- * {LogCorrupt}
+ * @throws {ReplayRunning} if another replay is running on this database.
+ * @throws {DatabaseOfAnotherLog}
+ * @throws {CannotApply}
+ * @throws {LogCorrupt}
  */
 export function replay(options: ReplayOptions): Promise<ReplayReport> {
   const database = withoutTimeouts(options.database);

@@ -18,7 +18,11 @@ export interface SchemaWriter {
   place: string | null;
 }
 
-/** @throws {CannotApply} @throws {FenceLost} @throws {DatabaseUnavailable} */
+/**
+ * @throws {CannotApply}
+ * @throws {FenceLost}
+ * @throws {DatabaseUnavailable}
+ */
 export function applyCommits(
   database: Database,
   projection: Projection,
@@ -44,7 +48,11 @@ export async function writeUpTo(
   writer.place = to;
 }
 
-/** Returns false when nothing is left to clean up. @throws {FenceLost} @throws {DatabaseUnavailable} */
+/**
+ * Returns false when nothing is left to clean up.
+ * @throws {FenceLost}
+ * @throws {DatabaseUnavailable}
+ */
 export async function cleanUpStep(database: Database, { cleanUp }: Projection, writer: SchemaWriter): Promise<boolean> {
   if (cleanUp === undefined || writer.place === null) return false;
   return inFencedTransaction(database, writer, writer.place, false, (db) => cleanUp.step(db, writer.schema));

@@ -61,7 +61,8 @@ export async function assertDatabaseMatchesLog(db: Queryable, logId: LogId): Pro
 /**
  * Checks that the read models belong to this log and are not ahead of it. Call this before appending: once new commits have reused the lost
  * positions, the mismatch can no longer be detected.
- * @throws {DatabaseOfAnotherLog} @throws {DatabaseAheadOfLog} with a suggested fix.
+ * @throws {DatabaseOfAnotherLog}
+ * @throws {DatabaseAheadOfLog} with a suggested fix.
  */
 export async function assertSameHistory(db: Queryable, log: EventLog, projections: readonly Projection[]): Promise<void> {
   await assertDatabaseMatchesLog(db, log.id);
@@ -69,7 +70,11 @@ export async function assertSameHistory(db: Queryable, log: EventLog, projection
   if (lost !== undefined) throw lost;
 }
 
-/** Returns an error if a checkpoint is past the end of the log. @throws {DatabaseUnavailable} @throws {LogUnavailable} */
+/**
+ * Returns an error if a checkpoint is past the end of the log.
+ * @throws {DatabaseUnavailable}
+ * @throws {LogUnavailable}
+ */
 export async function detectLostCommits(
   db: Queryable,
   log: EventLog,
@@ -166,7 +171,11 @@ export async function dropOutdated(database: Database, projections: readonly Pro
   });
 }
 
-/** Creates the live schema if it does not exist. @throws {DatabaseOfAnotherLog} @throws {ProjectionOutdated} */
+/**
+ * Creates the live schema if it does not exist.
+ * @throws {DatabaseOfAnotherLog}
+ * @throws {ProjectionOutdated}
+ */
 export async function ensureLive(database: Database, projection: Projection, logId: LogId): Promise<void> {
   await database.transaction({}, (db) => ensure(db, projection, logId));
 }
@@ -188,7 +197,8 @@ async function ensure(db: Queryable, projection: Projection, logId: LogId): Prom
 /**
  * Claims the live schema by incrementing its epoch, which fences off the previous writer at its next commit.
  * Returns undefined if another node now holds the lease: a node that was suspended after acquiring it must not fence off its successor.
- * @throws {DatabaseOfAnotherLog} @throws {ProjectionOutdated}
+ * @throws {DatabaseOfAnotherLog}
+ * @throws {ProjectionOutdated}
  */
 export async function claim(database: Database, projection: Projection, logId: LogId, nodeId: string): Promise<Checkpoint | undefined> {
   return database.transaction({}, async (db) => {

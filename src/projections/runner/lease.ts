@@ -56,8 +56,8 @@ export interface LeaseOptions {
 }
 
 /**
- * Tries once to acquire the lease, and returns undefined if it is unavailable. Otherwise renews it until it is lost or released. @throws
- * {DatabaseUnavailable}
+ * Tries once to acquire the lease, and returns undefined if it is unavailable. Otherwise renews it until it is lost or released.
+ * @throws {DatabaseUnavailable}
  */
 export async function acquireLease(options: LeaseOptions): Promise<Lease | undefined> {
   const { database, projection, nodeId, clock, logger, isPartitioned } = options;

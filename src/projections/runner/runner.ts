@@ -44,7 +44,9 @@ export interface RunningProjection {
 
 /**
  * Starts a runner, which keeps the projection up to date whenever it can acquire the lease.
- * @throws {DatabaseOfAnotherLog} @throws {ProjectionOutdated} @throws {DatabaseUnavailable} if the runner cannot start.
+ * @throws {DatabaseOfAnotherLog}
+ * @throws {ProjectionOutdated}
+ * @throws {DatabaseUnavailable} if the runner cannot start.
  */
 export async function startProjection(options: ProjectionOptions): Promise<RunningProjection> {
   const { projection, log, database } = options;

@@ -55,7 +55,11 @@ interface StatusRow {
   readonly stopped_by: string | null;
 }
 
-/** Returns the statuses in the order of `projections`. @throws {DatabaseUnavailable} @throws {LogUnavailable} */
+/**
+ * Returns the statuses in the order of `projections`.
+ * @throws {DatabaseUnavailable}
+ * @throws {LogUnavailable}
+ */
 export async function readProjectionStatuses(
   database: Database,
   log: EventLog,

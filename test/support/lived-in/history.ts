@@ -34,7 +34,10 @@ export interface SimulationPorts {
   readonly random: Random;
   readonly clock: Clock & { pass(ms: number): void };
   readonly passwordHash: string;
-  /** Sends a command to a user's actor. @throws if the command is rejected. */
+  /**
+   * Sends a command to a user's actor.
+   * @throws if the command is rejected.
+   */
   readonly send: (user: UserId, command: Command) => Promise<void>;
 }
 

@@ -40,7 +40,10 @@ export async function mutate<T, Input extends CommandInput>(document: Mutation<T
   return mutateOnce(document, variables);
 }
 
-/** Sends a mutation without retrying. @throws {ApiError} also with the code of a `userError`. */
+/**
+ * Sends a mutation without retrying.
+ * @throws {ApiError} also with the code of a `userError`.
+ */
 export function mutateOnce<T extends Payload>(document: Operation<{ readonly result: T }, NoVariables>): Promise<T>;
 export function mutateOnce<T extends Payload, Variables>(
   document: Operation<{ readonly result: T }, Variables>,

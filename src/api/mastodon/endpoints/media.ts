@@ -46,7 +46,10 @@ export function imageUploadHandler(purposes: Readonly<Record<string, Purpose>>):
   };
 }
 
-/** Resolves `media_ids` to images. `attached` lists the current images of the post being edited. @throws {MastodonError} */
+/**
+ * Resolves `media_ids` to images. `attached` lists the current images of the post being edited.
+ * @throws {MastodonError}
+ */
 export function resolveMedia(call: Call, attached: readonly Image[] = []): Promise<MediaInput[]> {
   const captions = call.params.records('media_attributes');
   return Promise.all(

@@ -24,7 +24,9 @@ export async function sendDirect(call: Call, input: string, parent: PostRow | Me
   const media = await resolveMedia(call);
   if (params.has('poll') || params.has('quoted_status_id')) throw unsupported('polls or quotes in direct messages');
   const { handles } = extractEntities(normalizeText(input, context));
-  const recipients = await (parent && 'sender' in parent ? resolveReplyRecipients(handles, parent, context) : resolveMentionedRecipients(handles, context));
+  const recipients = await (parent && 'sender' in parent
+    ? resolveReplyRecipients(handles, parent, context)
+    : resolveMentionedRecipients(handles, context));
   // A message is not part of a thread, so it links to the post that it replies to.
   const text = parent && 'author' in parent ? `${input}\n\n${postUrl(context, parent)}` : input;
   const sending = sendMessage(context, {

@@ -70,7 +70,10 @@ export function parseStream(kind: string, params: Params): StreamName {
   return [params.flag('only_media') && streamKinds.includes(`${kind}:media`) ? `${kind}:media` : kind];
 }
 
-/** Streams start at the present. Apps fetch what they missed over REST. @throws {MastodonError} */
+/**
+ * Streams start at the present. Apps fetch what they missed over REST.
+ * @throws {MastodonError}
+ */
 export async function openStream([kind, parameter = '']: StreamName, listener: Listener): Promise<void> {
   const scope = requiredStreamScope(kind);
   if (!hasScope(listener.context.session!, scope))

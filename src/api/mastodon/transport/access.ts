@@ -5,7 +5,11 @@ import { covers } from '../../../network/identity/oauth/scopes.ts';
 import type { Route, Scope } from '../route.ts';
 import { invalidToken, MastodonError } from './errors.ts';
 
-/** Authenticates the caller and checks the route's scope. @throws {MastodonError} @throws UNAUTHENTICATED */
+/**
+ * Authenticates the caller and checks the route's scope.
+ * @throws {MastodonError}
+ * @throws UNAUTHENTICATED
+ */
 export async function authenticate(
   { sessions }: NetworkServices,
   { scope, allowsAnonymous }: Pick<Route, 'scope' | 'allowsAnonymous'>,

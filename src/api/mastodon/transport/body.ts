@@ -17,7 +17,10 @@ const filesMax = 2;
 
 const malformedForm = () => new MastodonError(400, 'The multipart body is malformed or incomplete.');
 
-/** Parses JSON and multipart bodies. Anything else is treated as a URL-encoded form. @throws {MastodonError} */
+/**
+ * Parses JSON and multipart bodies. Anything else is treated as a URL-encoded form.
+ * @throws {MastodonError}
+ */
 export async function readBody(request: IncomingMessage, onFile?: FileHandler): Promise<NullableField[]> {
   const { 'content-type': type = '', 'content-length': length = '0', 'transfer-encoding': chunked } = request.headers;
   if (length === '0' && chunked === undefined) return [];

@@ -24,7 +24,10 @@ export const invalid = (message: string) => new MastodonError(422, `Validation f
 
 export const unsupported = (feature: string) => new MastodonError(422, `This server does not support ${feature}.`);
 
-/** Throws a 404 for a missing row. Hidden and nonexistent records are indistinguishable. @throws {MastodonError} */
+/**
+ * Throws a 404 for a missing row. Hidden and nonexistent records are indistinguishable.
+ * @throws {MastodonError}
+ */
 export function orNotFound<Row>(row: Row | null | undefined): Row {
   if (row === null || row === undefined) throw notFound();
   return row;

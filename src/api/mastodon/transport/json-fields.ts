@@ -11,7 +11,10 @@ const keyLengthMax = 64;
 /** Strings are matched only to skip them. This takes linear time in valid JSON, where every string ends. */
 const stringOrLongInteger = /"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\d.eE+-])(-?\d{16,})(?![\d.eE])/g;
 
-/** Flattens a JSON object into the fields that a form would have. Returns undefined for any other text. @throws {MastodonError} */
+/**
+ * Flattens a JSON object into the fields that a form would have. Returns undefined for any other text.
+ * @throws {MastodonError}
+ */
 export function parseJsonFields(text: string): NullableField[] | undefined {
   if (text.trim() === 'null') return [];
   const record = parseRecord(text);

@@ -15,7 +15,8 @@ const retryMs = 250;
  * Yields existing and new messages in order and in batches, without gaps or duplicates, until the signal aborts.
  * If the consumer is lost, stalls or skips a message, a new one resumes at the next message. While a consumer is being created, messages
  * are read individually.
- * @throws {LogUnavailable} if nothing arrives for `timeoutMs`. @throws {LogCorrupt} if a message is missing.
+ * @throws {LogUnavailable} if nothing arrives for `timeoutMs`.
+ * @throws {LogCorrupt} if a message is missing.
  */
 export async function* deliver(ports: DeliveryPorts, options: DeliveryOptions): AsyncGenerator<readonly StoredMessage[]> {
   const { clock, random, report } = ports;

@@ -25,6 +25,9 @@ export interface DeliveryOptions {
   readonly signal: AbortSignal;
   /** How long to keep retrying while no messages arrive. */
   readonly timeoutMs: number;
-  /** Checks that the last delivered message is unchanged. Called before a lost consumer is recreated. @throws {LogCorrupt} */
+  /**
+   * Checks that the last delivered message is unchanged. Called before a lost consumer is recreated.
+   * @throws {LogCorrupt}
+   */
   readonly assertSame?: (sequence: number, data: Uint8Array | undefined) => Promise<void>;
 }

@@ -11,8 +11,9 @@ interface StreamCheckOptions {
 }
 
 /**
- * Checks that the NATS stream can safely store a log. @throws {LogUnavailable} with a suggested fix. @throws {LogCorrupt} if messages are
- * missing.
+ * Checks that the NATS stream can safely store a log.
+ * @throws {LogUnavailable} with a suggested fix.
+ * @throws {LogCorrupt} if messages are missing.
  */
 export function assertStreamUsable({ config, state }: StreamInfo, { space, replicas, logger }: StreamCheckOptions): void {
   const stream = natsStreamOf(space);

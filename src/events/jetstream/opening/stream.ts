@@ -41,7 +41,11 @@ export interface LogStreamOptions {
   readonly describeNew: (() => Descriptor) | undefined;
 }
 
-/** Finds or creates the log's NATS stream. @throws {LogUnavailable} with a suggested fix. @throws {LogCorrupt} */
+/**
+ * Finds or creates the log's NATS stream.
+ * @throws {LogUnavailable} with a suggested fix.
+ * @throws {LogCorrupt}
+ */
 export async function openLogStream(options: LogStreamOptions): Promise<LogStream> {
   const { clock, timeoutMs, logger } = options;
   const deadline = clock.monotonicMs() + timeoutMs;
@@ -65,7 +69,11 @@ export async function openLogStream(options: LogStreamOptions): Promise<LogStrea
 const copyKey = 'starling_copy';
 const copyComplete = 'complete';
 
-/** Marks a copy as unfinished or complete. @throws {JetStreamError} @throws {NatsRequestFailed} */
+/**
+ * Marks a copy as unfinished or complete.
+ * @throws {JetStreamError}
+ * @throws {NatsRequestFailed}
+ */
 export async function markCopy(api: JetStreamApi, space: string, unfinished: boolean): Promise<void> {
   const stream = natsStreamOf(space);
   const { config } = await api.streamInfo(stream);

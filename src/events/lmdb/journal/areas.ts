@@ -67,7 +67,8 @@ export class JournalAreas {
   /**
    * Flushes one area to the table. Retries a failed flush if there is one. Otherwise flushes the active area, and immediately switches
    * appends to the other.
-   * @throws {LogUnavailable} if the flush can be retried. @throws {AppendOutcomeUnknown}
+   * @throws {LogUnavailable} if the flush can be retried.
+   * @throws {AppendOutcomeUnknown}
    */
   flush(): Promise<void> {
     this.#pendingFlush ??= this.#flushOldest().finally(() => (this.#pendingFlush = undefined));

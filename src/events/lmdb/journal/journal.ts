@@ -20,7 +20,10 @@ export interface Journal {
   fitsInArea(bytes: number): boolean;
   /** Returns whether a frame of this size fits into the rest of the active area. */
   hasSpace(bytes: number): boolean;
-  /** Resolves once the commits are on disk. @throws {AppendOutcomeUnknown} */
+  /**
+   * Resolves once the commits are on disk.
+   * @throws {AppendOutcomeUnknown}
+   */
   append(commits: StoredCommits): Promise<void>;
   /** Switches to the other area. All its commits must already be synced to the table. */
   switchArea(): void;

@@ -11,8 +11,10 @@ import { LogCorrupt, LogUnavailable } from '../../event-log.ts';
 const journalReadAttemptsMax = 5;
 
 /**
- * Flushes the commits that a previous process left in the journal. @throws {LogCorrupt} @throws {LogUnavailable} @throws
- * {AppendOutcomeUnknown}
+ * Flushes the commits that a previous process left in the journal.
+ * @throws {LogCorrupt}
+ * @throws {LogUnavailable}
+ * @throws {AppendOutcomeUnknown}
  */
 export async function recoverFrom(areas: readonly StoredCommits[], table: LmdbStore): Promise<void> {
   const { first, stored } = notInTable(areas, table);

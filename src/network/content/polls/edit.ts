@@ -17,7 +17,10 @@ export interface PollEditInput {
 
 type Services = Pick<Context['services'], 'clock' | 'cluster'>;
 
-/** Returns the poll after an edit, or undefined if the edit leaves it as it is. @throws BAD_USER_INPUT */
+/**
+ * Returns the poll after an edit, or undefined if the edit leaves it as it is.
+ * @throws BAD_USER_INPUT
+ */
 export function editPoll(poll: Poll, { options, seconds, repeatsDuration }: PollEditInput, services: Services): Poll | undefined {
   const changesEndTime = typeof seconds === 'number' && (!repeatsDuration || isNewDuration(seconds, poll, services));
   const edited: Poll = {

@@ -13,7 +13,10 @@ export function parseOptions(input: readonly string[]): string[] {
   throw badUserInput(serverMessage('error.pollOptionsInvalid', { options: limits.pollOptionsMax, max: limits.pollOptionGraphemesMax }));
 }
 
-/** `now` is in milliseconds since the epoch. @throws BAD_USER_INPUT */
+/**
+ * `now` is in milliseconds since the epoch.
+ * @throws BAD_USER_INPUT
+ */
 export function parseDuration(seconds: number, now: number): Pick<Poll, 'endsAt' | 'seconds'> {
   if (seconds < pollSecondsMin || seconds > pollSecondsMax)
     throw badUserInput(`"seconds" must be from ${pollSecondsMin} to ${pollSecondsMax} (31 days).`);
@@ -35,7 +38,10 @@ export function parseChoices(input: readonly number[], { options, multiple }: Po
   );
 }
 
-/** Validates the poll of a new post. @throws BAD_USER_INPUT */
+/**
+ * Validates the poll of a new post.
+ * @throws BAD_USER_INPUT
+ */
 export function parsePoll({ options, seconds, multiple, hidesTotals }: PollInput, clock: Clock): Poll {
   const end = parseDuration(seconds, clock.now());
   return { options: parseOptions(options), ...end, ...(multiple && { multiple }), ...(hidesTotals && { hidesTotals }) };

@@ -20,7 +20,10 @@ export interface PostOptions {
   readonly visibility?: PostVisibility | null;
 }
 
-/** Returns only the options that differ from their defaults. @throws BAD_USER_INPUT */
+/**
+ * Returns only the options that differ from their defaults.
+ * @throws BAD_USER_INPUT
+ */
 export function parsePostOptions({ contentWarning, sensitive, language, visibility }: PostOptions): PostDetails {
   const warning = typeof contentWarning === 'string' ? parseContentWarning(contentWarning) : undefined;
   return {

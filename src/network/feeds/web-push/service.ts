@@ -11,7 +11,10 @@ import type { Subscription, AppSubscription } from './subscriptions.ts';
 
 type Input = Omit<Subscription, 'language' | 'site'> & { readonly language?: string | null };
 
-/** Replaces the session's earlier subscription. @throws BAD_USER_INPUT */
+/**
+ * Replaces the session's earlier subscription.
+ * @throws BAD_USER_INPUT
+ */
 export async function subscribeToPush(context: Context, input: Input): Promise<Result> {
   const { services, clientInfo } = context;
   const sessionId = sessionIdOf(context);

@@ -31,7 +31,10 @@ export type FilterInput = Optional<{
 
 export const newId = (random: Random): string => hexToNumericId(Buffer.from(random.bytes(8)).toString('hex'));
 
-/** Validates the input and returns the updated filter. @throws BAD_USER_INPUT */
+/**
+ * Validates the input and returns the updated filter.
+ * @throws BAD_USER_INPUT
+ */
 export function applyInput(
   before: Filter,
   input: FilterInput,

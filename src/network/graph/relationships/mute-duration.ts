@@ -9,7 +9,10 @@ import type { MuteTiming } from './mute-term.ts';
 export const muteSecondsMin = 60;
 const muteSecondsMax = 366 * 86_400;
 
-/** Converts an input's `seconds` to the timing fields of a command. @throws BAD_USER_INPUT */
+/**
+ * Converts an input's `seconds` to the timing fields of a command.
+ * @throws BAD_USER_INPUT
+ */
 export function parseDuration(seconds: number | null | undefined, clock: Clock): MuteTiming {
   if (seconds === null || seconds === undefined) return {};
   if (seconds < muteSecondsMin || seconds > muteSecondsMax)

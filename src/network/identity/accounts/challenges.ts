@@ -35,7 +35,10 @@ export function createChallengeStore<Content extends object>(kind: string, ttlMs
     };
 
   return {
-    /** Returns the secret. @throws RATE_LIMITED */
+    /**
+     * Returns the secret.
+     * @throws RATE_LIMITED
+     */
     async create(context: GatewayContext, content: Content): Promise<string> {
       const secret = newSecret(context);
       const { client, max } = selectQuota(context, kind);
@@ -59,7 +62,10 @@ export function createChallengeStore<Content extends object>(kind: string, ttlMs
 
 const countByOperation = new WeakMap<GatewayContext, number>();
 
-/** Logged-in users have their own quota, which others at the same IP address cannot exhaust. @throws RATE_LIMITED */
+/**
+ * Logged-in users have their own quota, which others at the same IP address cannot exhaust.
+ * @throws RATE_LIMITED
+ */
 function selectQuota(context: GatewayContext, kind: string): { readonly client: string; readonly max: number } {
   if (context.viewerId !== null) return { client: context.viewerId, max: limits.challengesPerUserMax };
   const count = (countByOperation.get(context) ?? 0) + 1;

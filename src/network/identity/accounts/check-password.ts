@@ -16,7 +16,9 @@ type AttemptKey = readonly [name: string, origin: string];
 
 /**
  * Returns the user's credentials if the password is correct, or null. Counts as a login attempt. An unknown handle takes as long as a wrong
- * password. `ready` waits for the read model to catch up. @throws RATE_LIMITED @throws OVERLOADED
+ * password. `ready` waits for the read model to catch up.
+ * @throws RATE_LIMITED
+ * @throws OVERLOADED
  */
 export async function checkPassword(
   { services, clientInfo }: Pick<Context, 'services' | 'clientInfo'>,
@@ -55,7 +57,8 @@ function attemptNameOf(email: string): string {
 
 /**
  * Verifies the viewer's password. Failures are counted per session, so someone else's failed logins cannot lock the owner out of this.
- * @throws RATE_LIMITED @throws OVERLOADED
+ * @throws RATE_LIMITED
+ * @throws OVERLOADED
  */
 export async function confirmPassword({ services, session, loaders }: Context, password: string): Promise<boolean> {
   if (session === null) throw apiError('UNAUTHENTICATED');
@@ -64,7 +67,10 @@ export async function confirmPassword({ services, session, loaders }: Context, p
   return (await withLoginLimit(services, [session.userId, session.sessionId], check)) !== null;
 }
 
-/** Runs `check` as a rate-limited login attempt. @throws RATE_LIMITED */
+/**
+ * Runs `check` as a rate-limited login attempt.
+ * @throws RATE_LIMITED
+ */
 export async function withLoginLimit(
   { attempts, metrics }: NetworkServices,
   key: AttemptKey,

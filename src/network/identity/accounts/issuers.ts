@@ -25,7 +25,11 @@ export interface Issuer {
 
 export const commandLineIssuer: Issuer = { id: null, role: 'OPERATOR', term: null };
 
-/** A logged-in caller must be a moderator or an operator. @throws UNAUTHENTICATED @throws FORBIDDEN */
+/**
+ * A logged-in caller must be a moderator or an operator.
+ * @throws UNAUTHENTICATED
+ * @throws FORBIDDEN
+ */
 export async function authorizeIssuer(caller: Caller): Promise<Issuer> {
   if (isCommandLine(caller)) return commandLineIssuer;
   const { services } = caller;

@@ -7,7 +7,10 @@ import { checkStorable } from '../../model/storable.ts';
 /** Line breaks, control characters and bidirectional controls. A name must not affect the surrounding text. */
 const forbiddenInName = /[\p{Cc}\p{Zl}\p{Zp}\u202A-\u202E\u2066-\u2069]/u;
 
-/** Trims and validates a bio, which may be empty. @throws BAD_USER_INPUT */
+/**
+ * Trims and validates a bio, which may be empty.
+ * @throws BAD_USER_INPUT
+ */
 export function parseBio(text: string): string {
   checkStorable(text, 'bio');
   const bio = text.trim();
@@ -17,7 +20,10 @@ export function parseBio(text: string): string {
   return bio;
 }
 
-/** Trims and validates a display name. Returns undefined if it has no visible characters. @throws BAD_USER_INPUT */
+/**
+ * Trims and validates a display name. Returns undefined if it has no visible characters.
+ * @throws BAD_USER_INPUT
+ */
 export function parseName(text: string): string | undefined {
   checkStorable(text, 'name');
   const name = text.trim();

@@ -11,7 +11,8 @@ import { confirmPassword } from './check-password.ts';
 
 /**
  * Returns a failure unless the password is right or, without one, the user has authenticated recently. `field` names the password in the input.
- * @throws UNAUTHENTICATED @throws RATE_LIMITED
+ * @throws UNAUTHENTICATED
+ * @throws RATE_LIMITED
  */
 export async function requireReauthentication(
   context: Context,

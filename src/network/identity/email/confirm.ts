@@ -17,7 +17,10 @@ import { findAddress, lockAddress, setEstablished, storeAddress } from './querie
 // A new email address takes effect once its confirmation link is used. The previous address is notified and, if it was established, gets an
 // undo link.
 
-/** Sends a confirmation link, replacing any earlier one. @throws RATE_LIMITED */
+/**
+ * Sends a confirmation link, replacing any earlier one.
+ * @throws RATE_LIMITED
+ */
 export async function sendConfirmationLink(
   services: NetworkServices,
   { id: userId, handle }: { readonly id: UserId; readonly handle: string },

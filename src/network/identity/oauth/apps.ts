@@ -42,7 +42,10 @@ export async function findApp({ services }: GatewayContext, id: string, secret?:
   return app;
 }
 
-/** Creates a client credentials token, which has no user. @throws RATE_LIMITED */
+/**
+ * Creates a client credentials token, which has no user.
+ * @throws RATE_LIMITED
+ */
 export async function createAppToken(context: GatewayContext, { id, scopes }: AppGrant): Promise<string> {
   const { attempts, database } = context.services;
   enforceAttemptLimit(await attempts.app(context.clientInfo.address));

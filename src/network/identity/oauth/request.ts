@@ -18,7 +18,10 @@ export interface AppRequest {
 /** With this redirect URI, the user copies the code by hand. */
 const outOfBand = 'urn:ietf:wg:oauth:2.0:oob';
 
-/** Errors never redirect to the app. Anyone can register one, so that would be an open redirect. @throws BAD_USER_INPUT */
+/**
+ * Errors never redirect to the app. Anyone can register one, so that would be an open redirect.
+ * @throws BAD_USER_INPUT
+ */
 export async function parseRequest(context: GatewayContext, query: string): Promise<AppRequest> {
   const params = new URLSearchParams(query);
   const app = await findApp(context, params.get('client_id') ?? '');

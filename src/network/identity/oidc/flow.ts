@@ -56,7 +56,10 @@ export async function finishFlow(
   return providerUser ? { ...providerUser, owner: await currentOwner(context.services, providerUser.identity) } : fail('provider-refused');
 }
 
-/** Linking and reauthentication flows are bound to the session that started them. @throws UNAUTHENTICATED */
+/**
+ * Linking and reauthentication flows are bound to the session that started them.
+ * @throws UNAUTHENTICATED
+ */
 function createFlowStore(purpose: Purpose, context: Context) {
   return createChallengeStore<Flow>(
     purpose === 'login' ? 'provider' : `provider-${purpose}-${viewerOf(context)}-${context.session!.sessionId}`,

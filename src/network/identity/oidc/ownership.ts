@@ -16,7 +16,10 @@ import { findLinkState, findOwner } from './queries.ts';
 const leaseMs = 60_000;
 const pollMs = 100;
 
-/** Runs `work` with the identity's current owner, while no other request on any gateway can assign the identity. @throws OVERLOADED */
+/**
+ * Runs `work` with the identity's current owner, while no other request on any gateway can assign the identity.
+ * @throws OVERLOADED
+ */
 export async function withIdentity<T>(
   services: NetworkServices,
   identity: string,

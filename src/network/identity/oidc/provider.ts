@@ -66,7 +66,10 @@ export function createProvider(address: ProviderAddress, origins: readonly strin
     admitsAll: address.admitsAll,
     origins,
 
-    /** `forceLogin` makes the user log in even if they have a session at the provider. @throws OVERLOADED */
+    /**
+     * `forceLogin` makes the user log in even if they have a session at the provider.
+     * @throws OVERLOADED
+     */
     async authorizationUrl({ redirectUri, state, nonce, verifier, maxAge }: Flow, forceLogin: boolean): Promise<string> {
       const { client, configuration } = await connect();
       const offered = configuration.serverMetadata().scopes_supported;
@@ -82,7 +85,10 @@ export function createProvider(address: ProviderAddress, origins: readonly strin
       }).href;
     },
 
-    /** Completes the flow with the callback's query string. Returns undefined if authentication failed. @throws OVERLOADED */
+    /**
+     * Completes the flow with the callback's query string. Returns undefined if authentication failed.
+     * @throws OVERLOADED
+     */
     async authenticate({ redirectUri, state, nonce, verifier, maxAge }: Flow, callbackQuery: string): Promise<ProviderUser | undefined> {
       const { client, configuration } = await connect();
       const url = Object.assign(new URL(redirectUri), { search: callbackQuery });

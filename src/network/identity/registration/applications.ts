@@ -42,7 +42,10 @@ const isPending = `state <> 'refused' and expires_at > $1`;
 /** This is only an estimate, because a slot frees up when a moderator decides an application. */
 const retryAfterMs = 3_600_000;
 
-/** Returns false if another application has reserved the handle. @throws RATE_LIMITED */
+/**
+ * Returns false if another application has reserved the handle.
+ * @throws RATE_LIMITED
+ */
 export function createApplication(
   { services, clientInfo }: GatewayContext,
   { handle, name, reason, mailbox, command }: Applicant,

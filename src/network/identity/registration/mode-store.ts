@@ -13,7 +13,10 @@ import type { RegistrationMode } from './mode-cache.ts';
 // versions know only the row, so the first event is appended when the last of their nodes has left.
 
 export interface RegistrationModeStore {
-  /** Reads the log, so the result is also right while the database is being rebuilt. @throws {LogUnavailable} */
+  /**
+   * Reads the log, so the result is also right while the database is being rebuilt.
+   * @throws {LogUnavailable}
+   */
   read(): Promise<RegistrationMode>;
   /** @throws as `EventLog.append` does. */
   set(mode: RegistrationMode): Promise<void>;

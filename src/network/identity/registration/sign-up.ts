@@ -40,7 +40,10 @@ export type SignUpResult = Result<{ readonly userId: UserId; readonly position: 
 const handleTaken = () => fail('handle-taken', 'handle');
 const invitationInvalid = () => fail('invitation-invalid', 'invitation');
 
-/** Every self-service registration goes through this function. An application results in the error `application-pending`. @throws RATE_LIMITED */
+/**
+ * Every self-service registration goes through this function. An application results in the error `application-pending`.
+ * @throws RATE_LIMITED
+ */
 export async function signUp(context: Context, request: SignUpRequest): Promise<SignUpResult> {
   const { services } = context;
   const { handle, name, invitation, commandId, mailbox = null } = request;

@@ -31,12 +31,20 @@ export function isCommandLine(caller: Caller): caller is CommandLine {
   return 'kind' in caller && caller.kind === 'command-line';
 }
 
-/** Returns the id of the moderator or operator, or null for the command line. @throws UNAUTHENTICATED @throws FORBIDDEN */
+/**
+ * Returns the id of the moderator or operator, or null for the command line.
+ * @throws UNAUTHENTICATED
+ * @throws FORBIDDEN
+ */
 export async function authorizeModerator(caller: Caller): Promise<UserId | null> {
   return isCommandLine(caller) ? null : requireModerator(caller);
 }
 
-/** Returns the id of the operator, or null for the command line. @throws UNAUTHENTICATED @throws FORBIDDEN */
+/**
+ * Returns the id of the operator, or null for the command line.
+ * @throws UNAUTHENTICATED
+ * @throws FORBIDDEN
+ */
 export function authorizeOperator(caller: Caller): UserId | null {
   return isCommandLine(caller) ? null : requireOperator(caller);
 }

@@ -19,7 +19,11 @@ export async function findRole({ operators, database }: Services, userId: UserId
   return found.length > 0 ? 'MODERATOR' : null;
 }
 
-/** Returns the viewer's id if they are a moderator or a listed operator. @throws UNAUTHENTICATED @throws FORBIDDEN */
+/**
+ * Returns the viewer's id if they are a moderator or a listed operator.
+ * @throws UNAUTHENTICATED
+ * @throws FORBIDDEN
+ */
 export async function requireModerator(context: GatewayContext): Promise<UserId> {
   const viewerId = viewerOf(context);
   if ((await findRole(context.services, viewerId)) !== null) return viewerId;

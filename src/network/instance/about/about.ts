@@ -18,8 +18,8 @@ export interface AboutSite {
   /** Cached for one second. Never fails: while the log is unavailable, it returns the last known value. */
   read(): Promise<About>;
   /**
-   * `expectedVersion` is the version that the operator edited. Returns false after a concurrent edit. @throws the errors of
-   * `EventLog.append`.
+   * `expectedVersion` is the version that the operator edited. Returns false after a concurrent edit.
+   * @throws the errors of `EventLog.append`.
    */
   describe(description: Description, expectedVersion: number, by: UserId): Promise<boolean>;
 }

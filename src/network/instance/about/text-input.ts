@@ -8,13 +8,14 @@ const forbiddenCharacters = /(?![\t\n])[\p{Cc}\p{Zl}\p{Zp}\u202A-\u202E\u2066-\u
 
 /**
  * Trims and validates a form field. Returns an empty string if nothing in it is visible. `lengthMax` is in UTF-16 code units, like
- * `maxlength` in HTML. @throws BAD_USER_INPUT
+ * `maxlength` in HTML.
+ * @throws BAD_USER_INPUT
  */
 export function parseText(input: string, field: string, lengthMax: number): string {
   checkStorable(input, field);
   const text = input.replaceAll('\r\n', '\n').trim();
-  if (text.length > lengthMax) throw badUserInput(serverMessage('error.fieldTooLong',{field, max:lengthMax}));
-  if (forbiddenCharacters.test(text)) throw badUserInput(serverMessage('error.fieldHasControlCharacter',{field}));
+  if (text.length > lengthMax) throw badUserInput(serverMessage('error.fieldTooLong', { field, max: lengthMax }));
+  if (forbiddenCharacters.test(text)) throw badUserInput(serverMessage('error.fieldHasControlCharacter', { field }));
   return isVisible(text) ? text : '';
 }
 

@@ -22,7 +22,8 @@ export interface Mail {
   /** Commits database changes and their emails atomically. */
   transaction<T>(work: (db: Queryable, send: Send) => Promise<T>): Promise<T>;
   /**
-   * Runs tasks in order, outside the request, so that response times cannot reveal which email addresses are registered. @throws OVERLOADED
+   * Runs tasks in order, outside the request, so that response times cannot reveal which email addresses are registered.
+   * @throws OVERLOADED
    */
   inBackground(work: () => Promise<void>): void;
   close(): Promise<void>;

@@ -89,7 +89,11 @@ export async function startImages(ports: ImagePorts, { media, mediaUrl }: ImageS
     signatures: createUrlSigner(log.namespace, clock),
     urlOf: (id: string, variant: Variant, publicUrl: string) => `${mediaUrl ?? publicUrl}/media/${id}/${variant}`,
 
-    /** Resolves once the image's files are stored. @throws {MediaError} @throws {MediaStoreUnavailable} */
+    /**
+     * Resolves once the image's files are stored.
+     * @throws {MediaError}
+     * @throws {MediaStoreUnavailable}
+     */
     async upload(owner: UserId, source: UploadSource): Promise<Image> {
       const slot = await uploadSlots.take(owner);
       if (slot === 'all in use') throw new MediaError('media-unavailable');

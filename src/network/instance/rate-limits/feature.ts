@@ -34,7 +34,10 @@ declare module '../../model/feature.ts' {
 
 declare module '../../model/context.ts' {
   interface NetworkServices {
-    /** Runs an upload by the viewer, and counts it if it succeeds. @throws RATE_LIMITED */
+    /**
+     * Runs an upload by the viewer, and counts it if it succeeds.
+     * @throws RATE_LIMITED
+     */
     readonly limitUpload: <Result>(context: Context, upload: () => Promise<Result>) => Promise<Result>;
   }
 }

@@ -39,7 +39,10 @@ export function parseMeasures(input: MeasuresInput, now: number): Pick<DecisionF
   return { measures, rule, words, until: hours && Math.round(now) + hours * 3_600_000 };
 }
 
-/** Returns an empty string if the text has no visible characters. @throws BAD_USER_INPUT */
+/**
+ * Returns an empty string if the text has no visible characters.
+ * @throws BAD_USER_INPUT
+ */
 export function parseModerationText(input: string | null | undefined, field = 'words'): string {
   const { moderationWordsGraphemesMax: graphemesMax, moderationWordsBytesMax: bytesMax } = limits;
   const words = input?.trim() ?? '';

@@ -1,7 +1,10 @@
 import type { Image } from '../../model/image.ts';
 import type { ExportedFile, Exporter, ExportSource } from '../../model/export/exporter.ts';
 
-/** Skips images whose file is missing. @throws {MediaStoreUnavailable} */
+/**
+ * Skips images whose file is missing.
+ * @throws {MediaStoreUnavailable}
+ */
 export async function* imageFiles(source: ExportSource, exporters: readonly Exporter[]): AsyncGenerator<ExportedFile> {
   for await (const { id } of usedImages(source, exporters)) {
     const file = source.images.has(id) ? undefined : await source.store?.get(`${id}.original`);

@@ -28,7 +28,8 @@ const noPosts = 'has no posts: a Twitter/X archive has them in data/tweets.js, a
 
 /**
  * Reads a personal archive: its ZIP, its unpacked folder, its main file, or a directory of several archives. Returns undefined for any
- * other file. This function has no side effects and does not need a running node. @throws {ImportFileError}
+ * other file. This function has no side effects and does not need a running node.
+ * @throws {ImportFileError}
  */
 export async function openArchive(path: string, options: ArchiveOptions, reading: ReadContext): Promise<PostsArchive | undefined> {
   const root = await openFolder(path, reading.signal);

@@ -25,7 +25,10 @@ const unknownServer = 'unknown.invalid';
 /** Yield to the event loop regularly, because the node may be serving requests. */
 const postsPerTurn = 512;
 
-/** Combines archives into one list of valid posts, oldest first. @throws {ImportFileError} */
+/**
+ * Combines archives into one list of valid posts, oldest first.
+ * @throws {ImportFileError}
+ */
 export async function mergeArchives(path: string, archives: readonly OwnedArchive[], followersOnly: boolean): Promise<PostsArchive> {
   // Statuses by many authors are treated as seed data, like a table, and not as personal history.
   const isHistory = archives.length === 1 || archives.every(({ network }) => network !== 'api');

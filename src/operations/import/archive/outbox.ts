@@ -26,7 +26,10 @@ import { type ReadContext, readObject, readAllRecords } from './reading.ts';
 
 const publicAddresses = new Set<unknown>(['https://www.w3.org/ns/activitystreams#Public', 'as:Public', 'Public']);
 
-/** `serverOverride` takes precedence over the server in the archive. @throws {ImportFileError} */
+/**
+ * `serverOverride` takes precedence over the server in the archive.
+ * @throws {ImportFileError}
+ */
 export async function readOutboxArchive(folder: Folder, file: InputFile, reading: ReadContext, serverOverride?: string): Promise<Archive> {
   const actor = await readObject(folder.file('actor.json'));
   let actorId = asString(actor['id']);

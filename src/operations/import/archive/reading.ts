@@ -7,7 +7,10 @@ import { type JsonRecord, type RecordPath, readRecords } from '../text/records.t
 
 /** Files are streamed, but their posts stay in memory to be sorted and linked. This context enforces a memory budget for them. */
 export interface ReadContext extends CheckContext {
-  /** Charges a value to the memory budget, and returns a copy of it. @throws {ImportFileError} */
+  /**
+   * Charges a value to the memory budget, and returns a copy of it.
+   * @throws {ImportFileError}
+   */
   retain<Value extends object | string>(file: InputFile, value: Value): Value;
 }
 
@@ -52,7 +55,10 @@ export async function* readAllRecords(files: readonly InputFile[], path: RecordP
   }
 }
 
-/** The object in a JSON file, or an empty one if there is no file. @throws {ImportFileError} */
+/**
+ * The object in a JSON file, or an empty one if there is no file.
+ * @throws {ImportFileError}
+ */
 export async function readObject(file: InputFile | undefined): Promise<JsonRecord> {
   if (file === undefined) return {};
   let first: JsonRecord | undefined;

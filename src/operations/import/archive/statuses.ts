@@ -32,7 +32,10 @@ export function findUsername(record: JsonRecord): string | undefined {
   return asString(username ?? acct);
 }
 
-/** Returns one archive for each author. @throws {ImportFileError} */
+/**
+ * Returns one archive for each author.
+ * @throws {ImportFileError}
+ */
 export async function readStatuses(
   folder: Folder,
   file: string,

@@ -30,7 +30,10 @@ const notImported = {
   article: 'articles on X',
 };
 
-/** `singleFile` is set if the operator passed one file instead of the whole archive. @throws {ImportFileError} */
+/**
+ * `singleFile` is set if the operator passed one file instead of the whole archive.
+ * @throws {ImportFileError}
+ */
 export async function readTwitterArchive(folder: Folder, reading: ReadContext, singleFile?: string): Promise<Archive> {
   const read = (stem: string) => readAllRecords(findPartFiles(folder, stem), '$.*', reading);
   const longTweets = new LongTweets();

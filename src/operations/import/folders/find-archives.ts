@@ -14,7 +14,10 @@ const dataFile = /^(?:outbox\.json|actor\.json|messages\.ndjson|following_accoun
 /** Unpacking and zipping an archive again wraps it in one more folder each time. */
 const depthMax = 4;
 
-/** Finds the archive in a ZIP or directory, or every archive in a directory of them. @throws {ImportFileError} */
+/**
+ * Finds the archive in a ZIP or directory, or every archive in a directory of them.
+ * @throws {ImportFileError}
+ */
 export async function findArchives(root: Folder, signal: AbortSignal): Promise<FoundArchive[]> {
   const own = await findDataFolder(root);
   if (own !== undefined) return [{ folder: own }];
@@ -32,7 +35,8 @@ export async function findArchives(root: Folder, signal: AbortSignal): Promise<F
 }
 
 /**
- * An archive can claim any owner. The operator knows who submitted it, and confirms that through its file name. @throws {ImportFileError}
+ * An archive can claim any owner. The operator knows who submitted it, and confirms that through its file name.
+ * @throws {ImportFileError}
  */
 export function checkOwner({ entry }: FoundArchive, owner: string): void {
   if (entry === undefined || [owner, `${owner}.zip`].includes(basename(entry).toLowerCase())) return;

@@ -9,7 +9,10 @@ export interface Folder {
   file(name: string): InputFile | undefined;
   /** Undefined if the folder has no such subfolder. */
   subfolder(name: string): Promise<Folder | undefined>;
-  /** Resolves the relative path of a post's image. Paths outside the folder are rejected. @throws {MediaError} */
+  /**
+   * Resolves the relative path of a post's image. Paths outside the folder are rejected.
+   * @throws {MediaError}
+   */
   findImage(name: string): Promise<InputFile>;
 }
 

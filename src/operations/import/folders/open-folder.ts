@@ -7,7 +7,10 @@ import { toImportError } from '../text/lines.ts';
 import { type Folder, isSystemFile } from './folder.ts';
 import { openZip } from './zip.ts';
 
-/** Opens a directory or a ZIP. Undefined for any other path. @throws {ImportFileError} */
+/**
+ * Opens a directory or a ZIP. Undefined for any other path.
+ * @throws {ImportFileError}
+ */
 export async function openFolder(path: string, signal: AbortSignal): Promise<Folder | undefined> {
   const found = await stat(path).catch(() => undefined);
   try {

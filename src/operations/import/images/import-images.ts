@@ -49,8 +49,8 @@ export class ImageImport {
   }
 
   /**
-   * Validates all images. An invalid image fails a table, but is dropped from an archive, which the operator cannot fix. @throws
-   * {ImportFileError}
+   * Validates all images. An invalid image fails a table, but is dropped from an archive, which the operator cannot fix.
+   * @throws {ImportFileError}
    */
   async check(posts: Posts): Promise<PostsFile> {
     const file = this.#file;

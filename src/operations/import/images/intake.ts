@@ -13,9 +13,16 @@ import type { InputFile } from '../text/input-file.ts';
 export interface ImageUploader {
   /** Returns which of these posts were ever created, and whether they had images. */
   findExistingPosts(ids: readonly PostId[]): Promise<readonly { readonly id: PostId; readonly hasImages: boolean }[]>;
-  /** Validates an image without storing it. @throws {MediaError} */
+  /**
+   * Validates an image without storing it.
+   * @throws {MediaError}
+   */
   check(file: InputFile): Promise<void>;
-  /** Stores an image, so that a command can attach it. @throws {MediaError} @throws {MediaStoreUnavailable} */
+  /**
+   * Stores an image, so that a command can attach it.
+   * @throws {MediaError}
+   * @throws {MediaStoreUnavailable}
+   */
   upload(owner: UserId, file: InputFile, caption: Caption, purpose?: Purpose): Promise<Image>;
   close(): Promise<void>;
 }

@@ -15,7 +15,10 @@ import { toLocalHandle, skippedAddress, readAddresses } from './addresses-file.t
 import type { AccountData, Profile } from './archived-account.ts';
 import { readLists, requireListTitle } from './lists-file.ts';
 
-/** Reads the files next to an `outbox.json`. @throws {ImportFileError} */
+/**
+ * Reads the files next to an `outbox.json`.
+ * @throws {ImportFileError}
+ */
 export async function readAccount(
   folder: Folder,
   actor: JsonRecord,

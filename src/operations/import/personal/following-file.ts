@@ -26,8 +26,8 @@ export interface Following {
 }
 
 /**
- * Finds `following_accounts.csv` from its own path or its archive's. Returns undefined for a table of followers and followees. @throws
- * {ImportFileError}
+ * Finds `following_accounts.csv` from its own path or its archive's. Returns undefined for a table of followers and followees.
+ * @throws {ImportFileError}
  */
 export async function findFollowingFile(path: string, signal: AbortSignal): Promise<FollowingFile | undefined> {
   const root = await openFolder(path, signal);
@@ -47,8 +47,8 @@ export async function findFollowingFile(path: string, signal: AbortSignal): Prom
 }
 
 /**
- * The file identifies neither its owner nor their server. Both come from `overrides`, or else from the adjacent `actor.json`. @throws
- * {ImportFileError}
+ * The file identifies neither its owner nor their server. Both come from `overrides`, or else from the adjacent `actor.json`.
+ * @throws {ImportFileError}
  */
 export async function readFollowing(
   { file, folder }: FollowingFile,

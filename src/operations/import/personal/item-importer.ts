@@ -60,8 +60,8 @@ export class ItemImporter {
   }
 
   /**
-   * Returns whether the item was new. `key` must be stable across imports. `item` identifies it in the report if it is skipped. @throws
-   * {JobFailed}
+   * Returns whether the item was new. `key` must be stable across imports. `item` identifies it in the report if it is skipped.
+   * @throws {JobFailed}
    */
   async send(kind: PersonalKind, user: UserId, key: string, command: Command, item?: string): Promise<boolean> {
     this.#context.signal.throwIfAborted();

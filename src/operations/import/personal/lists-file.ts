@@ -17,7 +17,10 @@ interface ListMember {
   readonly address: string;
 }
 
-/** `originalTitles` maps titles whose formulas were escaped to what their owner wrote. @throws {ImportFileError} */
+/**
+ * `originalTitles` maps titles whose formulas were escaped to what their owner wrote.
+ * @throws {ImportFileError}
+ */
 export async function readLists(file: InputFile, originalTitles: ReadonlyMap<string, string>, reading: ReadContext): Promise<ListMember[]> {
   const beginning = (await readBeginning(file)).replaceAll(/\r\n?/g, '\n');
   const separator = separators.find((each) => firstRows(beginning, each).some(addressIn)) ?? ',';

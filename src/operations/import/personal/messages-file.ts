@@ -46,8 +46,8 @@ export function looksLikeMessages(beginning: string): boolean {
 }
 
 /**
- * `source` is an export (a ZIP or a folder) or a folder of exports. For a single export, `author` overrides the owner's handle. @throws
- * {ImportFileError}
+ * `source` is an export (a ZIP or a folder) or a folder of exports. For a single export, `author` overrides the owner's handle.
+ * @throws {ImportFileError}
  */
 export async function readMessages(
   source: string,

@@ -29,8 +29,8 @@ export interface SendResult {
 }
 
 /**
- * Sends one user's commands, retrying until each is accepted or rejected. Retries are safe, because the command ids do not change. @throws
- * {JobFailed}
+ * Sends one user's commands, retrying until each is accepted or rejected. Retries are safe, because the command ids do not change.
+ * @throws {JobFailed}
  */
 export async function sendCommands(sender: Sender, userId: UserId, all: NonEmpty<CommandRequest>): Promise<SendResult> {
   const { commands, clock, signal, shouldSkip } = sender;

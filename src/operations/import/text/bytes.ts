@@ -29,7 +29,10 @@ const unsupportedFormats: readonly (readonly [beginning: string, at: number, wha
   ['{\\rtf', 0, 'is rich text (RTF): save it as plain text, in UTF-8'],
 ];
 
-/** Streams a file, decompressing it if it starts with the gzip signature. @throws {ImportFileError} */
+/**
+ * Streams a file, decompressing it if it starts with the gzip signature.
+ * @throws {ImportFileError}
+ */
 export async function* readBytes(file: InputFile): AsyncGenerator<Buffer> {
   if (typeof file !== 'string') return yield* checkAndSplit(file, file.read());
   const found = await stat(file);

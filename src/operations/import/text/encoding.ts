@@ -3,7 +3,10 @@ import { TextDecoder } from 'node:util';
 const lineFeed = 10;
 const carriageReturn = 13;
 
-/** Converts UTF-16 (Excel's "Unicode Text") to UTF-8, and passes other input through. @throws {TypeError} on invalid UTF-16. */
+/**
+ * Converts UTF-16 (Excel's "Unicode Text") to UTF-8, and passes other input through.
+ * @throws {TypeError} on invalid UTF-16.
+ */
 export async function* toUtf8(blocks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let decoder: TextDecoder | undefined;
   let isFirst = true;

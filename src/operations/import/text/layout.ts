@@ -44,7 +44,10 @@ export function findHeader(
   return undefined;
 }
 
-/** Returns the layout of a JSON file, or undefined for any other format. @throws {ImportFileError} */
+/**
+ * Returns the layout of a JSON file, or undefined for any other format.
+ * @throws {ImportFileError}
+ */
 export async function findRecords(file: string): Promise<Layout | undefined> {
   const records = detectRecordPath(await readBeginning(file));
   if (records === undefined) return undefined;

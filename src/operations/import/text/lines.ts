@@ -12,7 +12,10 @@ export interface TextBlock {
   readonly text: string;
 }
 
-/** Reads the first block of a file as text. @throws {ImportFileError} */
+/**
+ * Reads the first block of a file as text.
+ * @throws {ImportFileError}
+ */
 export async function readBeginning(file: InputFile): Promise<string> {
   try {
     for await (const block of toUtf8(readBytes(file))) return new TextDecoder().decode(block);
@@ -22,7 +25,10 @@ export async function readBeginning(file: InputFile): Promise<string> {
   return '';
 }
 
-/** Streams a plain or gzipped text file, normalizing its encoding and line endings. @throws {ImportFileError} */
+/**
+ * Streams a plain or gzipped text file, normalizing its encoding and line endings.
+ * @throws {ImportFileError}
+ */
 export async function* readText(file: InputFile): AsyncGenerator<TextBlock> {
   let line = 1;
   let rest: Buffer = Buffer.alloc(0);

@@ -7,7 +7,8 @@ const cell = /^"(?:[^"]|"")*"$/;
 
 /**
  * Returns whether the quotation marks in a one-column file are CSV quoting and not part of the text. One line that is invalid CSV rules
- * that out. @throws {ImportFileError} if neither the quoting nor the file name is conclusive.
+ * that out.
+ * @throws {ImportFileError} if neither the quoting nor the file name is conclusive.
  */
 export async function isQuoted(path: string, hasTableName: boolean): Promise<boolean> {
   let open = '';

@@ -36,7 +36,10 @@ class LongIdTokenizer extends Tokenizer {
   }
 }
 
-/** Streams the records of a JSON file, which may be larger than memory. @throws {ImportFileError} */
+/**
+ * Streams the records of a JSON file, which may be larger than memory.
+ * @throws {ImportFileError}
+ */
 export async function* readRecords(file: InputFile, path: RecordPath): AsyncGenerator<RecordBatch> {
   const parser = createParser(path);
   let line = 1;

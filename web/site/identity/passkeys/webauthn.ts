@@ -19,7 +19,10 @@ export async function createPasskey(): Promise<void> {
   await mutateOnce(addPasskeyMutation, { input: { credential } });
 }
 
-/** Lets the user choose a passkey, and returns the signed assertion. @throws {Error} with a translated message. */
+/**
+ * Lets the user choose a passkey, and returns the signed assertion.
+ * @throws {Error} with a translated message.
+ */
 export async function getPasskeyAssertion(begin: BeginCeremony, requestOptions: CredentialRequestOptions = {}): Promise<string> {
   const publicKey = await fetchOptions<PublicKeyCredentialRequestOptions>(begin);
   return navigator.credentials.get({ ...requestOptions, publicKey }).then(serialize, throwTranslated);

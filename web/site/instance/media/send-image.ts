@@ -19,7 +19,10 @@ interface UploadOptions {
   readonly signal: AbortSignal;
 }
 
-/** Uploads an image without retrying, and returns its id. @throws {ApiError} */
+/**
+ * Uploads an image without retrying, and returns its id.
+ * @throws {ApiError}
+ */
 export async function sendImage(chosen: Blob, { purpose = 'post', onProgress, signal }: UploadOptions): Promise<string> {
   const file = await scaleImage(chosen);
   // Check the size first, so that a long upload does not end in a rejection.

@@ -69,7 +69,10 @@ export function listMembers(context: Context, { id }: ListRow, range: PageRange)
   return context.loaders.once('members of lists', () => createPageLoader(read)).load(id, range);
 }
 
-/** Also finds a list that was created a moment ago. @throws BAD_USER_INPUT */
+/**
+ * Also finds a list that was created a moment ago.
+ * @throws BAD_USER_INPUT
+ */
 async function requireList(rawId: string, context: Context, atLeast?: AtLeast['atLeast']): Promise<ListId> {
   const list = (await getList(context, rawId, atLeast)) ?? (await getList(context, rawId, await context.services.logTail()));
   if (list === null) throw badUserInput(listErrors['list-not-found']);

@@ -34,7 +34,10 @@ export class AccountDeletions {
     this.round += 1;
   }
 
-  /** Call this before a request uses the cache. @throws {DatabaseUnavailable} */
+  /**
+   * Call this before a request uses the cache.
+   * @throws {DatabaseUnavailable}
+   */
   async poll(): Promise<void> {
     const times = this.#times;
     if (times === undefined) return;

@@ -17,7 +17,10 @@ export interface MediaInput extends CaptionInput {
   readonly id: string;
 }
 
-/** Claims the `media` of a post or direct message. Images that are already `attached` need no upload. @throws BAD_USER_INPUT */
+/**
+ * Claims the `media` of a post or direct message. Images that are already `attached` need no upload.
+ * @throws BAD_USER_INPUT
+ */
 export async function claimAttachments(
   context: Context,
   inputs: readonly MediaInput[],
@@ -35,7 +38,10 @@ export async function claimAttachments(
   return fail('media-not-found', 'media', String(media.indexOf(undefined)));
 }
 
-/** Returns undefined if the viewer has no such upload. @throws BAD_USER_INPUT */
+/**
+ * Returns undefined if the viewer has no such upload.
+ * @throws BAD_USER_INPUT
+ */
 export async function claimImage(context: Context, purpose: Purpose, input: MediaInput): Promise<Image | undefined> {
   const found = isImageId(input.id) ? await context.services.images.uploads.claim(viewerOf(context), input.id) : undefined;
   if (found === undefined) return undefined;

@@ -8,7 +8,12 @@ import { parseCaption } from '../caption.ts';
 import type { CaptionInput } from '../caption.ts';
 import type { Upload } from '../uploads.ts';
 
-/** Stores an image that the viewer uploads through any API. @throws RATE_LIMITED @throws {MediaError} @throws {MediaStoreUnavailable} */
+/**
+ * Stores an image that the viewer uploads through any API.
+ * @throws RATE_LIMITED
+ * @throws {MediaError}
+ * @throws {MediaStoreUnavailable}
+ */
 export async function uploadImage(context: Context, source: UploadSource): Promise<Image> {
   const { images, limitUpload, metrics } = context.services;
   const image = await limitUpload(context, () => images.upload(viewerOf(context), source));
@@ -21,7 +26,10 @@ export async function getUpload(context: Context, idPrefix: string): Promise<Upl
   return context.services.images.uploads.findByPrefix(viewerOf(context), idPrefix);
 }
 
-/** Replaces the alt text and focal point of an upload that is not in use. @throws BAD_USER_INPUT */
+/**
+ * Replaces the alt text and focal point of an upload that is not in use.
+ * @throws BAD_USER_INPUT
+ */
 export async function describeUpload(context: Context, upload: Upload, caption: CaptionInput): Promise<Result<Upload>> {
   const owner = viewerOf(context);
   if (upload.isShown) throw badUserInput('This image has already been posted. Edit the post to change its alt text.');

@@ -67,7 +67,10 @@ export async function countUnreadConversations(context: Context, { requests, atL
   return countUnread(context.services.database, viewerId, requests ?? false);
 }
 
-/** Undefined if the id or one of the handles is unknown. By handles, it also finds a conversation that has no messages yet. @throws BAD_USER_INPUT */
+/**
+ * Undefined if the id or one of the handles is unknown. By handles, it also finds a conversation that has no messages yet.
+ * @throws BAD_USER_INPUT
+ */
 export async function getConversation(context: Context, input: ConversationSelector & AtLeast): Promise<ConversationRow | undefined> {
   const { id, with: handles } = input;
   viewerOf(context);

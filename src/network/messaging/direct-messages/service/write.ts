@@ -106,7 +106,10 @@ async function findDestination(context: Context, { conversationId, to }: SendMes
   return conversation && !canWrite(conversation) ? waitForLogTail(context.services).then(find) : conversation;
 }
 
-/** Content warnings follow the rules for posts. @throws BAD_USER_INPUT */
+/**
+ * Content warnings follow the rules for posts.
+ * @throws BAD_USER_INPUT
+ */
 function parseDetails({ services }: Context, { contentWarning = null, sensitive = null, inReplyTo }: SendMessageInput): MessageDetails {
   // Older nodes cannot store the parent. That must not hold up a reply during an upgrade.
   const canStoreParent = services.cluster.understands?.(messageEvents.MessageSent.generation);

@@ -52,7 +52,10 @@ export async function explainMissingAccount({ services }: CommandLine, handle: H
   return (await isDeletedAccount(services.database, handle)) ? 'deleted' : similarHandles(services.database, handle, similarHandlesMax);
 }
 
-/** Works in every registration mode. @throws BAD_USER_INPUT for an invalid name. */
+/**
+ * Works in every registration mode.
+ * @throws BAD_USER_INPUT for an invalid name.
+ */
 export async function createAccount(caller: CommandLine, { handle, name = '', password }: NewAccount): Promise<AccountResult> {
   return send(caller, handle, {
     type: 'RegisterUser',

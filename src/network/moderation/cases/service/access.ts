@@ -4,7 +4,11 @@ import { requireModerator } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 
-/** Catches up with the log first, so that moderators see every report and lose their access at once. @throws UNAUTHENTICATED @throws FORBIDDEN */
+/**
+ * Catches up with the log first, so that moderators see every report and lose their access at once.
+ * @throws UNAUTHENTICATED
+ * @throws FORBIDDEN
+ */
 export async function requireCurrentModerator(context: Context): Promise<UserId> {
   viewerOf(context);
   await waitForLogTail(context.services);

@@ -37,7 +37,10 @@ export interface ReportItemsInput {
   readonly comment: string;
 }
 
-/** @throws BAD_USER_INPUT @throws RATE_LIMITED */
+/**
+ * @throws BAD_USER_INPUT
+ * @throws RATE_LIMITED
+ */
 export async function fileReport(context: Context, input: ReportInput): Promise<Result> {
   viewerOf(context);
   const reason = parseReason(input.reason);
@@ -46,7 +49,9 @@ export async function fileReport(context: Context, input: ReportInput): Promise<
 
 /**
  * Files one report for each item, and skips those that the viewer never had access to. If none remains, it reports the account, so that the
- * complaint is not lost. The result has the position of the first report. @throws BAD_USER_INPUT @throws RATE_LIMITED
+ * complaint is not lost. The result has the position of the first report.
+ * @throws BAD_USER_INPUT
+ * @throws RATE_LIMITED
  */
 export async function reportItems(
   context: Context,

@@ -41,7 +41,8 @@ export function mastodon(address: string, clock: Clock): Source {
 }
 
 /**
- * Returns the id of the added message, if any. @throws {StreamRefused} because some servers reject a token only after the socket is open.
+ * Returns the id of the added message, if any.
+ * @throws {StreamRefused} because some servers reject a token only after the socket is open.
  */
 function applyFrame(frame: Frame | undefined, batch: BatchBuilder, { host, now }: { host: string; now: number }): string | undefined {
   const { event, payload, error, status } = frame ?? {};
