@@ -63,7 +63,7 @@ export function Search() {
 }
 
 function SearchField({ text, onSearch }: { readonly text: string; readonly onSearch: (text: string) => void }) {
-  const timer = useRef<ReturnType<typeof setTimeout>>();
+  const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   useEffect(() => () => clearTimeout(timer.current), []);
   const onInput = (event: Event) => {
     const { value } = event.currentTarget as HTMLInputElement;
