@@ -300,6 +300,13 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
 
     // Neither a reload nor a new post changes the reading position.
     const inView = `[...document.querySelectorAll('article')].map((post) => [post.getBoundingClientRect().top, post.textContent]).find(([top]) => top > 0)`;
+    // `mouse.wheel` does not wait for the scrolling that it causes.
+    const isAtRest = `(async () => {
+      const start = scrollY;
+      for (let frame = 0; frame < 10; frame++) await new Promise(requestAnimationFrame);
+      return scrollY === start;
+    })()`;
+    await expect.poll(() => window.evaluate(isAtRest), { timeout: 20_000 }).toBe(true);
     const before = await window.evaluate(inView);
     await gql(starling.url, 'mutation { createPost(input: { text: "new" }) { position } }', {}, token);
     await window.reload();
@@ -341,6 +348,8 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     expect(await mia.getByRole('dialog').getByRole('textbox').inputValue()).toBe(path);
     await mia.goBack();
     await mia.getByRole('dialog').waitFor({ state: 'detached' });
+    // The router undoes the navigation that closed the dialog.
+    await mia.waitForURL(`${proxy.url}/everyone`);
     await mia.goBack();
     await mia.waitForURL(`${proxy.url}/@zoe`);
     expect(mia.complaints).toEqual([]);

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { registerOverlay } from '../base/overlays.ts';
 import { t } from '../base/texts.ts';
 import { Icon } from './icon.tsx';
@@ -24,7 +24,8 @@ export function Dialog({ title, onClose, children }: DialogProps) {
   }, []);
   const latest = useRef(onClose);
   latest.current = onClose;
-  useEffect(() => registerOverlay(() => latest.current()), []);
+  // Register before the first paint, so that Back never leaves a page whose dialog is already visible.
+  useLayoutEffect(() => registerOverlay(() => latest.current()), []);
   // Ignore bubbled events, because a dismissed file picker also fires `cancel`.
   const onDismiss = (event: Event) => {
     if (event.target === dialog.current) onClose();

@@ -81,7 +81,7 @@ export const aboutTexts = {
     en: 'Privacy policy',
     de: 'Datenschutzerklärung',
     es: 'Política de privacidad',
-    fr: 'Politique de confidentialité',
+    fr: 'Confidentialité',
     ja: 'プライバシーポリシー',
     ar: 'سياسة الخصوصية',
   },

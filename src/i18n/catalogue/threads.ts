@@ -131,7 +131,7 @@ export const threadsTexts = {
     ar: 'منشور محذوف',
   },
   'threads.unhide': {
-    en: 'Unhide for everyone',
+    en: 'Unhide for all',
     de: 'Für alle einblenden',
     es: 'Restaurar para todos',
     fr: 'Rétablir pour tous',

@@ -85,7 +85,7 @@ export function threads(stage: () => Stage): void {
     await act(hiro, 'block', 'handle: "maria_t"');
     await button(maria, 'Show').waitFor({ state: 'detached' });
     expect(await axeViolations(maria, '.thread-gap')).toEqual([]);
-    await button(maria, 'Unhide for everyone').click();
+    await button(maria, 'Unhide for all').click();
     await shows(ama, ...start, 'It leaks');
 
     const first = await publish(maria, 'Plank', root);
