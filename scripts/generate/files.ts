@@ -3,6 +3,7 @@ import { buildSchema } from 'graphql';
 import { readExecutableSchemaText } from '../../src/api/graphql/schema-text.ts';
 import { documentOf, operationModules, parseDefinitions } from './operations.ts';
 import { resolverTypes } from './resolver-types.ts';
+import { settingTypes } from './setting-types.ts';
 
 const root = new URL('../../', import.meta.url);
 
@@ -12,6 +13,7 @@ export async function generatedFiles(): Promise<Record<string, string>> {
   const definitions = parseDefinitions(schema, readSiteOperations());
   return {
     'src/network/model/graphql/schema.generated.ts': resolverTypes(schema),
+    'bin/settings.generated.d.ts': settingTypes(),
     ...operationModules(schema, definitions),
     'bench/site-home.generated.ts': [
       "// Generated from the site's Home query by `npm run generate`. Do not edit.\n",

@@ -3,7 +3,7 @@ import type { Setting, SettingName } from '../../src/config/settings.ts';
 import { capitalize, code, codeBlock, fromHelpText, page, table } from './markdown.ts';
 
 const groups: Readonly<Record<string, readonly SettingName[]>> = {
-  'Site and users': ['publicUrl', 'operators', 'mail', 'oidc', 'rates', 'suggest', 'pushServices'],
+  'Site and users': ['publicUrl', 'operators', 'backendOnly', 'mail', 'oidc', 'rates', 'suggest', 'pushServices'],
   HTTP: ['host', 'port', 'trustProxy', 'origins', 'keepAlive', 'stopDelay'],
   Storage: ['data', 'database', 'media', 'mediaUrl', 'sweepMax', 'siteKey'],
   Resources: ['cores', 'timelineMemory', 'databaseConnections'],
@@ -20,7 +20,7 @@ export function settingsPage(): string {
     'Settings',
     'You configure Starling with flags or environment variables. These two commands are equivalent:',
     codeBlock('sh', 'npx starling start --port 3000', 'STARLING_PORT=3000 npx starling start'),
-    "A flag overrides the variable, and an empty variable counts as unset. Settings that may contain a password have no flag, because every user of a machine can see a process's arguments. Starling warns about `STARLING_` variables that it does not recognize. [Commands](commands.md) lists the settings that each command accepts.",
+    "A flag overrides the variable, and an empty variable counts as unset. If a flag takes no value, set its variable to `true` or `false`. Settings that may contain a password have no flag, because every user of a machine can see a process's arguments. Starling warns about `STARLING_` variables that it does not recognize. [Commands](commands.md) lists the settings that each command accepts.",
     ...Object.entries(groups).flatMap(([title, names]) => [
       `## ${title}`,
       table(
@@ -54,5 +54,9 @@ export function settingsPage(): string {
 }
 
 function rowOf({ environment, flag, placeholder, description }: Setting): string[] {
-  return [code(environment), flag === undefined ? '' : code(`--${flag} ${placeholder}`), capitalize(fromHelpText(description))];
+  return [
+    code(environment),
+    flag === undefined ? '' : code(`--${flag} ${placeholder ?? ''}`.trim()),
+    capitalize(fromHelpText(description)),
+  ];
 }

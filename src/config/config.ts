@@ -44,6 +44,7 @@ import {
   parseRoles,
   parseSeconds,
   parseSpace,
+  parseSwitch,
 } from './parse-settings.ts';
 
 /** The parsed settings. Only this file reads the environment. */
@@ -77,6 +78,8 @@ export interface Config {
   readonly name: string;
   /** The accounts that have the operator role. `everybody` makes the operations dashboard public, but gives nobody the role. */
   readonly operators: readonly Handle[] | 'everybody';
+  /** Whether Starling serves only another product, and nothing to anonymous clients. */
+  readonly backendOnly: boolean;
   /** The name of this run in the statistics. */
   readonly label: string;
   /** The IP addresses and networks of the reverse proxies whose X-Forwarded-For header is trusted. */
@@ -132,7 +135,7 @@ export class ConfigError extends Error {
 }
 
 /** The unparsed values, by setting name. */
-type RawSettings = Partial<Record<SettingName, string | undefined>>;
+export type RawSettings = Partial<Record<SettingName, string | undefined>>;
 
 /**
  * Reads the settings. Flags override the environment, which overrides the command's own `defaults`. If `interactive` is true, the default
@@ -185,6 +188,7 @@ export function readConfig(
     logLevel: read('logLevel', parseLogLevel) ?? (interactive ? 'warn' : 'info'),
     name: read('name', parseNodeName) ?? machineName(),
     operators: read('operators', parseHandles) ?? [],
+    backendOnly: read('backendOnly', parseSwitch) ?? false,
     label: read('label', parseLabel) ?? 'run',
     trustedProxies: read('trustProxy', parseProxies) ?? [],
     oidc: read('oidc', parseProviderAddress),

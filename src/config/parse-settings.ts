@@ -139,6 +139,12 @@ export function parseCores(text: string): number {
   throw new Error(`"${text}" is not a valid number of cores: use 1 or more`);
 }
 
+export function parseSwitch(text: string): boolean {
+  if (/^(?:true|1|on|yes)$/i.test(text)) return true;
+  if (/^(?:false|0|off|no)$/i.test(text)) return false;
+  throw new Error(`"${text}" is not valid: use true or false`);
+}
+
 export function parseCount(text: string): number {
   if (!/^\d{1,9}$/.test(text)) throw new TypeError(`"${text}" is not a whole number`);
   return Number(text);

@@ -13,7 +13,8 @@ export interface Setting {
   readonly environment: string;
   /** Settings that may contain a password have no flag, because every user of the machine can see a process's arguments. */
   readonly flag?: string;
-  readonly placeholder: string;
+  /** The name of the value in `--help`. A switch has none: its flag takes no value, and its variable is `true` or `false`. */
+  readonly placeholder?: string;
   readonly description: string;
 }
 
@@ -50,6 +51,11 @@ export const settings = {
     placeholder: 'LIST',
     description:
       'comma-separated handles of the operators, who can moderate, appoint moderators, change site settings and view the operations dashboard. Create these accounts with "starling user create". Use * for a public dashboard and no operators (default: none; --demo always uses *)',
+  },
+  backendOnly: {
+    environment: 'STARLING_BACKEND_ONLY',
+    flag: 'backend-only',
+    description: 'turn off the public website, the Mastodon API, self-registration and anonymous reads; staff can still log in to moderate',
   },
   label: {
     environment: 'STARLING_LABEL',

@@ -1,5 +1,4 @@
 import type { Config } from '../../config/config.ts';
-import { ConfigError } from '../../config/config.ts';
 import { userIdOf, userStreamOf } from '../../events/ids.ts';
 import { limits } from '../../config/limits.ts';
 import { createLogger } from '../../platform/logger.ts';
@@ -11,6 +10,7 @@ import type { LocalNode } from '../../operations/run-node.ts';
 import { aborted } from '../terminal/interrupts.ts';
 import { duration } from '../terminal/progress.ts';
 import type { Terminal } from '../terminal/terminal.ts';
+import { requireClusterSettings } from '../../config/cluster-settings.ts';
 
 /** Runs a node until the process is interrupted or crashes. Returns the exit code. */
 export async function runUntilStopped(
@@ -53,18 +53,6 @@ export async function runUntilStopped(
   }
   terminal.notice('stopped');
   return crash.exitCode();
-}
-
-/** @throws {ConfigError} if a node with only some roles lacks the settings to reach the rest of its cluster. */
-function requireClusterSettings({ roles, logEngine, natsUrl, databaseUrl }: Config): void {
-  if (roles.length === allRoles.length) return;
-  const reject = (what: string): never => {
-    throw new ConfigError(`--roles: a node that runs only ${roles.join(', ')} ${what}`);
-  };
-  if (natsUrl === undefined) reject('needs NATS_URL to reach the other nodes');
-  if (logEngine === 'lmdb') reject('needs a shared event log: use --log jetstream or --log eventstoredb');
-  if (roles.some((role) => role !== 'actors') && databaseUrl === undefined)
-    reject("needs DATABASE_URL, the cluster's shared PostgreSQL database");
 }
 
 function printBanner(terminal: Terminal, { id, roles, url }: Node, config: Config, seconds: number, extraLines: readonly string[]): void {

@@ -32,6 +32,7 @@ export const spec: CommandSpec = {
     'label',
     'name',
     'operators',
+    'backendOnly',
     'cores',
     'roles',
     'log',

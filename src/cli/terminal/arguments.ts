@@ -22,7 +22,7 @@ export interface CommandSpec {
 
 export interface OptionSpec {
   /** The name of the value in `--help`. Boolean options have none. */
-  readonly placeholder?: string;
+  readonly placeholder?: string | undefined;
   readonly required?: boolean;
   readonly description: string;
 }
@@ -58,6 +58,7 @@ export function parseArguments(spec: CommandSpec, argv: readonly string[]): Argu
     if (option.placeholder === undefined) {
       if (token.value !== undefined) throw new UsageError(`--${name} takes no value`);
       switches.add(name);
+      if (option.setting) flags[option.setting] = 'true';
       continue;
     }
     if (token.value === undefined || (!token.inlineValue && token.value.startsWith('--')))

@@ -5,6 +5,7 @@ import type { Clock } from '../../platform/clock.ts';
 import { Channel } from './channel.ts';
 import type { Frame, Remote } from './channel.ts';
 import type { WorkerRole, WorkerService } from './worker.ts';
+import { ConfigError } from '../../config/config.ts';
 
 /** The main process's handle to a worker process. */
 export interface Forked {
@@ -31,6 +32,8 @@ const pingIntervalMs = 5_000;
 const exitMs = 2_000;
 
 export function forkWorker(program: URL, role: WorkerRole, clock: Clock): Forked {
+  if (!cluster.isPrimary)
+    throw new ConfigError('--cores: a worker of node:cluster (as in the cluster mode of PM2) cannot start workers: use 1');
   // Use round robin, because the operating system would send most connections to the same few gateways.
   cluster.schedulingPolicy = cluster.SCHED_RR;
   cluster.setupPrimary({ exec: fileURLToPath(program), args: [role], stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
