@@ -1,6 +1,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { buildSchema } from 'graphql';
 import { readExecutableSchemaText } from '../../src/api/graphql/schema-text.ts';
+import { eventTypesModule } from './event-types.ts';
 import { documentOf, operationModules, parseDefinitions } from './operations.ts';
 import { resolverTypes } from './resolver-types.ts';
 import { settingTypes } from './setting-types.ts';
@@ -15,6 +16,7 @@ export async function generatedFiles(): Promise<Record<string, string>> {
     'src/network/model/graphql/schema.generated.ts': resolverTypes(schema),
     'bin/settings.generated.d.ts': settingTypes(),
     ...operationModules(schema, definitions),
+    'client/src/events.ts': eventTypesModule(),
     'bench/site-home.generated.ts': [
       "// Generated from the site's Home query by `npm run generate`. Do not edit.\n",
       `export const siteHomeQuery = ${JSON.stringify(documentOf(definitions.get('HomeQuery')!, definitions))};\n`,

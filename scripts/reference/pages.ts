@@ -1,6 +1,7 @@
 import { commandsPage } from './commands.ts';
 import { dataPage } from './data.ts';
 import { errorsPage } from './errors.ts';
+import { eventsPage } from './events.ts';
 import { graphqlAreaPage } from './graphql-area.ts';
 import { graphqlIndexPage } from './graphql-index.ts';
 import { limitsPage } from './limits.ts';
@@ -13,6 +14,7 @@ export const referencePages: Readonly<Record<string, () => string | Promise<stri
   'docs/reference/commands.md': commandsPage,
   'docs/reference/data.md': dataPage,
   'docs/reference/errors.md': errorsPage,
+  'docs/reference/events.md': eventsPage,
   'docs/reference/graphql.md': graphqlIndexPage,
   ...Object.fromEntries(areas.map((area) => [`docs/reference/graphql/${area.page}`, () => graphqlAreaPage(area)])),
   'docs/reference/limits.md': limitsPage,

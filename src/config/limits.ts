@@ -356,6 +356,20 @@ export const limits = {
   subscriberBufferEntriesMax: 1_000,
   /** Queued entries per subscription while the server resolves their fields. With more, it fails with CONSUMER_TOO_SLOW. */
   subscriberExecutionsWaitingMax: 10_000,
+  /** Events per page of the event feed, unless the request sets `limit`. */
+  feedPageSizeDefault: 100,
+  /** Events per page of the event feed. */
+  feedPageSizeMax: 1_000,
+  /** Size of the events in a page of the event feed. */
+  feedPageBytesMax: 1024 * 1024,
+  /** Commits after which a request to the event feed stops scanning, even if no event has matched. */
+  feedScanCommitsMax: 20_000,
+  /** Longest `wait` of a request to the event feed. Many proxies close a connection that is silent for a minute. */
+  feedWaitSecondsMax: 50,
+  /** How long the event feed waits for the log to deliver existing commits. */
+  feedReadTimeoutMs: 10_000,
+  /** Open requests and subscriptions to the event feed, per gateway process. Each reads the log separately. */
+  feedConsumersMax: 64,
   /** Shortest interval of the `throughput` subscription. */
   throughputEveryMsMin: 100,
   /** Longest interval of the `throughput` subscription. */

@@ -3,6 +3,7 @@ import type { Api, Resolvers } from '../../gateway/graphql/schema.ts';
 import type { StateTableSql } from '../../projections/migrate.ts';
 import type { AfterBatchHook } from '../../projections/tables/create-projection.ts';
 import type { Exporter } from './export/exporter.ts';
+import type { PublicEvent } from './public-event.ts';
 import type { StateTable } from './state-table.ts';
 import type { ReadModelTable } from './table.ts';
 
@@ -16,6 +17,8 @@ export interface FeatureTypes {}
 export type Feature<Name extends keyof FeatureTypes = never> = FeatureParts & ([Name] extends [never] ? unknown : FeatureTypes[Name]);
 
 export interface FeatureParts {
+  /** The events that appear in the event feed and in webhooks. All others are private. */
+  readonly publicEvents?: readonly PublicEvent[];
   /** Tables that are built from the log. */
   readonly tables?: readonly ReadModelTable[];
   readonly afterBatch?: readonly AfterBatchHook[];

@@ -2,11 +2,13 @@ import type { Feature } from '../../model/feature.ts';
 import { editCommands } from './commands.ts';
 import { editErrors } from './errors.ts';
 import { editEvents } from './events.ts';
+import { editPublicEvents } from './public-events.ts';
 import { postEdits } from './table.ts';
 import type { PostWatchers } from './watchers.ts';
 
 export const editsFeature: Feature<'edits'> = {
   events: editEvents,
+  publicEvents: editPublicEvents,
   commands: [editCommands],
   errors: editErrors,
   tables: [postEdits],

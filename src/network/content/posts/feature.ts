@@ -3,10 +3,12 @@ import type { PostId } from '../../model/post-id.ts';
 import { postCommands } from './commands.ts';
 import { postErrors } from './errors.ts';
 import { postEvents } from './events.ts';
+import { postPublicEvents } from './public-events.ts';
 import { posts, historyDates, imageUses, hashtags, mentions } from './tables.ts';
 
 export const postsFeature: Feature<'posts'> = {
   events: postEvents,
+  publicEvents: postPublicEvents,
   commands: [postCommands],
   errors: postErrors,
   tables: [posts, historyDates, imageUses, hashtags, mentions],

@@ -2,10 +2,12 @@ import type { Feature } from '../../model/feature.ts';
 import { quoteCommands } from './commands.ts';
 import { quoteErrors } from './errors.ts';
 import { quoteEvents } from './events.ts';
+import { quotePublicEvents } from './public-events.ts';
 import { quotes } from './table.ts';
 
 export const quotesFeature: Feature<'quotes'> = {
   events: quoteEvents,
+  publicEvents: quotePublicEvents,
   commands: [quoteCommands],
   errors: quoteErrors,
   tables: [quotes],

@@ -1,10 +1,12 @@
 import type { Feature } from '../../model/feature.ts';
 import { reactionCommands } from './commands.ts';
 import { reactionEvents } from './events.ts';
+import { reactionPublicEvents } from './public-events.ts';
 import { likes, reposts, bookmarks } from './tables.ts';
 
 export const reactionsFeature: Feature<'reactions'> = {
   events: reactionEvents,
+  publicEvents: reactionPublicEvents,
   commands: [reactionCommands],
   tables: [likes, reposts, bookmarks],
   resolvers: () => import('./resolvers.ts'),

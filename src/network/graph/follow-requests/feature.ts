@@ -1,11 +1,13 @@
 import type { Feature } from '../../model/feature.ts';
 import { followRequestCommands } from './commands.ts';
 import { followRequestEvents } from './events.ts';
+import { followRequestPublicEvents } from './public-events.ts';
 import { followRequestTables } from './tables.ts';
 import { followTransitions } from './transitions.ts';
 
 export const followRequestsFeature: Feature<'followRequests'> = {
   events: followRequestEvents,
+  publicEvents: followRequestPublicEvents,
   commands: [followRequestCommands],
   tables: followRequestTables,
   afterBatch: [followTransitions],

@@ -4,11 +4,13 @@ import { challengesTable } from './challenges.ts';
 import { accountCommands } from './commands.ts';
 import { accountErrors } from './errors.ts';
 import { accountEvents } from './events.ts';
+import { accountPublicEvents } from './public-events.ts';
 import { users, recoveryCodes, reauthenticationColumn } from './table.ts';
 import { loginMethodCommands } from './login-methods.ts';
 
 export const accountsFeature: Feature<'accounts'> = {
   events: accountEvents,
+  publicEvents: accountPublicEvents,
   commands: [accountCommands, loginMethodCommands],
   errors: accountErrors,
   tables: [users, recoveryCodes, inactiveAccounts],

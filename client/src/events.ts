@@ -1,0 +1,201 @@
+// Generated from each feature's public-events.ts by `npm run generate`. Do not edit.
+
+/** An event of the feed. Check `type` to narrow `data`, and ignore unknown types, because later versions add more. */
+export type FeedEvent<Type extends keyof EventData = keyof EventData> = {
+  [Each in Type]: {
+    readonly type: Each;
+    readonly data: EventData[Each];
+    /** Identifies the event, and is a cursor for `after`. A later event has a greater id when you compare them as strings. */
+    readonly id: string;
+    /** When the event was recorded, in ISO 8601 format. Clocks can be corrected, so order events by `id`. */
+    readonly time: string;
+    /** Pass it as `atLeast` to a query that must reflect the event. */
+    readonly position: string;
+    /** The user who acted, or whom a moderator acted on. */
+    readonly userId: string;
+    /** That user's id in your product, if `ensureUser` created them. */
+    readonly externalId: string | null;
+  };
+}[Type];
+
+/** The response of `GET /events`, and the body of a webhook. */
+export interface FeedPage {
+  readonly events: readonly FeedEvent[];
+  /** The `after` of the next request. It advances even if no event matched. */
+  readonly next: string;
+  /** False if the page reached the end of the log. */
+  readonly hasMore: boolean;
+}
+
+interface EventData {
+  /** The user blocked someone. This also deletes the follows and follow requests between the two, in both directions. It has no effect if the other user is deleted. */
+  'block.created': {
+    /** The user who is blocked. */
+    readonly blockedId: string;
+  };
+  /** The user unblocked someone. Earlier follows are not restored. */
+  'block.deleted': {
+    /** The user who was blocked. */
+    readonly blockedId: string;
+  };
+  /** The user followed someone. If the followee's account is private at this point (`user.locked`), the follow is only a request until `follower.accepted` or `user.unlocked`. It has no effect if either user blocks the other, or if the followee is deleted. */
+  'follow.created': {
+    /** The user who is followed. */
+    readonly followeeId: string;
+  };
+  /** The user unfollowed someone, or withdrew a follow request. The follow may already have ended for another reason. */
+  'follow.deleted': {
+    /** The user who was followed. */
+    readonly followeeId: string;
+  };
+  /** The user accepted a follow request. It has no effect unless the request is pending. */
+  'follower.accepted': {
+    /** The user who sent the request. */
+    readonly followerId: string;
+  };
+  /** The user removed a follower or declined a follow request, if there was one. */
+  'follower.removed': {
+    /** The user who followed, or sent the request. */
+    readonly followerId: string;
+  };
+  /** The user liked a post. It has no effect if they already like it, or if the post is deleted. */
+  'like.created': {
+    /** The id of the post. */
+    readonly postId: string;
+    /** The author of the post. */
+    readonly authorId: string;
+  };
+  /** The user removed their like, if there was one. */
+  'like.deleted': {
+    /** The id of the post. */
+    readonly postId: string;
+    /** The author of the post. */
+    readonly authorId: string;
+  };
+  /** The user wrote a post or a reply, or one was imported. Check `visibility` before you show it to anyone. */
+  'post.created': {
+    /** The id of the post. */
+    readonly postId: string;
+    /** The text, which can be empty. */
+    readonly text: string;
+    /** Who can read the post. It never changes. Treat an unknown value as private. */
+    readonly visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
+    /** The content warning. */
+    readonly contentWarning: string | null;
+    /** Whether the images are marked as sensitive. */
+    readonly sensitive: boolean;
+    /** A BCP 47 language tag. */
+    readonly language: string | null;
+    /** The ids of the images. Query `Post.media` for their URLs. */
+    readonly mediaIds: string[];
+    /** The post that it replies to. */
+    readonly inReplyToId: string | null;
+    /** The post that it quotes. */
+    readonly quotedPostId: string | null;
+    /** When it was written. For an imported post, this can be long before the event's `time`. */
+    readonly createdAt: string;
+    /** Null unless the post was edited before it was imported. */
+    readonly editedAt: string | null;
+  };
+  /** One of the user's posts was deleted permanently. This also deletes its likes, reposts and records. Replies and quotes remain. */
+  'post.deleted': {
+    /** The id of the post. */
+    readonly postId: string;
+    /** Whether a moderator or an operator deleted it, rather than the user. */
+    readonly byModerator: boolean;
+  };
+  /** The user edited a post. Every field has its new value, whether or not it changed. */
+  'post.edited': {
+    /** The id of the post. */
+    readonly postId: string;
+    /** The text, which can be empty. */
+    readonly text: string;
+    /** Who can read the post. It never changes. Treat an unknown value as private. */
+    readonly visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
+    /** The content warning. */
+    readonly contentWarning: string | null;
+    /** Whether the images are marked as sensitive. */
+    readonly sensitive: boolean;
+    /** A BCP 47 language tag. */
+    readonly language: string | null;
+    /** The ids of the images. Query `Post.media` for their URLs. */
+    readonly mediaIds: string[];
+    /** When it was edited. For an imported edit, this is before the event's `time`. */
+    readonly editedAt: string;
+  };
+  /** The user removed their post from a post that quotes it. The quoting post remains, without the quote. */
+  'quote.revoked': {
+    /** The quoting post. */
+    readonly postId: string;
+  };
+  /** An operator closed a report that the user had made, without a decision. */
+  'report.closed': {
+    /** The id of the report. */
+    readonly reportId: string;
+  };
+  /** The user reported a post or an account. A report of a direct message appears as a report of its sender. The reason is omitted, because it can quote direct messages. */
+  'report.created': {
+    /** The id of the report. */
+    readonly reportId: string;
+    /** The reported user, or the author of the reported post. */
+    readonly reportedUserId: string;
+    /** The reported post. */
+    readonly postId: string | null;
+  };
+  /** A moderator decided reports about the user. Effects such as `post.deleted` and `user.suspended` follow as separate events. */
+  'report.resolved': {
+    /** The reports that the decision closes. */
+    readonly reportIds: string[];
+    /** Whether the moderator took action. */
+    readonly outcome: 'ACTED' | 'DISMISSED';
+  };
+  /** The user reposted a post. It has no effect if they have already reposted it, or if the post is deleted or followers-only. */
+  'repost.created': {
+    /** The id of the post. */
+    readonly postId: string;
+    /** The author of the post. */
+    readonly authorId: string;
+  };
+  /** The user removed their repost, if there was one. */
+  'repost.deleted': {
+    /** The id of the post. */
+    readonly postId: string;
+    /** The author of the post. */
+    readonly authorId: string;
+  };
+  /** The account was created. It is public, and has an empty bio and no images. */
+  'user.created': {
+    /** The handle, which never changes. */
+    readonly handle: string;
+    /** The display name. */
+    readonly name: string;
+  };
+  /** The account was deleted permanently. This also deletes the user's posts (as `post.deleted` does), likes, reposts and records, and all follows, follow requests and blocks from or to the user. Reports remain. */
+  'user.deleted': {
+    /** Whether an operator deleted it, rather than the user. */
+    readonly byModerator: boolean;
+  };
+  /** A moderator limited the user. Leave their posts out of feeds for anyone who does not follow them. */
+  'user.limited': Record<never, never>;
+  /** The account became private. Its followers remain, and later follows are requests. */
+  'user.locked': Record<never, never>;
+  /** The suspension ended. Everything that it hid is visible again. */
+  'user.restored': Record<never, never>;
+  /** A moderator suspended the user. Hide the user and their posts, follows, likes, reposts and records, but keep them for `user.restored`. */
+  'user.suspended': Record<never, never>;
+  /** The user is no longer limited. */
+  'user.unlimited': Record<never, never>;
+  /** The account became public. This also accepts all pending requests to follow it. */
+  'user.unlocked': Record<never, never>;
+  /** The user's profile changed. Absent fields are unchanged. */
+  'user.updated': {
+    /** The display name. */
+    readonly name?: string;
+    /** The bio. */
+    readonly bio?: string;
+    /** The id of the avatar, or null if it was removed. */
+    readonly avatarId?: string | null;
+    /** The id of the header image, or null if it was removed. */
+    readonly headerId?: string | null;
+  };
+}

@@ -1,0 +1,55 @@
+import { publicEvents } from '../../src/network/event-feed.ts';
+import type { PublicFields } from '../../src/network/model/public-event.ts';
+
+/** The fields of every event, besides `type` and `data`. */
+export const envelopeFields: PublicFields = {
+  id: ['string', 'Identifies the event, and is a cursor for `after`. A later event has a greater id when you compare them as strings.'],
+  time: ['string', 'When the event was recorded, in ISO 8601 format. Clocks can be corrected, so order events by `id`.'],
+  position: ['string', 'Pass it as `atLeast` to a query that must reflect the event.'],
+  userId: ['string', 'The user who acted, or whom a moderator acted on.'],
+  externalId: ['string | null', "That user's id in your product, if `ensureUser` created them."],
+};
+
+export const sortedPublicEvents = publicEvents.toSorted((a, b) => (a.type < b.type ? -1 : 1));
+
+export function describeFields(fields: PublicFields): { name: string; type: string; description: string }[] {
+  return Object.entries(fields).map(([name, [type, description]]) => ({
+    name: type.endsWith(' | undefined') ? `${name}?` : name,
+    type: type.replace(' | undefined', ''),
+    description,
+  }));
+}
+
+/** The client's types of the event feed. */
+export function eventTypesModule(): string {
+  const members = (fields: PublicFields): string =>
+    describeFields(fields)
+      .map(({ name, type, description }) => `    /** ${description} */\n    readonly ${name}: ${type};\n`)
+      .join('');
+  const data = sortedPublicEvents.map(({ type, description, fields }) => {
+    const shape = Object.keys(fields).length === 0 ? 'Record<never, never>' : `{\n${members(fields)}  }`;
+    return `  /** ${description} */\n  '${type}': ${shape};\n`;
+  });
+  return `// Generated from each feature's public-events.ts by \`npm run generate\`. Do not edit.
+
+/** An event of the feed. Check \`type\` to narrow \`data\`, and ignore unknown types, because later versions add more. */
+export type FeedEvent<Type extends keyof EventData = keyof EventData> = {
+  [Each in Type]: {
+    readonly type: Each;
+    readonly data: EventData[Each];
+${members(envelopeFields)}  };
+}[Type];
+
+/** The response of \`GET /events\`, and the body of a webhook. */
+export interface FeedPage {
+  readonly events: readonly FeedEvent[];
+  /** The \`after\` of the next request. It advances even if no event matched. */
+  readonly next: string;
+  /** False if the page reached the end of the log. */
+  readonly hasMore: boolean;
+}
+
+interface EventData {
+${data.join('')}}
+`;
+}

@@ -1,0 +1,64 @@
+import { publicEvent } from '../../model/public-event.ts';
+import { toIsoTime } from '../../../platform/iso-time.ts';
+import { postTime } from '../../model/post-id.ts';
+import { isPublic, isPublicOrUnlisted } from './details.ts';
+import type { PostContent } from './events.ts';
+import { createdAtOf } from './history.ts';
+
+/** The public fields that a new post and an edit have in common. */
+export const contentFields = {
+  postId: ['string', 'The id of the post.'],
+  text: ['string', 'The text, which can be empty.'],
+  visibility: ["'PUBLIC' | 'UNLISTED' | 'FOLLOWERS'", 'Who can read the post. It never changes. Treat an unknown value as private.'],
+  contentWarning: ['string | null', 'The content warning.'],
+  sensitive: ['boolean', 'Whether the images are marked as sensitive.'],
+  language: ['string | null', 'A BCP 47 language tag.'],
+  mediaIds: ['string[]', 'The ids of the images. Query `Post.media` for their URLs.'],
+} as const;
+
+export function toContentData({ postId, text, details }: PostContent) {
+  return {
+    postId,
+    text,
+    visibility: isPublic(details) ? 'PUBLIC' : isPublicOrUnlisted(details) ? 'UNLISTED' : 'FOLLOWERS',
+    contentWarning: details?.contentWarning ?? null,
+    sensitive: details?.sensitive ?? false,
+    language: details?.language ?? null,
+    mediaIds: details?.media?.map(({ id }) => id) ?? [],
+  } as const;
+}
+
+export const postPublicEvents = [
+  publicEvent({
+    type: 'post.created',
+    from: 'PostCreated',
+    description: 'The user wrote a post or a reply, or one was imported. Check `visibility` before you show it to anyone.',
+    fields: {
+      ...contentFields,
+      inReplyToId: ['string | null', 'The post that it replies to.'],
+      quotedPostId: ['string | null', 'The post that it quotes.'],
+      createdAt: ['string', "When it was written. For an imported post, this can be long before the event's `time`."],
+      editedAt: ['string | null', 'Null unless the post was edited before it was imported.'],
+    },
+    toData(event, { time }) {
+      const { postId, inReplyTo, details, history } = event;
+      return Object.assign(toContentData(event), {
+        inReplyToId: inReplyTo?.postId ?? null,
+        quotedPostId: details?.quote?.postId ?? null,
+        createdAt: toIsoTime(postTime(postId, createdAtOf(postId, history, time))),
+        editedAt: history?.editedAt === undefined ? null : toIsoTime(history.editedAt),
+      });
+    },
+  }),
+  publicEvent({
+    type: 'post.deleted',
+    from: 'PostDeleted',
+    description:
+      "One of the user's posts was deleted permanently. This also deletes its likes, reposts and records. Replies and quotes remain.",
+    fields: {
+      postId: contentFields.postId,
+      byModerator: ['boolean', 'Whether a moderator or an operator deleted it, rather than the user.'],
+    },
+    toData: ({ postId, byOperator = false }) => ({ postId, byModerator: byOperator }),
+  }),
+];

@@ -1,0 +1,19 @@
+import { publicEvent } from '../../model/public-event.ts';
+
+export const followPublicEvents = [
+  publicEvent({
+    type: 'follow.created',
+    from: 'UserFollowed',
+    description:
+      "The user followed someone. If the followee's account is private at this point (`user.locked`), the follow is only a request until `follower.accepted` or `user.unlocked`. It has no effect if either user blocks the other, or if the followee is deleted.",
+    fields: { followeeId: ['string', 'The user who is followed.'] },
+    toData: ({ followeeId }) => ({ followeeId }),
+  }),
+  publicEvent({
+    type: 'follow.deleted',
+    from: 'UserUnfollowed',
+    description: 'The user unfollowed someone, or withdrew a follow request. The follow may already have ended for another reason.',
+    fields: { followeeId: ['string', 'The user who was followed.'] },
+    toData: ({ followeeId }) => ({ followeeId }),
+  }),
+];

@@ -1,0 +1,37 @@
+import { emptyPublicEvent, publicEvent } from '../../model/public-event.ts';
+
+export const accountPublicEvents = [
+  publicEvent({
+    type: 'user.created',
+    from: 'UserRegistered',
+    description: 'The account was created. It is public, and has an empty bio and no images.',
+    fields: { handle: ['string', 'The handle, which never changes.'], name: ['string', 'The display name.'] },
+    toData: ({ handle, name }) => ({ handle, name }),
+  }),
+  publicEvent({
+    type: 'user.updated',
+    from: 'ProfileChanged',
+    description: "The user's profile changed. Absent fields are unchanged.",
+    fields: {
+      name: ['string | undefined', 'The display name.'],
+      bio: ['string | undefined', 'The bio.'],
+      avatarId: ['string | null | undefined', 'The id of the avatar, or null if it was removed.'],
+      headerId: ['string | null | undefined', 'The id of the header image, or null if it was removed.'],
+    },
+    toData: ({ name, bio, avatar, header }) => ({ name, bio, avatarId: avatar && avatar.id, headerId: header && header.id }),
+  }),
+  emptyPublicEvent(
+    'user.suspended',
+    'AccountSuspended',
+    'A moderator suspended the user. Hide the user and their posts, follows, likes, reposts and records, but keep them for `user.restored`.',
+  ),
+  emptyPublicEvent('user.restored', 'AccountRestored', 'The suspension ended. Everything that it hid is visible again.'),
+  publicEvent({
+    type: 'user.deleted',
+    from: 'AccountDeleted',
+    description:
+      "The account was deleted permanently. This also deletes the user's posts (as `post.deleted` does), likes, reposts and records, and all follows, follow requests and blocks from or to the user. Reports remain.",
+    fields: { byModerator: ['boolean', 'Whether an operator deleted it, rather than the user.'] },
+    toData: ({ byOperator = false }) => ({ byModerator: byOperator }),
+  }),
+];

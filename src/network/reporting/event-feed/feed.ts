@@ -1,0 +1,127 @@
+import { limits } from '../../../config/limits.ts';
+import { LogUnavailable } from '../../../events/event-log.ts';
+import type { EventLog } from '../../../events/event-log.ts';
+import { userStreamOf } from '../../../events/ids.ts';
+import type { StreamName, UserId } from '../../../events/ids.ts';
+import type { Clock } from '../../../platform/clock.ts';
+import { Semaphore } from '../../../platform/semaphore.ts';
+import { hint } from '../../../text/spelling-hint.ts';
+import type { PublicEvent } from '../../model/public-event.ts';
+import { Cursors, commitNumberOf } from './cursor.ts';
+import { FeedError } from './feed-error.ts';
+import { LogReaders } from './log-readers.ts';
+import { isPostOf } from './lookups.ts';
+import type { LookupPorts } from './lookups.ts';
+import { PageBuilder } from './page.ts';
+import type { FeedPage, PagePorts } from './page.ts';
+import { readStreamAfter } from './user-commits.ts';
+
+/** Each scan takes one batch per event loop turn, so this bounds how long consumers of history can delay other requests. */
+const concurrentScans = 2;
+
+export interface FeedPorts extends LookupPorts {
+  readonly clock: Clock;
+}
+
+export interface FeedQuery {
+  /** A cursor, or `now`. By default, the page starts at the beginning of the log. */
+  readonly after?: string | undefined;
+  readonly types?: readonly string[] | undefined;
+  readonly userId?: UserId | undefined;
+  readonly limit?: number | undefined;
+  readonly bytesMax?: number | undefined;
+  /** How long to wait at the end of the log for a matching event. */
+  readonly waitMs?: number | undefined;
+  /** Ends the page early. It is still valid. */
+  readonly signal: AbortSignal;
+}
+
+/** Reads pages of public events from the log. It stores nothing about consumers, and does no work between requests. */
+export class EventFeed {
+  readonly #log: EventLog;
+  readonly #clock: Clock;
+  readonly #declarations: readonly PublicEvent[];
+  readonly #ports: PagePorts;
+  readonly #readers: LogReaders;
+  readonly #scans = new Semaphore(concurrentScans);
+
+  constructor(ports: FeedPorts, declarations: readonly PublicEvent[]) {
+    this.#log = ports.log;
+    this.#clock = ports.clock;
+    this.#declarations = declarations;
+    this.#readers = new LogReaders(ports);
+    this.#ports = {
+      logId: ports.log.id,
+      cursors: new Cursors(ports.log),
+      isPostOf: (authorId, id) => isPostOf(ports, authorId, id),
+      findExternalIds: async () => new Map(),
+    };
+  }
+
+  /**
+   * @throws {FeedError}
+   * @throws {LogUnavailable}
+   */
+  async read(query: FeedQuery): Promise<FeedPage> {
+    const { types, userId, limit = limits.feedPageSizeMax, bytesMax = limits.feedPageBytesMax, waitMs = 0, signal } = query;
+    const { cursors } = this.#ports;
+    const deadline = this.#clock.monotonicMs() + waitMs;
+    this.checkTypes(types);
+    const declarations = new Map(this.#declarations.filter(({ type }) => types?.includes(type) ?? true).map((each) => [each.from, each]));
+    const stream = userId && userStreamOf(userId);
+    const after = await cursors.resolve(query.after);
+    const page = new PageBuilder(this.#ports, { declarations, stream, limit, bytesMax }, after);
+    if (after.commit) await page.add([after.commit]);
+    const end = (await this.#log.tail())?.position.commit ?? 0;
+    if (!page.isFull && commitNumberOf(page.reached) < end)
+      await this.#scans.run(() => (stream ? this.#scanStream(page, stream, end, signal) : this.#scanLog(page, end, signal)));
+    const remainingMs = (): number => deadline - this.#clock.monotonicMs();
+    while (page.events.length === 0 && !page.isFull && remainingMs() > 0 && !signal.aborted)
+      await this.#addBatch(page, remainingMs(), signal);
+    return { events: page.events, next: cursors.format(page.reached), hasMore: page.isFull || commitNumberOf(page.reached) < end };
+  }
+
+  /** @throws {FeedError} if a type does not exist, because a consumer would wait for it forever. */
+  checkTypes(types: readonly string[] | undefined): void {
+    if (types?.length === 0) throw new FeedError('BAD_USER_INPUT', 'The list of types is empty. Omit it to receive all types.');
+    const known: string[] = this.#declarations.map(({ type }) => type);
+    const unknown = types?.find((type) => !known.includes(type))?.slice(0, 50);
+    if (unknown === undefined) return;
+    const advice = hint(unknown, known) || `. The types are ${known.toSorted().join(', ')}.`;
+    throw new FeedError('BAD_USER_INPUT', `Unknown event type ${JSON.stringify(unknown)}${advice}`);
+  }
+
+  /** Ends the idle log subscriptions. Reads in progress end with their own signals. */
+  close(): void {
+    this.#readers.close();
+  }
+
+  async #scanLog(page: PageBuilder, end: number, signal: AbortSignal): Promise<void> {
+    while (!page.isFull && commitNumberOf(page.reached) < end && !signal.aborted) {
+      const hasRead = await this.#addBatch(page, limits.feedReadTimeoutMs, signal);
+      if (!hasRead && !signal.aborted) throw new LogUnavailable('the event log is not delivering commits');
+    }
+  }
+
+  async #scanStream(page: PageBuilder, stream: StreamName, end: number, signal: AbortSignal): Promise<void> {
+    for await (const batch of readStreamAfter(this.#log, stream, page.reached)) {
+      await page.add(batch);
+      if (page.isFull || signal.aborted) return;
+    }
+    // The end was read before the stream, so the stream has no other commit up to it.
+    if (commitNumberOf(page.reached) < end) page.reached = await this.#ports.cursors.endOf(end);
+  }
+
+  /** Returns false if no commit arrived in time. */
+  async #addBatch(page: PageBuilder, timeoutMs: number, signal: AbortSignal): Promise<boolean> {
+    const reader = this.#readers.acquire(commitNumberOf(page.reached));
+    try {
+      const batch = await reader.peek(timeoutMs, signal);
+      await page.add(batch);
+      reader.skipTo(commitNumberOf(page.reached));
+      return batch.length > 0;
+    } finally {
+      this.#readers.release(reader);
+    }
+  }
+}

@@ -1,0 +1,125 @@
+import { limits } from '../../../config/limits.ts';
+import { commitsPerBatchMax } from '../../../events/batches.ts';
+import { LogUnavailable } from '../../../events/event-log.ts';
+import type { EventLog, RecordedCommit } from '../../../events/event-log.ts';
+import type { Clock } from '../../../platform/clock.ts';
+
+/** How long a reader stays open for the consumer's next request. */
+export const readerIdleMs = 5_000;
+
+/** Keeps log subscriptions open between pages. On JetStream, each new one creates a consumer, which requires consensus. */
+export class LogReaders {
+  readonly #log: EventLog;
+  readonly #clock: Clock;
+  /** Oldest first, each with the function that cancels its expiry. */
+  readonly #idle = new Map<LogReader, () => void>();
+  #isClosed = false;
+
+  constructor({ log, clock }: { readonly log: EventLog; readonly clock: Clock }) {
+    this.#log = log;
+    this.#clock = clock;
+  }
+
+  /** Returns a reader of the commits after this one. An idle reader may be a little behind, if other gateways served the last pages. */
+  acquire(after: number): LogReader {
+    const reader = [...this.#idle.keys()].findLast((idle) => idle.after <= after && after - idle.after <= commitsPerBatchMax);
+    if (reader === undefined) return new LogReader(this.#log, this.#clock, after);
+    this.#remove(reader).skipTo(after);
+    return reader;
+  }
+
+  release(reader: LogReader): void {
+    if (this.#isClosed || reader.hasFailed) return reader.close();
+    this.#idle.set(
+      reader,
+      this.#clock.after(readerIdleMs, () => this.#remove(reader).close()),
+    );
+    if (this.#idle.size > limits.feedConsumersMax) this.#remove(this.#idle.keys().next().value!).close();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const reader of this.#idle.keys()) this.#remove(reader).close();
+  }
+
+  #remove(reader: LogReader): LogReader {
+    this.#idle.get(reader)?.();
+    this.#idle.delete(reader);
+    return reader;
+  }
+}
+
+/** A log subscription that holds at most one batch, and that a caller can stop waiting for without losing commits. */
+export class LogReader {
+  readonly #clock: Clock;
+  readonly #closing = new AbortController();
+  readonly #batches: AsyncIterator<readonly RecordedCommit[]>;
+  #after: number;
+  #unread: readonly RecordedCommit[] = [];
+  #isFetching = false;
+  #failure: Error | undefined;
+  #wake: (() => void) | undefined;
+
+  constructor(log: EventLog, clock: Clock, after: number) {
+    this.#clock = clock;
+    this.#after = after;
+    this.#batches = log
+      .subscribe(after === 0 ? 'start' : { logId: log.id, commit: after, index: 0 }, this.#closing.signal)
+      [Symbol.asyncIterator]();
+  }
+
+  get after(): number {
+    return this.#after;
+  }
+
+  get hasFailed(): boolean {
+    return this.#failure !== undefined;
+  }
+
+  /** Returns the next commits without consuming them, or none after the timeout or an abort. */
+  async peek(timeoutMs: number, signal: AbortSignal): Promise<readonly RecordedCommit[]> {
+    if (this.#unread.length === 0 && !this.hasFailed && !signal.aborted) {
+      await new Promise<void>((resolve) => {
+        const wake = (): void => {
+          cancel();
+          signal.removeEventListener('abort', wake);
+          this.#wake = undefined;
+          resolve();
+        };
+        const cancel = this.#clock.after(timeoutMs, wake);
+        signal.addEventListener('abort', wake);
+        this.#wake = wake;
+        if (!this.#isFetching) void this.#fetch();
+      });
+    }
+    if (this.#failure) throw this.#failure;
+    return this.#unread;
+  }
+
+  /** Consumes the commits up to and including this one. */
+  skipTo(after: number): void {
+    this.#after = after;
+    this.#unread = this.#unread.filter(({ commit }) => commit > after);
+  }
+
+  close(): void {
+    this.#closing.abort();
+    this.#batches.return?.().catch(() => undefined);
+  }
+
+  async #fetch(): Promise<void> {
+    this.#isFetching = true;
+    try {
+      while (this.#unread.length === 0) {
+        const next = await this.#batches.next();
+        if (next.done) throw new LogUnavailable('the event log is closed');
+        this.#unread = next.value;
+        this.skipTo(this.#after);
+      }
+    } catch (error) {
+      this.#failure = error as Error;
+    }
+    this.#isFetching = false;
+    this.#wake?.();
+  }
+}
