@@ -60,6 +60,8 @@ export interface StarlingSettings {
   readonly media?: string | undefined;
   /** Base URL for image links, such as a CDN in front of the gateway (default: the public URL). */
   readonly mediaUrl?: string | undefined;
+  /** JavaScript module that adds tables, GraphQL fields and a rule for posts; experimental (default: none). */
+  readonly extension?: string | URL | undefined;
   /** Maximum number of orphaned images (whose posts are missing from the database) that one cleanup deletes (default 100). */
   readonly sweepMax?: number | undefined;
   /** Separate port for /metrics, /healthz and /readyz; also works on nodes without the gateway role (default: none). */

@@ -114,6 +114,8 @@ export interface Config {
   readonly media: StoreAddress | undefined;
   /** Replaces `publicUrl` in image URLs. */
   readonly mediaUrl: string | undefined;
+  /** The absolute path of the extension module. */
+  readonly extension: string | undefined;
   /** How many images that belong to unknown posts one cleanup run can delete. */
   readonly sweepMax: number | undefined;
   /** A separate port that serves only metrics and health checks. */
@@ -207,6 +209,7 @@ export function readConfig(
     postsMemoryMb: read('timelineMemory', parseMegabytes) ?? defaultPostsMemoryMb(),
     media: read('media', parseStoreAddress),
     mediaUrl: read('mediaUrl', parsePublicUrl),
+    extension: read('extension', parsePath),
     sweepMax: read('sweepMax', parseCount),
     metricsPort: read('metricsPort', parsePort),
   };

@@ -460,6 +460,18 @@ export const limits = {
   importArchiveMemoryBytesMax: 1024 ** 3,
   /** Fraction of the JavaScript heap for sorting archives. The node needs the rest to serve requests. */
   importArchiveHeapShareMax: 0.25,
+  /** Length of an extension's name. It is part of a PostgreSQL schema name, which has at most 63 bytes. */
+  extensionNameLengthMax: 24,
+  /** Length of the name of an extension's table or column. */
+  extensionIdentifierLengthMax: 48,
+  /** Tables of an extension. */
+  extensionTablesMax: 64,
+  /** Columns that an extension declares for one table. */
+  extensionColumnsMax: 100,
+  /** Indexes that an extension declares for one table. */
+  extensionIndexesMax: 16,
+  /** Timeout for importing an extension module. */
+  extensionImportTimeoutMs: 20_000,
   /** Users whose home timelines `verify` checks by default. */
   verifyUsersDefault: 500,
   /** Entries that `verify` checks per home timeline. Some users have tens of thousands. */

@@ -196,6 +196,12 @@ export const settings = {
     placeholder: 'URL',
     description: 'base URL for image links, such as a CDN in front of the gateway (default: the public URL)',
   },
+  extension: {
+    environment: 'STARLING_EXTENSION',
+    flag: 'extension',
+    placeholder: 'FILE',
+    description: 'JavaScript module that adds tables, GraphQL fields and a rule for posts; experimental (default: none)',
+  },
   sweepMax: {
     environment: 'STARLING_SWEEP_MAX',
     flag: 'sweep-max',

@@ -1,7 +1,19 @@
 import { importsOf, lineAt } from './source-files.ts';
 import type { SourceFile } from './source-files.ts';
 
-export const areas = ['model', 'visibility', 'instance', 'identity', 'graph', 'content', 'messaging', 'moderation', 'feeds', 'reporting'];
+export const areas = [
+  'model',
+  'visibility',
+  'instance',
+  'identity',
+  'graph',
+  'content',
+  'messaging',
+  'moderation',
+  'feeds',
+  'reporting',
+  'extension',
+];
 
 /** A folder may import itself and the folders in earlier rows. A name that ends in `/*` means only the files directly in that folder. */
 const order: readonly (readonly string[])[] = [

@@ -28,6 +28,7 @@ export const spec: CommandSpec = {
     'timelineMemory',
     'mediaUrl',
     'sweepMax',
+    'extension',
     'logLevel',
     'label',
     'name',

@@ -1,9 +1,9 @@
-import { execFile } from 'node:child_process';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { basename, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { UsageError } from '../../config/usage-error.ts';
+import { describeImportError } from '../../platform/module-errors.ts';
 import { hint } from '../../text/spelling-hint.ts';
 import type { Scenario } from '../../../bin/load.d.ts';
 import { celebrity } from './scenarios/celebrity.ts';
@@ -48,8 +48,7 @@ async function importFile(file: string): Promise<object> {
     return await importWithoutTypes(file);
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    const location = error instanceof SyntaxError ? await locateSyntaxError(file, text) : undefined;
-    throw new UsageError(`the scenario failed: ${messageWithLocation(error, file)}${location === undefined ? '' : ` (${location})`}`);
+    throw new UsageError(`the scenario failed: ${await describeImportError(error, file, text)}`);
   }
 }
 
@@ -78,21 +77,4 @@ async function importWithoutTypes(file: string): Promise<object> {
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
-}
-
-/** Node reports the line of a syntax error only when the error terminates a process. */
-async function locateSyntaxError(file: string, text: string): Promise<string | undefined> {
-  const output = await new Promise<string>((done) => {
-    const check = execFile(process.execPath, ['--check', '--input-type=module', '-'], (_, __, stderr) => done(stderr));
-    check.stdin!.end(text);
-  });
-  const line = /^\[stdin\]:(\d+)$/m.exec(output)?.[1];
-  return line === undefined ? undefined : `${basename(file)}:${line}`;
-}
-
-export function messageWithLocation(error: unknown, file?: string): string {
-  const { message = String(error), stack = '' } = error as Partial<Error>;
-  const name = basename(file ?? '');
-  const line = stack.split('\n').find((each) => name !== '' && each.includes(name) && /:\d+/.test(each));
-  return line === undefined || message.includes(name) ? message : `${message} (${line.trim().replace(/^at /, '')})`;
 }

@@ -1,0 +1,156 @@
+// The types of an extension module. This API is experimental. See docs/building/extensions.md.
+
+/**
+ * The default export of an extension module. In JavaScript, annotate it with the JSDoc type `import('starling/extension').Extension`. In
+ * TypeScript, write `export default { … } satisfies Extension`.
+ */
+export interface Extension {
+  /** The version of this API. */
+  readonly apiVersion: 1;
+  /** Lowercase letters, digits and underscores, such as `running`. */
+  readonly name: string;
+  /** A positive integer. Increment it whenever you change `tables`, so that they are rebuilt from the event log. */
+  readonly version: number;
+  /** Read models, by table name. */
+  readonly tables?: Readonly<Record<string, Table>>;
+  /** GraphQL SDL. New types are named like `ExtRank`. Fields that you add to core types are named like `extRank`, and must be nullable. */
+  readonly typeDefs?: string;
+  readonly resolvers?: Resolvers;
+  /** Runs before a post is created or edited. Return a message for the author to reject the post, or nothing to accept it. */
+  readonly beforePost?: (post: Draft, context: ReadContext) => MaybePromise<string | null | undefined | void>;
+}
+
+type MaybePromise<Value> = Value | PromiseLike<Value>;
+
+/** A JSON object that your product attached to a post or a record. */
+export type Data = Readonly<Record<string, any>>;
+
+export type Visibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
+
+/** Each row derives from one post or record. Starling adds the columns `id`, `user_id`, `post_id` and `created_at`. */
+export type Table = PostTable | RecordTable;
+
+export interface PostTable extends TableOptions {
+  readonly from: 'posts';
+  /** Returns the post's row, or null for no row. It runs again after an edit. It must be synchronous and depend only on its argument. */
+  readonly map: (post: SourcePost) => Row | null | undefined;
+  /** Also maps unlisted and followers-only posts. Your resolvers are then responsible for not revealing them. */
+  readonly includeNonPublic?: boolean;
+}
+
+export interface RecordTable extends TableOptions {
+  /** `records:` and the name of a collection. */
+  readonly from: `records:${string}`;
+  /** Returns the record's row, or null for no row. It must be synchronous and depend only on its argument. */
+  readonly map: (record: SourceRecord) => Row | null | undefined;
+}
+
+interface TableOptions {
+  /** PostgreSQL types, by column name. Every column is nullable. */
+  readonly columns: Readonly<Record<string, ColumnType>>;
+  /** Each index is a list of columns, such as `['user_id', 'created_at']`. */
+  readonly indexes?: readonly (readonly string[])[];
+}
+
+export type ColumnType = 'text' | 'integer' | 'bigint' | 'double precision' | 'boolean' | 'timestamptz' | 'uuid' | 'jsonb';
+
+/** Values by column name. An omitted column is null. */
+export type Row = Readonly<Record<string, unknown>>;
+
+export interface SourcePost {
+  readonly id: string;
+  readonly userId: string;
+  readonly text: string;
+  readonly data: Data | null;
+  readonly visibility: Visibility;
+}
+
+export interface SourceRecord {
+  readonly userId: string;
+  readonly key: string;
+  readonly postId: string | null;
+  readonly data: Data | null;
+}
+
+/** A post as it would be published. */
+export interface Draft {
+  /** The id of the post that is being edited, or null for a new post. */
+  readonly id: string | null;
+  readonly userId: string;
+  readonly text: string;
+  readonly contentWarning: string | null;
+  readonly data: Data | null;
+  /** The id of the post that this one replies to. */
+  readonly inReplyTo: string | null;
+}
+
+/** Resolvers by type name and field name. A field of your own type needs no resolver if its parent has a property of the same name. */
+export interface Resolvers {
+  readonly Query?: Readonly<Record<string, Resolver<undefined>>>;
+  readonly Mutation?: Readonly<Record<string, Resolver<undefined, Context>>>;
+  readonly Post?: Readonly<Record<string, Resolver<PostReference>>>;
+  readonly User?: Readonly<Record<string, Resolver<UserReference>>>;
+  readonly [type: `Ext${string}`]: Readonly<Record<string, Resolver>>;
+}
+
+export type Resolver<Parent = any, ResolverContext = ReadContext> = (parent: Parent, args: any, context: ResolverContext) => unknown;
+
+/** A post that the viewer can see. Return it from a field of type `Post`. */
+export interface PostReference {
+  readonly id: string;
+  /** The author's id. */
+  readonly userId: string;
+}
+
+/** An active account. Return it from a field of type `User`. */
+export interface UserReference {
+  readonly id: string;
+}
+
+/** The context of every resolver and of `beforePost`. All ids are those of the GraphQL API. */
+export interface ReadContext {
+  /** The id of the user who made the request, or null. */
+  readonly viewerId: string | null;
+  /** Whether the request was made with a server key. */
+  readonly hasServerKey: boolean;
+  /** Runs one read-only statement on your tables. Refer to `values` as `$1`, `$2` and so on. */
+  readonly sql: <Result = any>(text: string, values?: readonly unknown[]) => Promise<Result[]>;
+  /**
+   * Combines the lookups of a request, so that a page of posts needs one statement. Calls with the same `name` share one call of `load`,
+   * which returns the values by key. Resolves to the value for `key`, if there is one.
+   */
+  readonly batch: <Key extends string | number, Value>(
+    name: string,
+    key: Key,
+    load: (keys: readonly Key[]) => MaybePromise<ReadonlyMap<Key, Value>>,
+  ) => Promise<Value | undefined>;
+  /** Resolves to null if the post does not exist or the viewer cannot see it. */
+  readonly post: (id: string | null) => Promise<PostReference | null>;
+  /** Resolves to null if the account does not exist, or is suspended or deleted. */
+  readonly user: (id: string | null) => Promise<UserReference | null>;
+  /** Creates an error for you to throw. Clients see its message, whereas any other error is masked. `code` defaults to `BAD_USER_INPUT`. */
+  readonly error: (message: string, code?: 'BAD_USER_INPUT' | 'UNAUTHENTICATED' | 'FORBIDDEN') => Error;
+}
+
+/** The context of a mutation. */
+export interface Context extends ReadContext {
+  /** Stores a record as the viewer, who can have one for each collection and key. */
+  readonly createRecord: (input: RecordKey & { readonly postId?: string | null; readonly data?: Data | null }) => Promise<RecordPayload>;
+  /** Deletes one of the viewer's records. */
+  readonly deleteRecord: (input: RecordKey) => Promise<RecordPayload>;
+}
+
+export interface RecordKey {
+  readonly collection: string;
+  readonly key: string;
+  /** Makes the change idempotent. Take it from an argument of your mutation. */
+  readonly commandId?: string | null;
+}
+
+/** Return it from a field of type `RecordPayload`. */
+export interface RecordPayload {
+  readonly commandId: string | null;
+  /** Null if the change was rejected. */
+  readonly position: string | null;
+  readonly userErrors: readonly { readonly code: string; readonly message: string }[];
+}
