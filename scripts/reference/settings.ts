@@ -3,7 +3,7 @@ import type { Setting, SettingName } from '../../src/config/settings.ts';
 import { capitalize, code, codeBlock, fromHelpText, page, table } from './markdown.ts';
 
 const groups: Readonly<Record<string, readonly SettingName[]>> = {
-  'Site and users': ['publicUrl', 'operators', 'backendOnly', 'mail', 'oidc', 'rates', 'suggest', 'pushServices'],
+  'Site and users': ['publicUrl', 'operators', 'backendOnly', 'mail', 'oidc', 'rates', 'suggest', 'pushServices', 'extension'],
   HTTP: ['host', 'port', 'trustProxy', 'origins', 'keepAlive', 'stopDelay'],
   Storage: ['data', 'database', 'media', 'mediaUrl', 'sweepMax', 'siteKey'],
   Resources: ['cores', 'timelineMemory', 'databaseConnections'],
