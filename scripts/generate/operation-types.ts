@@ -30,6 +30,7 @@ const scalars: Readonly<Record<string, string>> = {
   Float: 'number',
   ID: 'string',
   Int: 'number',
+  JSON: 'unknown',
   Long: 'number',
   Position: 'string',
   String: 'string',

@@ -18,6 +18,7 @@ const scalars: Readonly<Record<string, string>> = {
   Float: 'number',
   ID: 'string',
   Int: 'number',
+  JSON: 'unknown',
   Long: 'number',
   Position: 'Position',
   String: 'string',

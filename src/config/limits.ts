@@ -43,6 +43,18 @@ export const limits = {
   listTitleLengthMax: 100,
   /** Edits per post. */
   editsMax: 50,
+  /** Edits per post, for an edit that changes its data. An author who uses up the ordinary limit cannot prevent a correction. */
+  dataEditsMax: 99,
+  /** Size of the data of a post or a record, as JSON without whitespace. */
+  dataBytesMax: 4 * 1024,
+  /** Levels of objects and arrays in the data of a post or a record. A GeoJSON collection of multipolygons has eight. */
+  dataDepthMax: 16,
+  /** Records per user. Each takes 32 bytes in the user's actor. */
+  recordsMax: 100_000,
+  /** Characters in the name of a record collection. */
+  recordCollectionLengthMax: 64,
+  /** Size of a record's key in UTF-8. */
+  recordKeyBytesMax: 512,
   /** Options per poll. */
   pollOptionsMax: 4,
   /** Graphemes in a poll option. */

@@ -31,6 +31,7 @@ export { pollsFeature } from './content/polls/feature.ts';
 export { postsFeature } from './content/posts/feature.ts';
 export { quotesFeature } from './content/quotes/feature.ts';
 export { reactionsFeature } from './content/reactions/feature.ts';
+export { recordsFeature } from './content/records/feature.ts';
 export { threadsFeature } from './content/threads/feature.ts';
 
 export { directMessagesFeature } from './messaging/direct-messages/feature.ts';

@@ -111,7 +111,7 @@ function planSelection(source: Source, parentType: GraphQLObjectType, sets: read
 /** Only a `Node`'s viewer-independent strings and dates are cached. Numbers and booleans are faster to serialize than to look up. */
 function isCacheable(parentType: GraphQLObjectType, field: GraphQLField<unknown, unknown>): boolean {
   const type = getNullableType(field.type);
-  const isText = isLeafType(type) && !['Boolean', 'Int', 'Long', 'Float'].includes(type.name);
+  const isText = isLeafType(type) && !['Boolean', 'Int', 'Long', 'Float', 'JSON'].includes(type.name);
   return isText && !dependsOnViewer(field) && parentType.getInterfaces().some(({ name }) => name === 'Node');
 }
 

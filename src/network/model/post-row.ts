@@ -1,6 +1,7 @@
 import type { LogId, UserId } from '../../events/ids.ts';
 import type { PostId } from './post-id.ts';
 import { unpackPosition } from '../../events/position.ts';
+import type { DataJson } from './data.ts';
 import type { Image } from './image.ts';
 import type { Poll } from './poll.ts';
 import type { Position } from '../../events/position.ts';
@@ -33,6 +34,7 @@ export interface PostRow extends PostCounts {
   /** Set even if the quote was revoked. */
   readonly quotedId?: PostId;
   readonly poll?: Poll;
+  readonly data?: DataJson;
   /** The author's account is limited. Set only in rows that are read for subscriptions. */
   readonly limited?: true;
   /** The repost, like or bookmark that put the post into the list that was read. */
@@ -78,6 +80,7 @@ const selection = {
   edit_count: column<number | null>('post.edit_count'),
   quoted_id: column<PostId | null>('post.quoted_id'),
   poll: column<string | null>('post.poll'),
+  data: column<DataJson | null>('post.data'),
   history: column<boolean>('post.history'),
   parent_unavailable: column<boolean>('post.parent_unavailable'),
   ...countSelection,
@@ -113,6 +116,7 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     ...(found.edit_count !== null && { edited: { at: Number(found.edited_at), count: found.edit_count } }),
     ...(found.quoted_id !== null && { quotedId: found.quoted_id }),
     ...(found.poll !== null && { poll: JSON.parse(found.poll) as Poll }),
+    ...(found.data !== null && { data: found.data }),
     ...(found.media !== null && { media: JSON.parse(found.media) as Image[] }),
   } satisfies PostRow;
   return row satisfies Complete<typeof row, Omit<PostRow, 'limited' | 'entry'>>;
@@ -138,6 +142,7 @@ export function rowWithCounts(row: PostRow, { replyCount, repostCount, likeCount
     edited: row.edited,
     quotedId: row.quotedId,
     poll: row.poll,
+    data: row.data,
     limited: row.limited,
     entry: row.entry,
     replyCount,

@@ -7,6 +7,7 @@ import type { DecisionId } from '../../network/moderation/decisions/events.ts';
 import { asReported } from '../../network/messaging/direct-messages/events.ts';
 import { userStreamOf } from '../../events/ids.ts';
 import { isPublicOrUnlisted } from '../../network/content/posts/details.ts';
+import type { RecordId } from '../../network/content/records/keys.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';
 import type { Image } from '../../network/model/image.ts';
@@ -22,6 +23,7 @@ import { profileImageKinds } from '../../network/identity/accounts/events.ts';
 interface Deleted {
   /** Includes direct messages. */
   readonly posts: ReadonlySet<PostId>;
+  readonly records: ReadonlySet<RecordId>;
   /** Streams of accounts that were deleted. */
   readonly accounts: ReadonlySet<StreamName>;
   /** Avatars and header images that were replaced or removed, as `COMMIT INDEX KIND`. */
@@ -43,6 +45,7 @@ export async function redactDeleted(
 ): Promise<EventLog & { readonly redactions: Redactions }> {
   const last = (await log.tail())?.position.commit ?? 0;
   const posts = new Set<PostId>();
+  const records = new Set<RecordId>();
   const accounts = new Set<StreamName>();
   const openReports = new Map<ReportId, ReportMade>();
   const decidedPosts = new Map<DecisionId, PostId | null>();
@@ -54,6 +57,7 @@ export async function redactDeleted(
       for (const [index, event] of events.entries()) {
         if (event.type === 'PostDeleted') posts.add(event.postId);
         if (event.type === 'MessageDeleted') posts.add(asReported(event.messageId));
+        if (event.type === 'RecordDeleted') records.add(event.recordId);
         if (event.type === 'AccountDeleted') accounts.add(stream);
         if (event.type === 'ReportMade') openReports.set(event.reportId, event);
         if (event.type === 'ReportClosed') openReports.delete(event.reportId);
@@ -76,7 +80,7 @@ export async function redactDeleted(
     const postId = decidedPosts.get(decisionId);
     if (postId) posts.delete(postId);
   }
-  const fieldsToRedact = createRedactionPolicy({ posts, accounts, formerProfileImages, openReports });
+  const fieldsToRedact = createRedactionPolicy({ posts, records, accounts, formerProfileImages, openReports });
   const isImageRedacted = new Map<string, boolean>();
   function redact(commit: RecordedCommit): RecordedCommit {
     const redacted = redactCommit(commit, fieldsToRedact);
@@ -107,7 +111,7 @@ const moderationRecord = new Set<DomainEvent['type']>(['ReportMade', 'Moderation
 /** Events that an open report about an account preserves. Keys, votes, lists and muted words are not evidence. */
 const evidence = new Set<DomainEvent['type']>(['UserRegistered', 'ProfileChanged', 'PostCreated', 'PostEdited', 'NoteMade', 'AppealMade']);
 
-function createRedactionPolicy({ posts, accounts, formerProfileImages, openReports }: Deleted): FieldsToRedact {
+function createRedactionPolicy({ posts, records, accounts, formerProfileImages, openReports }: Deleted): FieldsToRedact {
   const reports = [...openReports.values()];
   const reportedPosts = new Set(reports.map(({ postId }) => postId));
   const reportedAccounts = new Set(reports.filter(({ postId }) => postId === undefined).map(({ userId }) => userStreamOf(userId)));
@@ -121,7 +125,8 @@ function createRedactionPolicy({ posts, accounts, formerProfileImages, openRepor
       const id = asReported(event.messageId);
       return (accounts.has(stream) || posts.has(id)) && !reportedPosts.has(id) ? eventTypes.MessageSent.personal : undefined;
     }
-    const isDeleted = accounts.has(stream) || (isPostVersion(event) && posts.has(event.postId));
+    const isDeleted =
+      accounts.has(stream) || (isPostVersion(event) && posts.has(event.postId)) || ('recordId' in event && records.has(event.recordId));
     if (!isDeleted) {
       if (event.type !== 'ProfileChanged' || isRetained(stream, event)) return undefined;
       const former = profileImageKinds.filter((kind) => formerProfileImages.has(`${commit} ${index} ${kind}`));

@@ -3,6 +3,7 @@ import type { EventHandlers, CommandDefinition } from '../../../actors/decider.t
 import { limits } from '../../../config/limits.ts';
 import type { PollsState } from '../polls/commands.ts';
 import { parseDetails } from '../posts/commands.ts';
+import { hasOtherContent } from '../posts/details.ts';
 import { importedTextRejection, postTextRejection } from '../posts/text-rules.ts';
 import type { PostsState } from '../posts/commands.ts';
 import { isPostHistory } from '../posts/history.ts';
@@ -31,15 +32,28 @@ export type EditPost = Omit<Required<PostEdited>, 'type' | 'history'> &
     readonly keepsText?: true;
     /** The poll has expired by the gateway's clock, even if `PollEnded` has not been recorded yet. */
     readonly isPollOver?: true;
+    /** The edit adds, replaces or removes data, so the higher limit on edits applies. */
+    readonly changesData?: true;
+    /** The product's rule did not accept the edit, so only a retry is accepted. */
+    readonly refused?: true;
   };
 
-const rejections = ['post-not-found', 'post-empty', 'post-too-long', 'too-many-edits', 'edited-meanwhile', 'poll-ended'] as const;
+const rejections = [
+  'post-not-found',
+  'post-empty',
+  'post-too-long',
+  'too-many-edits',
+  'edited-meanwhile',
+  'poll-ended',
+  'post-rejected',
+] as const;
 
 const editPost: CommandDefinition<EditPost, EditsState & PostsState & PollsState, (typeof rejections)[number]> = {
   type: 'EditPost',
   rateLimit: { charges: ({ text, formerHandles }, author, namespace) => postCharges({ text, formerHandles }, author, namespace) },
   format: 6,
-  requiredFormat: ({ details, history }) => (details.poll ?? history) && 7,
+  requiredFormat: ({ details, history, changesData, refused }) =>
+    (details.poll ?? details.data ?? history ?? changesData ?? refused) ? 7 : undefined,
   parse(body) {
     const { number, asked, formerHandles, history } = body;
     if (history !== undefined && !isPostHistory(history)) return undefined;
@@ -59,21 +73,23 @@ const editPost: CommandDefinition<EditPost, EditsState & PostsState & PollsState
       changesNothing: body['changesNothing'] === true,
       ...(body['isPollOver'] === true && { isPollOver: true }),
       ...(body['keepsText'] === true && { keepsText: true }),
+      ...(body['changesData'] === true && { changesData: true }),
+      ...(body['refused'] === true && { refused: true }),
       ...(history && { history }),
     };
   },
   fingerprintFields: ({ postId, asked }) => [postId, asked],
   conflictKey: ({ postId }) => postId,
-  decide({ postId, number, text, details, formerHandles, changesNothing, isPollOver, keepsText, history }, state) {
+  decide({ postId, number, text, details, formerHandles, changesNothing, isPollOver, keepsText, changesData, refused, history }, state) {
     if (!state.posts?.has(postId)) return reject('post-not-found');
     if (number !== (state.editCounts?.[postId] ?? 0) + 1) return reject('edited-meanwhile');
     if (changesNothing) return accept();
     if (details.poll && (isPollOver || !state.openPolls?.has(postId))) return reject('poll-ended');
     const rejection = history || keepsText ? importedTextRejection(text) : postTextRejection(text);
-    if (rejection !== undefined && !(rejection === 'post-empty' && details.media)) return reject(rejection);
-    return number > limits.editsMax
-      ? reject('too-many-edits')
-      : accept({ type: 'PostEdited', postId, number, text, details, formerHandles, ...(history && { history }) });
+    if (rejection !== undefined && !(rejection === 'post-empty' && hasOtherContent(details))) return reject(rejection);
+    if (number > (changesData ? limits.dataEditsMax : limits.editsMax)) return reject('too-many-edits');
+    if (refused) return reject('post-rejected');
+    return accept({ type: 'PostEdited', postId, number, text, details, formerHandles, ...(history && { history }) });
   },
 };
 

@@ -18,7 +18,7 @@ export type PostEdited = {
   readonly number: number;
   readonly text: string;
   /** `visibility` never changes, but is repeated to save consumers a lookup. `poll` is present only if this edit changes it. */
-  readonly details?: Pick<PostDetails, 'contentWarning' | 'sensitive' | 'language' | 'media' | 'visibility' | 'poll'>;
+  readonly details?: Pick<PostDetails, 'contentWarning' | 'sensitive' | 'language' | 'media' | 'visibility' | 'poll' | 'data'>;
   /** The handles that the previous version mentioned. These users are not notified again. */
   readonly formerHandles?: readonly string[];
   /** The edit was imported from a personal archive, and notifies nobody. */
@@ -29,8 +29,9 @@ export const editEvents = {
   PostEdited: defineEvent<PostEdited, [PostId, number, string, PostDetails | null, readonly string[] | null, PostHistory?]>({
     version: 2,
     generation: 5,
-    // Version 1 could not change a poll, and had no history.
-    oldest: ({ details, history }) => ((details?.poll ?? history) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
+    // Version 1 could not change a poll, and had no history or data.
+    oldest: ({ details, history }) =>
+      (details?.poll ?? details?.data ?? history) ? { version: 2, generation: 5 } : { version: 1, generation: 4 },
     upcasters: { 1: (fields) => fields },
     personal: ['text', 'details', 'formerHandles'],
     toFields: ({ postId, number, text, details = null, formerHandles = null, history }) =>
@@ -70,8 +71,8 @@ export function newlyMentioned({ text, formerHandles = [], history }: Texts, nam
 
 /** Applies an edit to a row in memory, with the same result as the projection. */
 export function rowAfterEdit(before: PostRow, { text, details, number, history }: PostEdited, time: number): PostRow {
-  const { media: _, ...row } = before;
-  const { contentWarning = null, sensitive = false, language = null, media, poll } = details ?? {};
+  const { media: _media, data: _data, ...row } = before;
+  const { contentWarning = null, sensitive = false, language = null, media, poll, data } = details ?? {};
   return {
     ...row,
     text,
@@ -80,6 +81,7 @@ export function rowAfterEdit(before: PostRow, { text, details, number, history }
     language,
     ...(media && { media }),
     ...(poll && { poll }),
+    ...(data && { data }),
     edited: { at: history?.editedAt ?? time, count: number },
   };
 }

@@ -16,12 +16,13 @@ export async function readHistory(post: PostRow, count: number, context: Context
 }
 
 /** If a post was edited before it was imported, only its last version is known. */
-function importedVersion({ text, contentWarning, sensitive, language, poll, media = [] }: PostRow, createdAt: number): Version {
+function importedVersion({ text, contentWarning, sensitive, language, poll, data, media = [] }: PostRow, createdAt: number): Version {
   return {
     text,
     createdAt,
     media,
     ...(poll && { poll }),
+    ...(data && { data }),
     ...(contentWarning && { contentWarning }),
     ...(sensitive && { sensitive }),
     ...(language && { language }),

@@ -1,7 +1,15 @@
+import { decodeData } from '../../model/data.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { editPost } from './service/edit.ts';
 import { listPostVersions, watchPostChanges } from './service/read.ts';
+import type { PostVersion } from './versions.ts';
+
+declare module '../../model/graphql/sources.ts' {
+  interface Sources {
+    PostVersion: PostVersion;
+  }
+}
 
 export const resolvers = {
   Mutation: {
@@ -15,5 +23,9 @@ export const resolvers = {
   Post: {
     editedAt: ({ edited }) => edited?.at,
     edits: (post, args, context) => listPostVersions(context, post, args),
+  },
+
+  PostVersion: {
+    data: ({ data }) => decodeData(data),
   },
 } satisfies Resolvers;

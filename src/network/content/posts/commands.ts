@@ -1,4 +1,5 @@
-import { isPostDetails, isPublicOrUnlisted } from './details.ts';
+import { isDataJson } from '../../model/data.ts';
+import { hasOtherContent, isPostDetails, isPublicOrUnlisted } from './details.ts';
 import { isPostHistory } from './history.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { parseUserId } from '../../../events/ids.ts';
@@ -40,12 +41,14 @@ export type CreatePost = {
   readonly closed?: boolean;
   /** The quoted post is unavailable, so only a retry is accepted. */
   readonly quotesNothing?: true;
+  /** The product's rule did not accept the post, so only a retry is accepted. */
+  readonly refused?: true;
 };
 /** Creates a post from a personal archive: see `PostHistory`. */
 export type ImportPost = Omit<CreatePost, 'type'> & { readonly type: 'ImportPost'; readonly history: PostHistory };
 export type DeletePost = { readonly type: 'DeletePost'; readonly postId: PostId; readonly authorId: UserId } & OperatorFlag;
 
-const rejections = ['post-not-found', 'not-the-author', 'post-empty', 'post-too-long'] as const;
+const rejections = ['post-not-found', 'not-the-author', 'post-empty', 'post-too-long', 'post-rejected'] as const;
 type PostCommandDefinition<Command extends { readonly type: string }> = CommandDefinition<
   Command,
   PostsState & LockState & { readonly userId: UserId },
@@ -56,10 +59,11 @@ const createPost: PostCommandDefinition<CreatePost> = {
   type: 'CreatePost',
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 3,
-  requiredFormat: ({ details, closed }) =>
-    closed || !isPublicOrUnlisted(details)
-      ? 6
-      : details && (details.media || details.to || details.answers || details.quote || details.poll ? 6 : 4),
+  requiredFormat({ details, closed, refused }) {
+    if (refused || details?.data) return 7;
+    if (closed || !isPublicOrUnlisted(details)) return 6;
+    return details && (details.media || details.to || details.answers || details.quote || details.poll ? 6 : 4);
+  },
   parse(body) {
     const postId = parseString(body['postId'], parsePostId);
     const text = parseString(body['text'], storableText);
@@ -74,6 +78,7 @@ const createPost: PostCommandDefinition<CreatePost> = {
       text,
       ...closed,
       ...(body['quotesNothing'] === true && { quotesNothing: true }),
+      ...(body['refused'] === true && { refused: true }),
       ...(inReplyTo && { inReplyTo }),
       ...(details && { details }),
     };
@@ -84,9 +89,12 @@ const createPost: PostCommandDefinition<CreatePost> = {
     if (details === undefined || Object.keys(details).join() === 'to') return baseFields;
     const { contentWarning = null, sensitive = null, language = null, visibility = null } = details;
     const images = details.media?.map(({ id, description = null, focus }) => [id, description, focus?.x ?? null, focus?.y ?? null]) ?? [];
-    const optionalFields = [details.answers, details.quote?.postId, details.poll && pollFingerprintFields(details.poll)].filter(
-      (each) => each !== undefined,
-    );
+    const optionalFields = [
+      details.answers,
+      details.quote?.postId,
+      details.poll && pollFingerprintFields(details.poll),
+      details.data,
+    ].filter((each) => each !== undefined);
     return [...baseFields, contentWarning, sensitive, language, visibility, ...images, ...optionalFields];
   },
   conflictKey: ({ postId }) => postId,
@@ -110,7 +118,7 @@ const importPost: PostCommandDefinition<ImportPost> = {
 };
 
 function decidePost(
-  { postId, text, inReplyTo, details: requestedDetails, closed, quotesNothing }: CreatePost | ImportPost,
+  { postId, text, inReplyTo, details: requestedDetails, closed, quotesNothing, refused }: CreatePost | ImportPost,
   state: PostsState & LockState,
   history?: PostHistory,
 ): ReturnType<PostCommandDefinition<CreatePost>['decide']> {
@@ -118,9 +126,10 @@ function decidePost(
   const details: PostDetails | undefined = (closed ?? state.locked) ? { visibility: 'followers', ...requestedDetails } : requestedDetails;
   if (inReplyTo !== undefined && inReplyTo.authorId === undefined) return reject('post-not-found');
   const rejection = history ? importedTextRejection(text) : postTextRejection(text);
-  if (rejection !== undefined && !(rejection === 'post-empty' && details?.media)) return reject(rejection);
+  if (rejection !== undefined && !(rejection === 'post-empty' && hasOtherContent(details))) return reject(rejection);
   // A restarted import sends the same post ids again, possibly after the actor's deduplication window has passed.
   if (state.posts?.has(postId) || state.deletedPosts?.has(postId)) return accept();
+  if (refused) return reject('post-rejected');
   const parent = inReplyTo?.authorId && { postId: inReplyTo.postId, authorId: inReplyTo.authorId };
   return accept({
     type: 'PostCreated',
@@ -161,7 +170,8 @@ function parseParent(body: unknown): CreatePost['inReplyTo'] {
 
 export function parseDetails(details: unknown): PostDetails | undefined {
   if (!isPostDetails(details) || !isSupported(details)) return undefined;
-  const { contentWarning = '', language = '', media, to = [], quote, poll } = details;
+  const { contentWarning = '', language = '', media, to = [], quote, poll, data } = details;
+  if (data !== undefined && !isDataJson(data)) return undefined;
   if ((quote && !parseParent(quote)) || (poll && !isValidPoll(poll))) return undefined;
   if (to.length > limits.addresseesMax || !to.every((id) => parseUserId(id))) return undefined;
   if (contentWarning.length > limits.postBytesMax || language.length > languageLengthMax) return undefined;

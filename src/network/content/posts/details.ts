@@ -1,6 +1,7 @@
 import { isId, isText } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { isRecord } from '../../../platform/json.ts';
+import type { DataJson } from '../../model/data.ts';
 import { isImage } from '../../model/image.ts';
 import type { Image } from '../../model/image.ts';
 import type { Poll } from '../../model/poll.ts';
@@ -17,6 +18,7 @@ export interface PostDetails {
   readonly media?: readonly Image[];
   readonly quote?: { readonly postId: PostId; readonly authorId: UserId };
   readonly poll?: Poll;
+  readonly data?: DataJson;
   /** Participants of the thread who are notified although the text does not mention them. */
   readonly to?: readonly UserId[];
   /** Reply controls. Absent if everyone can reply. */
@@ -28,6 +30,9 @@ export const isPublic = (details: PostDetails | undefined): boolean => details?.
 /** Whether everyone may read the post. Otherwise it is followers-only. */
 export const isPublicOrUnlisted = (details: PostDetails | undefined): boolean => isPublic(details) || details?.visibility === 'unlisted';
 
+/** Whether the post may have an empty text. */
+export const hasOtherContent = (details: PostDetails | undefined): boolean => (details?.media ?? details?.data) !== undefined;
+
 const isListOf = (list: unknown, isValid: (entry: unknown) => boolean) => Array.isArray(list) && list.length > 0 && list.every(isValid);
 
 const detailChecks: { readonly [Name in keyof PostDetails]-?: (value: unknown) => boolean } = {
@@ -38,6 +43,7 @@ const detailChecks: { readonly [Name in keyof PostDetails]-?: (value: unknown) =
   media: (media) => isListOf(media, isImage),
   quote: (quote) => isRecord(quote) && isId(quote['postId']) && isId(quote['authorId']),
   poll: (poll) => isRecord(poll) && isListOf(poll['options'], isText) && Number.isSafeInteger(poll['endsAt']),
+  data: isText,
   to: (to) => isListOf(to, isId),
   answers: (answers) => answers === 'followed' || answers === 'mentioned' || answers === 'nobody',
 };

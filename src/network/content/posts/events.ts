@@ -34,7 +34,7 @@ export const postEvents = {
     generation: 5,
     personal: ['text', 'details'],
     oldest({ details, history }) {
-      if (history !== undefined) return { version: 4, generation: 5 };
+      if (history !== undefined || details?.data !== undefined) return { version: 4, generation: 5 };
       if (details === undefined) return { version: 1, generation: 1 };
       const { media, quote, poll, to, answers } = details;
       return isPublicOrUnlisted(details) && !(media ?? quote ?? poll ?? to ?? answers)
@@ -61,7 +61,7 @@ export const postEvents = {
       const detailed = details ? { ...reply, details } : reply;
       return history ? { ...detailed, history } : detailed;
     },
-    // Version 1 had no details, version 2 had fewer, and version 3 had no history. The other fields are the same.
+    // Version 1 had no details, version 2 had fewer, and version 3 had no history or data. The other fields are the same.
     upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields },
   }),
 

@@ -1,4 +1,6 @@
 import { textParts } from '../../../text/text-parts.ts';
+import { decodeData } from '../../model/data.ts';
+import type { DataJson } from '../../model/data.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Image } from '../../model/image.ts';
 import { postTime } from '../../model/post-id.ts';
@@ -32,12 +34,13 @@ interface Post extends ExportedAction {
   readonly is_reply: boolean;
   readonly reply_rule: string | null;
   readonly poll: Poll | null;
+  readonly data: DataJson | null;
   readonly tally: Tally | null;
   readonly quoted: [handle: string, place: string] | null;
 }
 
 const ownPosts = `select post.id, post.place, post.created_at::float8 as time, ${otherColumns},
-    post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media::json,
+    post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media::json, post.data,
     post.edited_at::float8, post.poll::json, case when post.poll is not null then ${tallySql('post.id', '$1')} end as tally,
     post.in_reply_to is not null or post.parent_unavailable as is_reply,
     (select rule from ${live}.answer_rules rules where thread_id = post.id order by rules.place desc limit 1) as reply_rule,
@@ -75,6 +78,7 @@ function renderPost(source: ExportSource, post: Post, dates: Intl.DateTimeFormat
     parentUrl && html` · <a href="${parentUrl}">${source.t('export.replyTo', { handle: post.other_handle! })}</a>`,
     post.content_warning && html`<p dir="auto"><strong>${post.content_warning}</strong></p>`,
     html`<p dir="auto">${linkedText(post.text, source.publicUrl)}</p>`,
+    post.data && html`<p><code>${post.data}</code></p>`,
     post.tally &&
       toPollResults(post.poll!, post.tally).options.map(
         ({ text, voteCount }) => html`<p dir="auto">${text}: ${String(voteCount ?? '?')}</p>`,
@@ -107,9 +111,10 @@ function toActivity(source: ExportSource, entry: Post | ExportedAction): object 
     attributedTo: actor,
     ...sent,
     inReplyTo: targetPostUrl(source, entry),
-    // ActivityStreams has no terms for these two. The first marks a reply whose parent is unavailable.
+    // ActivityStreams has no terms for these three. The first marks a reply whose parent is unavailable.
     ...(entry.is_reply && entry.other_place === null && { isReply: true }),
     ...(entry.reply_rule !== null && { whoMayReply: entry.reply_rule }),
+    ...(entry.data !== null && { data: decodeData(entry.data) }),
     ...(entry.edited_at !== null && { updated: new Date(entry.edited_at).toISOString() }),
     ...(entry.quoted && { quote: exportedPostUrl(source, ...entry.quoted) }),
     ...(entry.tally && toQuestion(entry.poll!, entry.tally)),

@@ -2,11 +2,13 @@ import { shortenLocalMentions } from '../../../text/local-mentions.ts';
 import type { Context } from '../../model/context.ts';
 import { limits } from '../../../config/limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
-import { badUserInput } from '../../../gateway/errors.ts';
+import { apiError, badUserInput } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import { checkStorable } from '../../model/storable.ts';
 import type { IdempotentInput } from '../../model/result.ts';
 import type { PostDetails } from './details.ts';
+import type { DataJson } from '../../model/data.ts';
+import { encodeData } from '../../model/data-input.ts';
 
 export type PostVisibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
 
@@ -52,6 +54,17 @@ function parseLanguage(input: string): string {
     // The tag is malformed.
   }
   throw badUserInput('The language must be a BCP 47 tag, such as "en" or "pt-BR".');
+}
+
+/**
+ * Passes null and undefined through. Only the product's server may write data, so that readers can trust it.
+ * @throws FORBIDDEN, BAD_USER_INPUT
+ */
+export function parsePostData({ hasServerKey }: Context, input: unknown): DataJson | null | undefined {
+  if (input === undefined) return undefined;
+  if (!hasServerKey)
+    throw apiError('FORBIDDEN', 'Writing "data" requires a server key. Send this request from your server, or omit "data".');
+  return input === null ? null : encodeData(input);
 }
 
 /** Converts what a user typed into a post, an edit or a direct message to the text that is stored. */

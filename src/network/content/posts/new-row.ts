@@ -34,6 +34,7 @@ export function toNewPostRow(
     ...(details?.media && { media: details.media }),
     ...(details?.quote && { quotedId: details.quote.postId }),
     ...(details?.poll && { poll: details.poll }),
+    ...(details?.data && { data: details.data }),
   } satisfies PostRow;
   return row satisfies Complete<typeof row, Omit<PostRow, 'history' | 'edited' | 'limited' | 'entry'>>;
 }

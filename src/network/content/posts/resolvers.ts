@@ -1,5 +1,6 @@
 import type { Connection } from '../../../gateway/connections.ts';
 import { extractEntities } from '../../../text/entities.ts';
+import { decodeData } from '../../model/data.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
@@ -10,7 +11,7 @@ import { replyRuleByName } from '../threads/reply-rule.ts';
 import { attachmentsOf, postUrl, visibilityOf } from './presentation.ts';
 import { createPost } from './service/create.ts';
 import { deletePost } from './service/delete.ts';
-import { getPost, getPostByUrl, listMentionedUsers } from './service/read.ts';
+import { getPost, getPostByUrl, getPosts, listMentionedUsers } from './service/read.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -22,6 +23,7 @@ declare module '../../model/graphql/sources.ts' {
 export const resolvers = {
   Query: {
     post: (_, args, context) => getPost(context, args),
+    posts: (_, args, context) => getPosts(context, args),
     postByUrl: (_, args, context) => getPostByUrl(context, args),
   },
 
@@ -35,6 +37,7 @@ export const resolvers = {
     url: (post, _, context) => postUrl(context, post),
     createdAt: ({ id, createdAt }) => postTime(id, createdAt),
     visibility: visibilityOf,
+    data: ({ data }) => decodeData(data),
     media: attachmentsOf,
     hashtags: ({ text }) => extractEntities(text).hashtags.map(({ name }) => name),
     mentions: (post, _, context) => listMentionedUsers(context, post),

@@ -30,9 +30,10 @@ export const posts = readModelTable({
     // Imported from a personal archive: see `PostHistory`.
     history: 'boolean not null',
     parent_unavailable: 'boolean not null',
-    // `media` and `poll` contain JSON.
+    // `media`, `poll` and `data` contain JSON.
     media: 'text',
     poll: 'text',
+    data: 'text',
     quoted_id: 'uuid',
     edited_at: 'bigint',
     // 0 for an imported post that was edited only before the import.
@@ -67,6 +68,7 @@ export const posts = readModelTable({
       parent_unavailable: history?.parentUnavailable ?? false,
       media: details?.media ? JSON.stringify(details.media) : null,
       poll: details?.poll ? JSON.stringify(details.poll) : null,
+      data: details?.data ?? null,
       quoted_id: details?.quote?.postId ?? null,
       edited_at: history?.editedAt ?? null,
       edit_count: history?.editedAt === undefined ? null : 0,
@@ -80,6 +82,7 @@ export const posts = readModelTable({
       sensitive: details?.sensitive ?? false,
       language: details?.language ?? null,
       media: details?.media ? JSON.stringify(details.media) : null,
+      data: details?.data ?? null,
       edited_at: history?.editedAt ?? time,
       edit_count: number,
       ...(details?.poll && { poll: JSON.stringify(details.poll) }),

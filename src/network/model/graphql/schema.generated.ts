@@ -148,6 +148,7 @@ export interface CreatePostInput {
   readonly media?: ReadonlyArray<MediaInput> | null;
   readonly quote?: string | null;
   readonly poll?: PollInput | null;
+  readonly data?: unknown | null;
 }
 
 export interface DecideInput {
@@ -209,6 +210,7 @@ export interface EditPostInput {
   readonly language?: string | null;
   readonly media?: ReadonlyArray<MediaInput> | null;
   readonly poll?: PollEditInput | null;
+  readonly data?: unknown | null;
   readonly commandId?: string | null;
 }
 
@@ -644,6 +646,7 @@ export interface ObjectTypes {
   Evidence: {
     readonly contentWarning?: string | null;
     readonly createdAt: number;
+    readonly data?: unknown | null;
     readonly deleted: boolean;
     readonly edits: ReadonlyArray<Source<'PostVersion'>>;
     readonly handle: string;
@@ -1080,6 +1083,7 @@ export interface ObjectTypes {
     readonly author: Source<'User'>;
     readonly contentWarning?: string | null;
     readonly createdAt: number;
+    readonly data?: unknown | null;
     readonly editedAt?: number | null;
     readonly edits: ReadonlyArray<Source<'PostVersion'>>;
     readonly hashtags: ReadonlyArray<string>;
@@ -1157,6 +1161,7 @@ export interface ObjectTypes {
   PostVersion: {
     readonly contentWarning?: string | null;
     readonly createdAt: number;
+    readonly data?: unknown | null;
     readonly language?: string | null;
     readonly media: ReadonlyArray<Source<'Media'>>;
     readonly pollOptions: ReadonlyArray<string>;
@@ -1218,6 +1223,7 @@ export interface ObjectTypes {
     readonly notificationsReadUpTo: Position;
     readonly post?: Source<'Post'> | null;
     readonly postByUrl?: Source<'Post'> | null;
+    readonly posts: ReadonlyArray<Source<'Post'> | null>;
     readonly privacy: Source<'Privacy'>;
     readonly publicTimeline: Source<'PostConnection'>;
     readonly registrationOpen: boolean;
@@ -1264,6 +1270,11 @@ export interface ObjectTypes {
     readonly rule: string;
     readonly until?: number | null;
     readonly words: string;
+  };
+  RecordPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
   RecoveryCodePayload: {
     readonly code?: string | null;
@@ -2031,6 +2042,10 @@ export interface FieldArguments {
   };
   'Query.postByUrl': {
     readonly url: string;
+    readonly atLeast?: Position | null;
+  };
+  'Query.posts': {
+    readonly ids: ReadonlyArray<string>;
     readonly atLeast?: Position | null;
   };
   'Query.privacy': {

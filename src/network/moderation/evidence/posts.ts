@@ -4,6 +4,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { unpackPosition } from '../../../events/position.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { readVersions } from '../../content/edits/versions.ts';
+import type { DataJson } from '../../model/data.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Image } from '../../model/image.ts';
 import { isPublicOrUnlisted } from '../../content/posts/details.ts';
@@ -48,6 +49,7 @@ export interface Evidence {
   readonly createdAt: number;
   readonly text: string;
   readonly contentWarning: string | undefined;
+  readonly data?: DataJson | undefined;
   readonly pictures: readonly Image[];
   readonly inReplyTo: PostId | undefined;
 }
@@ -84,6 +86,7 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
     createdAt: postTime(id, time),
     text,
     contentWarning: shown.contentWarning,
+    data: shown.data,
     pictures,
     inReplyTo: inReplyTo?.postId,
   };

@@ -4,6 +4,7 @@ import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { Image } from '../../model/image.ts';
 import type { Evidence } from './posts.ts';
 import { listEvidenceVersions } from './service.ts';
+import { decodeData } from '../../model/data.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -15,6 +16,7 @@ declare module '../../model/graphql/sources.ts' {
 export const resolvers = {
   Evidence: {
     isMessage: ({ isMessage }) => isMessage ?? false,
+    data: ({ data }) => decodeData(data),
     isQuote: ({ quotedId }) => quotedId !== undefined,
     edits: (post, _, context) => listEvidenceVersions(context, post),
     url: async ({ postId, handle, place }, _, { loaders, services, clientInfo }) =>

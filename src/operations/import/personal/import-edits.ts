@@ -1,4 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
+import type { DataJson } from '../../../network/model/data.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { Image } from '../../../network/model/image.ts';
 import { extractEntities } from '../../../text/entities.ts';
@@ -13,11 +14,12 @@ interface StoredPost {
   readonly sensitive: boolean;
   readonly visibility: 'followers' | 'unlisted' | null;
   readonly media: Image[] | null;
+  readonly data: DataJson | null;
   readonly edits: number;
   readonly changedAt: number;
 }
 
-const select = `select author_id as author, text, content_warning as warning, sensitive, media::json,
+const select = `select author_id as author, text, content_warning as warning, sensitive, media::json, data,
     case when closed then 'followers' when unlisted then 'unlisted' end as visibility,
     coalesce(edit_count, 0)::int as edits, coalesce(edited_at, case when history then 0 else created_at end)::float8 as "changedAt"
   from ${live}.posts where id = $1`;
@@ -53,6 +55,7 @@ export async function importEdits({ posts }: PostsArchive, importer: ItemImporte
       ...(language && { language }),
       ...(stored.visibility && { visibility: stored.visibility }),
       ...(stored.media && { media: stored.media }),
+      ...(stored.data && { data: stored.data }),
     };
     const asked = String(editedAt);
     const edit = { postId, number: stored.edits + 1, text, details, formerHandles: extractEntities(stored.text).handles };

@@ -1,11 +1,14 @@
 import { hash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import { sendCommand } from '../../../../gateway/send-command.ts';
+import { limits } from '../../../../config/limits.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
+import type { CommandResult } from '../../../../gateway/context.ts';
+import { serverMessage } from '../../../../i18n/server-message.ts';
 import { extractEntities } from '../../../../text/entities.ts';
 import { claimAttachments } from '../../../instance/media/service/claim.ts';
 import type { MediaInput } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
+import type { DataJson } from '../../../model/data.ts';
 import { parsePostId } from '../../../model/post-id.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
@@ -15,10 +18,12 @@ import type { PostRow } from '../../../model/post-row.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { editPoll } from '../../polls/edit.ts';
 import type { PollEditInput } from '../../polls/edit.ts';
-import { normalizeText, parsePostOptions } from '../../posts/input.ts';
+import { normalizeText, parsePostData, parsePostOptions } from '../../posts/input.ts';
 import type { PostActionInput, PostOptions } from '../../posts/input.ts';
 import { visibilityOf } from '../../posts/presentation.ts';
 import type { PostResult } from '../../posts/result.ts';
+import { sendPostCommand } from '../../posts/rule.ts';
+import type { PostDraft } from '../../posts/rule.ts';
 import type { EditPost } from '../commands.ts';
 import { rowAfterEdit } from '../events.ts';
 
@@ -28,6 +33,12 @@ export interface EditPostInput extends PostActionInput, Omit<PostOptions, 'visib
   readonly media?: readonly MediaInput[] | null;
   /** A poll cannot be removed, so null leaves it unchanged. */
   readonly poll?: PollEditInput | null;
+  /** Replaces the whole object. It requires a server key. */
+  readonly data?: unknown;
+}
+
+interface ParsedInput extends EditPostInput {
+  readonly data: DataJson | null | undefined;
 }
 
 type Content = Pick<EditPost, 'text' | 'details'>;
@@ -39,15 +50,16 @@ const attemptsMax = 5;
 export async function editPost(context: Context, input: EditPostInput): Promise<PostResult> {
   viewerOf(context);
   checkStorable(input.text ?? '', 'text');
+  const parsed = { ...input, data: parsePostData(context, input.data) };
   const postId = parsePostId(input.id);
   if (postId === undefined) return fail('post-not-found', 'id');
   for (let attempt = 1; ; attempt += 1) {
-    const result = await tryEdit(context, postId, input);
+    const result = await tryEdit(context, postId, parsed);
     if (result.ok || result.error.code !== 'edited-meanwhile' || attempt === attemptsMax) return result;
   }
 }
 
-async function tryEdit(context: Context, postId: PostId, input: EditPostInput): Promise<PostResult> {
+async function tryEdit(context: Context, postId: PostId, input: ParsedInput): Promise<PostResult> {
   await waitForLogTail(context.services);
   const post = await context.loaders.posts.clear(postId).load(postId);
   if (post && post.author.id !== context.viewerId) return fail('cannot-edit-others', 'id');
@@ -62,15 +74,27 @@ async function tryEdit(context: Context, postId: PostId, input: EditPostInput): 
     formerHandles: extractEntities(post?.text ?? '').handles,
     ...(post?.poll && post.poll.endsAt <= context.services.clock.now() && { isPollOver: true as const }),
     ...(content.text === post?.text && { keepsText: true as const }),
+    ...(content.details.data !== post?.data && { changesData: true as const }),
   };
   const changesNothing = post === null || hasContent(post, content);
-  const outcome = await sendCommand(context, { type: 'EditPost', ...edit, changesNothing, asked: hashInput(input) }, input.commandId);
-  const isTextRejected = !outcome.accepted && (outcome.rejection === 'post-empty' || outcome.rejection === 'post-too-long');
-  return toResult(outcome, isTextRejected ? 'text' : 'id', { postId });
+  const command: EditPost = { type: 'EditPost', ...edit, changesNothing, asked: hashInput(input) };
+  const sent = await sendPostCommand(context, command, changesNothing ? undefined : toDraft(post, content), input.commandId);
+  return sent.ok ? toEditResult(sent.outcome, command) : sent;
 }
 
-async function mergeContent(context: Context, post: PostRow, input: EditPostInput): Promise<Result<Content>> {
-  const { text = post.text, contentWarning = post.contentWarning, language = post.language } = input;
+function toDraft({ id, inReplyTo, poll }: PostRow, { text, details }: Content): PostDraft {
+  return { id, inReplyTo, text, details: { ...(poll && { poll }), ...details } };
+}
+
+function toEditResult(outcome: CommandResult, { postId, changesData }: EditPost): PostResult {
+  const isTextRejected = !outcome.accepted && (outcome.rejection === 'post-empty' || outcome.rejection === 'post-too-long');
+  const result = toResult(outcome, isTextRejected ? 'text' : 'id', { postId });
+  if (result.ok || result.error.code !== 'too-many-edits' || !changesData) return result;
+  return { ...result, error: { ...result.error, message: serverMessage('error.tooManyEdits', { max: limits.dataEditsMax }) } };
+}
+
+async function mergeContent(context: Context, post: PostRow, input: ParsedInput): Promise<Result<Content>> {
+  const { text = post.text, contentWarning = post.contentWarning, language = post.language, data = post.data } = input;
   // A content warning makes a post sensitive, so removing the warning also removes the flag.
   const { sensitive = post.sensitive && post.contentWarning === null } = input;
   const options = parsePostOptions({ contentWarning, sensitive, language, visibility: visibilityOf(post) });
@@ -82,7 +106,7 @@ async function mergeContent(context: Context, post: PostRow, input: EditPostInpu
   return {
     ok: true,
     text: text === post.text ? text : normalizeText(text ?? '', context),
-    details: { ...options, ...(poll && { poll }), ...(media.length > 0 && { media }) },
+    details: { ...options, ...(poll && { poll }), ...(data && { data }), ...(media.length > 0 && { media }) },
   };
 }
 
@@ -106,8 +130,9 @@ const hashedKeys = [
   'poll',
   'options',
   'seconds',
+  'data',
 ];
 
-function hashInput(input: EditPostInput): string {
+function hashInput(input: ParsedInput): string {
   return hash('sha256', JSON.stringify(input, hashedKeys), 'base64url');
 }

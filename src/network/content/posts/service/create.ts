@@ -1,4 +1,3 @@
-import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { claimAttachments } from '../../../instance/media/service/claim.ts';
@@ -13,9 +12,10 @@ import type { PollInput } from '../../polls/input.ts';
 import type { ReplyRule } from '../../threads/events.ts';
 import type { CreatePost } from '../commands.ts';
 import type { PostDetails } from '../details.ts';
-import { normalizeText, parsePostOptions } from '../input.ts';
+import { normalizeText, parsePostData, parsePostOptions } from '../input.ts';
 import type { PostOptions } from '../input.ts';
 import type { PostResult } from '../result.ts';
+import { sendPostCommand } from '../rule.ts';
 import { resolveQuoteTarget, resolveReplyTarget } from '../targets.ts';
 
 export interface CreatePostInput extends PostOptions, IdempotentInput {
@@ -30,15 +30,18 @@ export interface CreatePostInput extends PostOptions, IdempotentInput {
   /** The id of the post to quote. */
   readonly quote?: string | null;
   readonly media?: readonly MediaInput[] | null;
+  /** A JSON object. It requires a server key. */
+  readonly data?: unknown;
 }
 
 /**
  * Publishes a post as the viewer.
  *
- * An actor knows only its own user, so this function looks up everything else that the post refers to and puts it into the command. `sendCommand`
- * applies the rate limits. The author's actor then checks the text and records `PostCreated` (see `../commands.ts`).
+ * An actor knows only its own user, so this function looks up everything else that the post refers to and puts it into the command.
+ * `sendPostCommand` applies the product's rule and the rate limits. The author's actor then checks the text and records
+ * `PostCreated` (see `../commands.ts`).
  *
- * @throws UNAUTHENTICATED, BAD_USER_INPUT, RATE_LIMITED
+ * @throws UNAUTHENTICATED, FORBIDDEN, BAD_USER_INPUT, RATE_LIMITED
  */
 export async function createPost(context: Context, input: CreatePostInput): Promise<PostResult> {
   viewerOf(context);
@@ -48,6 +51,7 @@ export async function createPost(context: Context, input: CreatePostInput): Prom
   const text = normalizeText(input.text, context);
   const replyRestriction = parseReplyRestriction(input);
   const options = parsePostOptions(input);
+  const data = parsePostData(context, input.data ?? undefined);
 
   const parent = await resolveReplyTarget(context, input, text);
   if (!parent.ok) return parent;
@@ -62,6 +66,7 @@ export async function createPost(context: Context, input: CreatePostInput): Prom
     ...(replyRestriction && { answers: replyRestriction }),
     ...(parent.addressees && { to: parent.addressees }),
     ...(poll && { poll }),
+    ...(data && { data }),
     ...(quoted.reference && { quote: quoted.reference }),
     ...(attached.media.length > 0 && { media: attached.media }),
   };
@@ -76,8 +81,11 @@ export async function createPost(context: Context, input: CreatePostInput): Prom
     ...(quoted.failureUnlessRetry && { quotesNothing: true }),
   };
 
-  const outcome = await sendCommand(context, command, input.commandId);
   const targetFailure = parent.failureUnlessRetry ?? quoted.failureUnlessRetry;
+  const draft = targetFailure ? undefined : { id: null, inReplyTo: parent.reference?.postId ?? null, text, details };
+  const sent = await sendPostCommand(context, command, draft, input.commandId);
+  if (!sent.ok) return sent;
+  const { outcome } = sent;
   if (targetFailure && !outcome.accepted && outcome.rejection === 'post-not-found')
     return { ...targetFailure, commandId: outcome.commandId };
   // For a retry, the actor returns the id of the original post.

@@ -1,6 +1,8 @@
 import DataLoader from 'dataloader';
+import { limits } from '../../../../config/limits.ts';
 import { parseHandle } from '../../../../events/ids.ts';
 import { parseNumericId } from '../../../../events/position.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';
 import type { PostId } from '../../../model/post-id.ts';
@@ -20,6 +22,20 @@ export async function getPost(context: Context, { id, atLeast }: { readonly id: 
   if (postId === undefined) return null;
   await context.services.hydration.attachCache(context.loaders);
   return context.loaders.shownPost(postId);
+}
+
+/**
+ * Returns what `getPost` would return for each id. The reads are batched.
+ * @throws BAD_USER_INPUT
+ */
+export async function getPosts(
+  context: Context,
+  { ids, atLeast }: { readonly ids: readonly string[] } & AtLeast,
+): Promise<(PostRow | null)[]> {
+  if (ids.length > limits.pageSizeMax) throw badUserInput(`"ids" can have at most ${limits.pageSizeMax} entries.`);
+  await waitForAtLeast(context, ['network'], atLeast);
+  await context.services.hydration.attachCache(context.loaders);
+  return Promise.all(ids.map(parsePostId).map(async (postId) => (postId ? context.loaders.shownPost(postId) : null)));
 }
 
 /** Accepts the URL of a post's page, or just its path. */

@@ -219,6 +219,7 @@ const ignoredEventTypes: ReadonlySet<EventType> = new Set([
   ...(['FilterSaved', 'FilterDeleted', 'FilterKeywordSaved', 'FilterKeywordRemoved'] as const),
   ...(['CommandNoted', 'UserUnblocked', 'UserMuted', 'UserUnmuted', 'MuteTimed', 'WordMuted', 'WordUnmuted'] as const),
   'ListReplyPolicyChanged',
+  ...(['RecordCreated', 'RecordDeleted'] as const),
   ...(['TagFollowed', 'TagUnfollowed', 'ListCreated', 'ListRenamed', 'ListDeleted', 'ListMemberAdded', 'ListMemberRemoved'] as const),
   ...(['PollVoted', 'PollEnded', 'PostPinned', 'PostUnpinned', 'AnswerRuleChanged', 'ThreadLeft', 'ThreadRejoined'] as const),
   ...([

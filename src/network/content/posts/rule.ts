@@ -1,0 +1,59 @@
+import type { CommandResult } from '../../../gateway/context.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
+import type { Context } from '../../model/context.ts';
+import type { PostId } from '../../model/post-id.ts';
+import type { Result } from '../../model/result.ts';
+import type { EditPost } from '../edits/commands.ts';
+import type { CreatePost } from './commands.ts';
+import type { PostDetails } from './details.ts';
+
+/** A post as it would be published. For an edit, this includes the fields that stay unchanged. */
+export interface PostDraft {
+  /** Null for a new post. */
+  readonly id: PostId | null;
+  readonly inReplyTo: PostId | null;
+  readonly text: string;
+  readonly details: Pick<PostDetails, 'contentWarning' | 'data' | 'media' | 'poll'>;
+}
+
+/** Returns a message for the author to reject the post, or undefined to accept it. If it throws, the request fails with that error. */
+export type PostRule = (context: Context, draft: PostDraft) => Promise<string | undefined>;
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    readonly postRule?: PostRule | undefined;
+  }
+}
+
+/**
+ * Sends a new post or an edit, subject to the product's rule. Every API writes posts through this function. Imports do not.
+ *
+ * The retry of an accepted post must succeed even if the rule has changed or is failing, and only the actor can recognize a retry. So a
+ * refused command is still sent, with a flag that keeps the actor from recording it.
+ *
+ * @param draft Undefined if the command cannot publish anything.
+ */
+export async function sendPostCommand(
+  context: Context,
+  command: CreatePost | EditPost,
+  draft: PostDraft | undefined,
+  commandId: string | null | undefined,
+): Promise<Result<{ readonly outcome: CommandResult }>> {
+  const { postRule } = context.services;
+  const refusal = postRule && draft && (await findRefusal(postRule, context, draft));
+  const outcome = await sendCommand(context, refusal ? { ...command, refused: true } : command, commandId);
+  if (!refusal || outcome.accepted || outcome.rejection !== 'post-rejected') return { ok: true, outcome };
+  if ('error' in refusal) throw refusal.error;
+  return { ok: false, commandId: outcome.commandId, error: { code: 'post-rejected', message: refusal, field: null } };
+}
+
+type Refusal = { readonly message: string } | { readonly error: unknown };
+
+async function findRefusal(rule: PostRule, context: Context, draft: PostDraft): Promise<Refusal | undefined> {
+  try {
+    const message = await rule(context, draft);
+    return message === undefined ? undefined : { message };
+  } catch (error) {
+    return { error };
+  }
+}

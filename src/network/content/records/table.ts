@@ -1,0 +1,33 @@
+import { readModelTable } from '../../model/table.ts';
+
+/** The records that have not been deleted. A record outlives its post, because its owner's actor does not learn of that deletion. */
+export const records = readModelTable({
+  name: 'records',
+  columns: {
+    id: 'uuid not null',
+    user_id: 'uuid not null',
+    place: 'bigint not null',
+    // Milliseconds since the epoch.
+    created_at: 'bigint not null',
+    collection: 'text collate "C" not null',
+    key: 'text collate "C" not null',
+    post_id: 'uuid',
+    data: 'text',
+  },
+  key: ['id'],
+  // The first index is not unique, because all erased keys are empty.
+  indexes: { records_by_key: '(user_id, collection, key)', records_by_user: '(user_id, place)' },
+  addedBy: {
+    RecordCreated: ({ recordId, collection, key, postId = null, data = null }, { user, time }) => ({
+      id: recordId,
+      user_id: user,
+      created_at: time,
+      collection,
+      key,
+      post_id: postId,
+      data,
+    }),
+  },
+  removedBy: { RecordDeleted: ({ recordId }) => ({ id: recordId }) },
+  onAccountDeletion: { deleteBy: ['user_id'] },
+});
