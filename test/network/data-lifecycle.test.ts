@@ -150,11 +150,20 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
   await execute('EditPost', {
     ...quoting.post,
     text: `${publicText} @${friend}`,
-    details: { language: 'en' },
+    details: { language: 'en', data: JSON.stringify({ publicText }) },
     number: 1,
     asked: 'edit',
     changesNothing: false,
     formerHandles: [],
+  });
+  const deletedRecord = { recordId: newId(), collection: 'kudos', key: 'private_key', data: '{"note":"private_data"}' };
+  for (const type of ['CreateRecord', 'DeleteRecord'] as const) await execute(type, deletedRecord);
+  await execute('CreateRecord', {
+    ...question.post,
+    recordId: newId(),
+    collection: 'kudos',
+    key: secret,
+    data: JSON.stringify({ secret }),
   });
   await execute('ImportPost', { postId: newId(), text: publicText, history: { parentUnavailable: true } });
   const messageIds = [newId(), newId()];
