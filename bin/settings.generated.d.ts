@@ -42,6 +42,12 @@ export interface StarlingSettings {
   readonly mail?: string | undefined;
   /** Key that encrypts stored secrets: 64 hexadecimal digits, the same on every gateway (default: site.key in the data directory; none in a cluster). */
   readonly siteKey?: string | undefined;
+  /** URL to which gateways post the event feed (see docs/building/webhooks.md; default: no webhook). */
+  readonly webhookUrl?: string | undefined;
+  /** Secret that signs webhook requests: whsec_ followed by 24 to 64 random bytes in base64. To rotate it, list several, separated by commas. */
+  readonly webhookSecret?: string | readonly string[] | undefined;
+  /** Comma-separated event types that the webhook receives, such as post.created,post.deleted (default: all). */
+  readonly webhookTypes?: string | readonly string[] | undefined;
   /** Idle timeout of HTTP connections; make it longer than your load balancer's, such as 620 for Google Cloud (default 72). */
   readonly keepAlive?: number | undefined;
   /** How long a stopping gateway keeps serving while /readyz returns 503; use twice your load balancer's health check interval (default 0). */

@@ -37,6 +37,7 @@ export const commands: Readonly<Record<string, { readonly summary: string; load(
     summary: 'create, list and revoke invitation links',
     load: async () => (await import('./commands/invitation.ts')).group,
   },
+  webhook: { summary: 'resend or skip webhook events', load: async () => (await import('./commands/webhook.ts')).group },
   unlock: { summary: 'clear all login lockouts', load: () => import('./commands/unlock.ts') },
   load: { summary: 'run a load test against a running server', load: () => import('./commands/load.ts') },
   track: { summary: 'print live posts that match keywords', load: () => import('./commands/track.ts') },

@@ -19,6 +19,8 @@ import { parseMailServer } from './addresses/mail-server.ts';
 import type { MailServer } from './addresses/mail-server.ts';
 import { parseStoreAddress } from './addresses/media-store.ts';
 import type { StoreAddress } from './addresses/media-store.ts';
+import { parseWebhookSecrets, parseWebhookUrl, webhookSecretAdvice } from './addresses/webhook.ts';
+import type { WebhookSettings } from './addresses/webhook.ts';
 import {
   parseCores,
   parseCount,
@@ -30,6 +32,7 @@ import {
   parseHandles,
   parseHost,
   parseLabel,
+  parseList,
   parseLogEngine,
   parseLogLevel,
   parseMegabytes,
@@ -92,6 +95,8 @@ export interface Config {
   /** The site's public URL, without a trailing slash. Defaults to the address that the gateway listens on. */
   readonly publicUrl: string | undefined;
   readonly mail: MailServer | undefined;
+  /** Never log this: it contains secrets. */
+  readonly webhook: WebhookSettings | undefined;
   /** Undefined in a cluster without STARLING_SITE_KEY. Never log this. */
   readonly siteKey: SiteKeySource | undefined;
   /** How long an idle HTTP connection stays open. */
@@ -167,6 +172,14 @@ export function readConfig(
     }
   }
 
+  function readWebhook(): WebhookSettings | undefined {
+    const url = read('webhookUrl', parseWebhookUrl);
+    if (url === undefined) return undefined;
+    const keys =
+      read('webhookSecret', parseWebhookSecrets) ?? reject('webhookSecret', `a webhook requires this setting; ${webhookSecretAdvice}`);
+    return { url, keys, types: read('webhookTypes', parseList) };
+  }
+
   const config: Config = {
     dataDirectory: read('data', parsePath) ?? resolve('data'),
     dataDirectoryGiven: textOf('data') !== undefined,
@@ -198,6 +211,7 @@ export function readConfig(
     origins: read('origins', parseOrigins) ?? [],
     publicUrl: read('publicUrl', parsePublicUrl),
     mail: read('mail', parseMailServer),
+    webhook: readWebhook(),
     siteKey: read('siteKey', (text) => ({ hex: parseSiteKey(text) })),
     keepAliveMs: read('keepAlive', parseSeconds) ?? limits.keepAliveTimeoutMs,
     stopDelayMs: read('stopDelay', parseSeconds) ?? 0,

@@ -430,6 +430,22 @@ export const limits = {
   deliveryRetryAfterMsMax: 24 * 3_600_000,
   /** How long a destination's failures are remembered after the latest one. Some users are rarely notified. */
   deliveryFailuresKeptMs: 30 * 24 * 3_600_000,
+  /** Events per webhook request. */
+  webhookEventsMax: 100,
+  /** Size of the events in a webhook request. Express accepts bodies of 100 kB by default. */
+  webhookBytesMax: 64 * 1024,
+  /** How long a webhook receiver has to respond. */
+  webhookTimeoutMs: 30_000,
+  /** Longest backoff for the webhook. It is short, because all later events are waiting. */
+  webhookBackoffMsMax: 60_000,
+  /** Longest `Retry-After` of a webhook receiver that is respected, and the pause after `410 Gone`. */
+  webhookRetryAfterMsMax: 3_600_000,
+  /** How long the other gateways wait before they take over the webhook from one that has crashed. */
+  webhookLeaseMs: 5_000,
+  /** How often the webhook's checkpoint is copied to the event log. If PostgreSQL is lost, the deliveries since then are repeated. */
+  webhookRecordIntervalMs: 10 * 60_000,
+  /** Secrets in `STARLING_WEBHOOK_SECRET`. Each adds a signature to every request. */
+  webhookSecretsMax: 10,
   /** Users for whom a push service must fail, with no success in between, before an alert is raised. Single devices fail all the time. */
   pushOutageUsersMin: 3,
   /** Consecutive rejections after which a Web Push subscription is deleted. */

@@ -115,7 +115,7 @@ export function parseNatsUrls(text: string): string[] {
   return parseList(text).map(parseNatsUrl);
 }
 
-function parseList(text: string): string[] {
+export function parseList(text: string): string[] {
   return text.split(',').map((entry) => entry.trim());
 }
 

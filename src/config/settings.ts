@@ -140,6 +140,22 @@ export const settings = {
     description:
       'key that encrypts stored secrets: 64 hexadecimal digits, the same on every gateway (default: site.key in the data directory; none in a cluster)',
   },
+  webhookUrl: {
+    environment: 'STARLING_WEBHOOK_URL',
+    placeholder: 'URL',
+    description: 'URL to which gateways post the event feed (see docs/building/webhooks.md; default: no webhook)',
+  },
+  webhookSecret: {
+    environment: 'STARLING_WEBHOOK_SECRET',
+    placeholder: 'SECRET',
+    description:
+      'secret that signs webhook requests: whsec_ followed by 24 to 64 random bytes in base64. To rotate it, list several, separated by commas',
+  },
+  webhookTypes: {
+    environment: 'STARLING_WEBHOOK_TYPES',
+    placeholder: 'LIST',
+    description: 'comma-separated event types that the webhook receives, such as post.created,post.deleted (default: all)',
+  },
   keepAlive: {
     environment: 'STARLING_KEEP_ALIVE',
     flag: 'keep-alive',

@@ -55,3 +55,4 @@ export { dashboardFeature } from './reporting/dashboard/feature.ts';
 export { exportFeature } from './reporting/export/feature.ts';
 export { statisticsFeature } from './reporting/statistics/feature.ts';
 export { trackersFeature } from './reporting/trackers/feature.ts';
+export { webhooksFeature } from './reporting/webhooks/feature.ts';

@@ -117,6 +117,12 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
   };
   const preloading = services.popular.preload();
   stack.push('popular users and hashtags', () => preloading);
+  if (config.webhook) {
+    const { startWebhook } = await import('../network/reporting/webhooks/worker.ts');
+    const eventFeed = (await import('../network/event-feed.ts')).openEventFeed(ports);
+    stack.push('event feed of the webhook', () => eventFeed.close());
+    stack.push('webhook', await startWebhook({ ...ports, eventFeed, health, projections }, config.webhook));
+  }
   if (siblings.isFirst) {
     await applyOperatorChanges(services);
     const sweeper = startSweeper({ ...ports, images }, config);

@@ -5,6 +5,7 @@ import type { Logger } from '../platform/logger.ts';
 import { detectStateLoss } from '../network/state-loss.ts';
 import type { Node } from '../node/node.ts';
 import { loadSavedSessions } from './backup/saved-sessions.ts';
+import { checkWebhookTypes } from './check-webhook-types.ts';
 import { loadCopiedTables } from './log-copy/copied-tables.ts';
 import { serveControl } from './control/server.ts';
 import { launchNode } from '../node/launch.ts';
@@ -30,6 +31,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
   // Otherwise a client could control the host of links in emails through a request header.
   if (roles.includes('gateway') && config.mail && config.publicUrl === undefined)
     throw new ConfigError('STARLING_MAIL: needs --public-url, the base URL for links in emails');
+  await checkWebhookTypes(config);
   const { node, directory, stack } = await launchNode(loadNetwork, config, {
     roles,
     logger,

@@ -69,6 +69,10 @@ export function createMetrics(options: { process?: boolean } = {}) {
     webPushes: counter('starling_web_pushes_total', 'Web Push delivery attempts by outcome, and notifications that expired unsent', [
       'outcome',
     ]),
+    webhookRequests: counter('starling_webhook_requests_total', 'Webhook requests by outcome: the HTTP status, timeout or network-error', [
+      'outcome',
+    ]),
+    webhookLag: gauge('starling_webhook_lag_seconds', 'Age of the oldest event that is waiting for webhook delivery'),
     dependencyFailing: gauge('starling_dependency_failing', '1 while "starling status" reports DEGRADED because of this external system', [
       'dependency',
     ]),

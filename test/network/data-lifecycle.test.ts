@@ -40,6 +40,7 @@ test('data from every feature stays consistent through a backup, a restore and l
   const [{ token }] = await signUp(system.urls[0], ...handles, friend);
   for (const handle of handles) await doEverything(system, handle);
   await system.setRegistration('INVITED');
+  await system.runJob({ job: 'seek-webhook', arguments: { to: 'now' } }, quiet);
   const used = new Set<string>((await readAll(system.node.log)).flatMap(({ events }) => events.map(({ type }) => type)));
   expect(Object.entries(eventTypes).flatMap(([type, { generation }]) => (generation >= 4 && !used.has(type) ? type : []))).toEqual([]);
   const before = await inspect(system, token);

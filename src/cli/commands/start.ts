@@ -41,7 +41,7 @@ export const spec: CommandSpec = {
     'space',
     'databaseConnections',
   ],
-  environment: [...serverSettings, 'oidc', 'sources', 'mail', 'media', 'siteKey'],
+  environment: [...serverSettings, 'oidc', 'sources', 'mail', 'media', 'siteKey', 'webhookUrl', 'webhookSecret', 'webhookTypes'],
   notes: [
     'On Ctrl-C or SIGTERM, Starling finishes the requests in flight and exits. A second signal, at least one second later, makes it exit immediately.',
     '"npm start" runs this command with a larger young generation for the Node.js garbage collector. Only one server can use a data directory at a time.',

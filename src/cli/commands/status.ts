@@ -31,7 +31,7 @@ export const spec: CommandSpec = {
   notes: [
     'By default, the command queries the server that is running on ./data. If there is none, it inspects the cluster at NATS_URL and the read models at DATABASE_URL, and --log defaults to jetstream. If you set --data or STARLING_DATA, it queries only the server or "starling cluster" on that directory.',
     'The exit code is 0 if the system is healthy, and 1 if it is not running or has a problem. An unreachable replica of the event log is only a warning.',
-    'Failures of email, Web Push, image uploads and the identity provider are listed with their cause, under DEGRADED if they are ongoing. They do not change the exit code.',
+    'Failures of email, Web Push, the webhook, image uploads and the identity provider are listed with their cause, under DEGRADED if they are ongoing. They do not change the exit code.',
   ],
 };
 
@@ -132,6 +132,16 @@ function describeImages({ stored, store, away }: MediaStatus): string {
   return `${amount}, in ${store}${away === null ? '' : ', which is UNAVAILABLE'}`;
 }
 
+function describeWebhook({ webhook }: Pick<StatusReport, 'webhook'>): string[] {
+  if (!webhook) return [];
+  const { origin, lagSeconds, cursor } = webhook;
+  return section('Webhook', [
+    ['receiver', origin ?? 'none: delivery is paused until a gateway runs with STARLING_WEBHOOK_URL'],
+    ['delivery', lagSeconds === 0 ? 'up to date' : `${duration(lagSeconds)} behind`],
+    ['checkpoint', cursor],
+  ]);
+}
+
 function describeExemptions({ rateLimitExemptions }: Pick<StatusReport, 'rateLimitExemptions'>): string[] {
   const { accounts = [], createdBefore } = rateLimitExemptions ?? {};
   const rows: [string, string][] = [];
@@ -175,6 +185,7 @@ function table(rows: readonly (readonly [string, string])[], report: Omit<Cluste
       ? section('Nodes', nodes)
       : ['', 'No nodes found. Check that they are running and that --space (STARLING_SPACE) matches theirs.']),
     ...(projections ? section('Read models', projections) : ['', 'Set DATABASE_URL to see the status of the read models.']),
+    ...describeWebhook(report),
     ...describeExemptions(report),
     '',
     ...verdict(report),

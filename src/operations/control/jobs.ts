@@ -16,6 +16,7 @@ const jobs: Readonly<Record<JobName, () => Promise<Job<unknown>>>> = {
   'end-invitation': async () => (await import('../admin/registration.ts')).revokeInvitationJob,
   'export-user': async () => (await import('../admin/export.ts')).exportJob,
   unlock: async () => (await import('../admin/login.ts')).unlockJob,
+  'seek-webhook': async () => (await import('../admin/webhook.ts')).seekWebhookJob,
   'list-users': async () => (await import('../admin/users.ts')).listUsersJob,
   'create-user': async () => (await import('../admin/users.ts')).createUserJob,
   password: async () => (await import('../admin/users.ts')).passwordJob,

@@ -17,6 +17,7 @@ export const jobNames = [
   'end-invitation',
   'export-user',
   'unlock',
+  'seek-webhook',
   'list-users',
   'create-user',
   'password',

@@ -14,6 +14,7 @@ import { describeFailure } from '../../network/instance/health/describe.ts';
 import {
   loadDependencyFailures,
   loadRateLimitExemptions,
+  loadWebhookStatus,
   readLogStatus,
   toNodeStatus,
   findClusterProblems,
@@ -25,7 +26,7 @@ import type { NodeStatus, ReadModelStatus, StatusReport } from './node-status.ts
 import { readMediaStatus } from '../../network/reporting/dashboard/media-status.ts';
 
 /** The status of a cluster, read by a process that is not a member. */
-export interface ClusterReport extends Pick<StatusReport, 'pictures' | 'rateLimitExemptions' | 'dependencyFailures'> {
+export interface ClusterReport extends Pick<StatusReport, 'pictures' | 'rateLimitExemptions' | 'dependencyFailures' | 'webhook'> {
   /** True if `problems` is empty. */
   readonly healthy: boolean;
   readonly problems: readonly string[];
@@ -85,6 +86,7 @@ export async function readClusterStatus(
       pictures,
       rateLimitExemptions: await loadRateLimitExemptions(database),
       dependencyFailures,
+      webhook: await loadWebhookStatus(database, log, ports.clock),
     };
   } finally {
     await stack.stop();

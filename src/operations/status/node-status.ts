@@ -17,6 +17,9 @@ import { readMediaStatus } from '../../network/reporting/dashboard/media-status.
 import type { MediaStatus } from '../../network/reporting/dashboard/media-status.ts';
 import { readExemptions } from '../../network/instance/rate-limits/exemptions.ts';
 import type { Exemptions } from '../../network/instance/rate-limits/exemptions.ts';
+import { readWebhookStatus } from '../../network/reporting/webhooks/status.ts';
+import type { WebhookStatus } from '../../network/reporting/webhooks/status.ts';
+import type { Clock } from '../../platform/clock.ts';
 
 /** The sampling interval for the command rate. */
 const statusSampleMs = 250;
@@ -47,6 +50,8 @@ export interface StatusReport {
   readonly rateLimitExemptions?: Exemptions | null;
   /** External systems whose most recent use failed, on any gateway. Older nodes omit this field. */
   readonly dependencyFailures?: readonly DependencyFailure[];
+  /** Null without a database, or if a webhook has never been configured. Older nodes omit this field. */
+  readonly webhook?: WebhookStatus | null;
 }
 
 export interface LogStatus {
@@ -131,6 +136,7 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
     pictures: mediaStatus,
     rateLimitExemptions: await loadRateLimitExemptions(node.readSide?.database),
     dependencyFailures,
+    webhook: await loadWebhookStatus(node.readSide?.database, node.log, clock),
   };
 }
 
@@ -169,6 +175,11 @@ export async function loadDependencyFailures(
   const isSuperseded = ({ dependency, part }: DependencyFailure) =>
     dependency === 'storage' && mediaStatus?.store && (part === 'downloads' || mediaStatus.away !== null);
   return failures.filter((failure) => !isSuperseded(failure));
+}
+
+export async function loadWebhookStatus(database: Queryable | undefined, log: EventLog, clock: Clock): Promise<WebhookStatus | null> {
+  // The database of an older release lacks the table.
+  return database ? readWebhookStatus({ database, log, clock }).catch(() => null) : null;
 }
 
 export async function loadRateLimitExemptions(database: Queryable | undefined): Promise<Exemptions | null> {

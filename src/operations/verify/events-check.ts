@@ -1,6 +1,7 @@
 import { runsStream, userIdOf, streamOwner, userStreamOf } from '../../events/ids.ts';
 import { siteStream } from '../../network/instance/about/events.ts';
 import { registrationStream } from '../../network/identity/registration/events.ts';
+import { webhookStream } from '../../network/reporting/webhooks/events.ts';
 import type { Handle } from '../../platform/handle.ts';
 import type { RunId, StreamName, UserId } from '../../events/ids.ts';
 import type { DomainEvent, UserEvent } from '../../events/event-types.ts';
@@ -39,6 +40,7 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
       if (event.type === 'RunStarted') return before !== undefined && 'occurs while another run is open';
       return before !== event.runId && 'ends a run that is not open';
     }
+    if (event.type === 'WebhookCheckpointed') return stream !== webhookStream && 'is outside the webhook stream';
     if (event.type === 'SiteDescribed') return stream !== siteStream && 'is outside the site stream';
     if (event.type === 'RegistrationModeChanged') return stream !== registrationStream && 'is outside the registration stream';
     const id = streamOwner(stream);

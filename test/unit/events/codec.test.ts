@@ -5,6 +5,7 @@ import { LogCorrupt } from '../../../src/events/event-log.ts';
 import type { ListId } from '../../../src/network/feeds/lists/events.ts';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import { registrationStream } from '../../../src/network/identity/registration/events.ts';
+import { webhookStream } from '../../../src/network/reporting/webhooks/events.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import type { DomainEvent, EventType } from '../../../src/events/event-types.ts';
 import type { CommandId, RunId, StreamName, UserId } from '../../../src/events/ids.ts';
@@ -104,6 +105,10 @@ const version1: Record<
   DefaultVisibilityChosen: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["DefaultVisibilityChosen",1,"followers",false]]]`,
     recordedOf({ type: 'DefaultVisibilityChosen', visibility: 'followers', whileLocked: false }),
+  ],
+  WebhookCheckpointed: [
+    `[1,"webhook",3,8,1763700000123,null,[["WebhookCheckpointed",1,"01a1b2c3000000000000000700000badcafe"]]]`,
+    { ...recordedOf({ type: 'WebhookCheckpointed', cursor: '01a1b2c3000000000000000700000badcafe' }), stream: webhookStream },
   ],
   RegistrationModeChanged: [
     `[1,"registration",3,8,1763700000123,null,[["RegistrationModeChanged",1,"APPROVAL"]]]`,
@@ -599,6 +604,7 @@ describe('the codec', () => {
       FilterKeywordRemoved: [],
       FilterKeywordSaved: ['keyword'],
       DefaultVisibilityChosen: [],
+      WebhookCheckpointed: [],
       RegistrationModeChanged: [],
       PrivacyChosen: [],
       PostCreated: ['text', 'details'],

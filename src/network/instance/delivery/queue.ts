@@ -2,8 +2,9 @@ import { limits } from '../../../config/limits.ts';
 import { textArray } from '../../../projections/postgres/database.ts';
 import type { Database, Queryable } from '../../../projections/postgres/database.ts';
 import { printableReason } from '../health/describe.ts';
+import { exponentialBackoffMs } from './backoff.ts';
 
-// The delivery queue, for everything that gateways send to other systems.
+// The delivery queue, for messages that gateways send to other systems in any order.
 //
 // A job is a row. A gateway leases it by moving `due_at` into the future, and deletes it after sending. If the gateway dies, the lease runs out and
 // another one takes the job, so delivery is at least once. All times come from PostgreSQL, the one clock that gateways share.
@@ -74,7 +75,7 @@ const fromNow = (ms: string): string => `now() + ${ms}::float8 * interval '1 ms'
 export function createDeliveryQueue<Payload extends object>(database: Database, definition: QueueDefinition): DeliveryQueue<Payload> {
   const { name, table, joins = '', columns, deliverable, destination, lane, orderBy, backoffMsMax } = definition;
   const jobs = `${table} job ${joins} left join ${destinations} breaker on breaker.queue = $1 and breaker.destination = ${destination}`;
-  const backoffMs = (failures: number): number => Math.min(limits.deliveryBackoffMsMin * 2 ** (failures - 1), backoffMsMax);
+  const backoffMs = (failures: number): number => exponentialBackoffMs(failures, backoffMsMax);
 
   async function remove(db: Queryable, { id }: Lease): Promise<void> {
     await db.query({ name: `remove-${name}`, text: `delete from ${table} where id = $1`, values: [id] });

@@ -6,6 +6,7 @@ const names: Readonly<Record<Dependency, string>> = {
   push: 'Web Push delivery',
   storage: 'media storage',
   'identity-provider': 'the identity provider',
+  webhook: 'webhook delivery',
 };
 
 /** One line of `starling status`. */

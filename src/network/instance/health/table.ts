@@ -3,7 +3,7 @@ import type { StateTableSql } from '../../../projections/migrate.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 
 /** The external systems whose health is tracked. These names are also metric labels. */
-export const dependencies = ['mail', 'push', 'storage', 'identity-provider'] as const;
+export const dependencies = ['mail', 'push', 'storage', 'identity-provider', 'webhook'] as const;
 export type Dependency = (typeof dependencies)[number];
 
 /** A problem raises an alert, and `starling status` calls the system degraded. A warning is only listed. */

@@ -1,0 +1,27 @@
+import type { Feature } from '../../model/feature.ts';
+import { webhookEvents } from './events.ts';
+import { webhookTable } from './table.ts';
+
+export const webhooksFeature: Feature<'webhooks'> = {
+  events: webhookEvents,
+  state: {
+    migrations: [webhookTable],
+    tables: [
+      {
+        name: 'starling.webhook',
+        description: "the webhook's latest checkpoint",
+        backup: 'all',
+        onAccountDeletion: 'keep',
+        expiry: 'never',
+        dependsOnPositions: true,
+      },
+    ],
+  },
+  export: { noneBecause: 'it stores nothing about users' },
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    webhooks: { events: typeof webhookEvents };
+  }
+}

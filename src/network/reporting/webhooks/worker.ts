@@ -1,0 +1,68 @@
+import type { WebhookSettings } from '../../../config/addresses/webhook.ts';
+import { limits } from '../../../config/limits.ts';
+import type { Siblings } from '../../../gateway/siblings.ts';
+import { settlesWithin } from '../../../platform/clock.ts';
+import type { Random } from '../../../platform/random.ts';
+import { repeat } from '../../../platform/repeat.ts';
+import { ensureCheckpoint, recordCheckpoint } from './checkpoint.ts';
+import { releaseLease, takeLease } from './queries.ts';
+import { startSender } from './sender.ts';
+import type { Sender, SenderPorts } from './sender.ts';
+import { measureLag } from './status.ts';
+
+// Gateways compete for a lease, and its holder runs the sender. This is not a projection, because a replay would resend everything. Nor does
+// it use the delivery queue, whose jobs are unordered: the event log already is the queue.
+
+export interface WebhookPorts extends SenderPorts {
+  readonly random: Random;
+  readonly siblings?: Siblings;
+}
+
+const renewMs = 1_000;
+/** An interrupted request would be sent again, so a gateway that is stopping waits briefly. */
+const stopGraceMs = 2_000;
+
+/** Call this before the gateway accepts requests, so that a new webhook misses none of their events. Returns a function that stops it. */
+export async function startWebhook(ports: WebhookPorts, settings: WebhookSettings): Promise<() => Promise<void>> {
+  const { database, log, clock, random, siblings } = ports;
+  let knownCursor = await ensureCheckpoint(ports, 'now');
+  if (siblings?.isFirst === false) return async () => undefined;
+
+  const holder = Buffer.from(random.bytes(8)).toString('hex');
+  const { origin } = new URL(settings.url);
+  let sender: Sender | undefined;
+  let cancelExpiry: (() => void) | undefined;
+
+  async function renew(): Promise<void> {
+    // A gateway that is cut off from the log must leave the lease to one that can read it.
+    await log.tail();
+    const expiresAt = clock.monotonicMs() + limits.webhookLeaseMs;
+    const row = await takeLease(database, holder, origin);
+    cancelExpiry?.();
+    if (row === undefined) {
+      await sender?.stop(0);
+      // The database may have been emptied while this gateway was running.
+      knownCursor = await ensureCheckpoint(ports, knownCursor);
+      return;
+    }
+    knownCursor = row.cursor;
+    cancelExpiry = clock.after(Math.max(0, expiresAt - clock.monotonicMs()), () => void sender?.stop(0));
+    if (!sender?.isRunning() || sender.epoch !== row.epoch) {
+      await sender?.stop(0);
+      sender = startSender(ports, settings, holder, row);
+    }
+    if (row.isRecordDue) await recordCheckpoint(ports);
+  }
+
+  const failure = "could not update the webhook's lease or checkpoint; retrying every second";
+  const stopRenewing = repeat(ports, { firstMs: 0, intervalMs: renewMs, failure }, renew);
+  const stopMeasuring = measureLag(ports);
+  return async () => {
+    stopMeasuring();
+    await stopRenewing();
+    await sender?.stop(stopGraceMs);
+    cancelExpiry?.();
+    // If this fails, the lease expires instead.
+    await settlesWithin(renewMs, releaseLease(database, holder), clock);
+  };
+}

@@ -1,0 +1,17 @@
+import { FeedError } from '../../network/reporting/event-feed/feed-error.ts';
+import { seekCheckpoint } from '../../network/reporting/webhooks/checkpoint.ts';
+import { projections } from '../../network/tables.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import { defineJob, requireReadSide, textArg } from '../jobs/job.ts';
+
+export const seekWebhookJob = defineJob('seek-webhook', { to: textArg }, async (node, { to }) => {
+  const cluster = { understands: (generation: number) => generation <= node.membership.supportedVersions().events };
+  const ports = { ...node, database: requireReadSide(node).database, cluster, projections };
+  try {
+    return await seekCheckpoint(ports, to === 'start' ? undefined : to);
+  } catch (cause) {
+    if (!(cause instanceof FeedError)) throw cause;
+    const advice = 'use "start", "now", or an event id from "starling events"';
+    throw new JobFailed(cause.code, `${JSON.stringify(to)} is not a cursor of this event log, so nothing was changed: ${advice}`);
+  }
+});
