@@ -41,6 +41,11 @@ groups:
         for: 5m
         annotations:
           summary: 'The dependency "{{ $labels.dependency }}" is failing: `starling status` shows the reason'
+      - alert: StarlingWebhookBehind
+        expr: max(starling_webhook_lag_seconds) > 300
+        for: 5m
+        annotations:
+          summary: 'Webhook delivery is {{ $value | humanizeDuration }} behind: the receiver is failing or too slow, and `starling status` shows the last error'
       - alert: StarlingMailLost
         expr: sum(increase(starling_mails_total{outcome="expired"}[1h])) > 0
         annotations:

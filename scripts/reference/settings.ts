@@ -10,6 +10,7 @@ const groups: Readonly<Record<string, readonly SettingName[]>> = {
   Monitoring: ['logLevel', 'metricsPort', 'name', 'label'],
   Cluster: ['roles', 'log', 'replicas', 'space', 'nats', 'natsNkey', 'natsCa', 'natsCert', 'natsKey', 'eventStoreDb'],
   Trackers: ['sources', 'keepDays'],
+  Webhook: ['webhookUrl', 'webhookSecret', 'webhookTypes'],
 };
 
 export function settingsPage(): string {
