@@ -28,7 +28,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
   const system = { ...(await existingSystem(args)), beforeTemporaryNode: requireSessions };
   // The argument is omitted unless it is set, because a running node of an older version would reject it.
   const withoutMedia = args.switches.has('without-media') && { withoutMedia: true };
-  const { commits, sessions, pictures, lacking } = await context.doJob(
+  const { commits, sessions, pictures, lacking, unreadable } = await context.doJob(
     backupJob,
     { file, force: args.switches.has('force'), ...withoutMedia },
     system,
@@ -38,5 +38,9 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
   );
   if (lacking)
     context.terminal.print(`The media store is missing ${counted(lacking, 'image')}. Run "starling verify --media" for details.`);
+  if (unreadable)
+    context.terminal.notice(
+      `Warning: this version cannot rebuild the read models from the backup (${unreadable}). If another version wrote that commit, restore with that version. Otherwise, keep your older backups and run "starling verify".`,
+    );
   return 0;
 }

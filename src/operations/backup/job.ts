@@ -67,7 +67,7 @@ export const backupJob = defineJob('backup', parameters, async (node, { file, fo
     if (siteKey !== undefined) await writeSiteKey(folder, siteKey);
     const saved = [logFileName, savedSessionsName, ...(siteKey === undefined ? [] : [siteKeyFile])];
     step('checking the copy');
-    const logInfo = await (background?.describeCopy ?? describeCopy)(folder);
+    const { unreadable, ...logInfo } = await (background?.describeCopy ?? describeCopy)(folder, context.signal, pauseIfDue);
     const manifest = await (background?.createManifest ?? createManifest)(
       {
         format: formatFor(others, rows + pictures, siteKey !== undefined),
@@ -88,7 +88,7 @@ export const backupJob = defineJob('backup', parameters, async (node, { file, fo
     );
     // The backup is already complete, so errors are ignored: the copy is then removed with its folder.
     if (node.throttle.isThrottling()) await truncateGradually(join(folder, logFileName), node.clock, context.signal).catch(() => undefined);
-    return { ...manifest, lacking };
+    return { ...manifest, lacking, unreadable };
   }).catch((cause: unknown) => {
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;
     const advice = 'make the media store available, set its location with STARLING_MEDIA, or skip images with --without-media';

@@ -77,7 +77,7 @@ function runTask(task: Task): Promise<unknown> {
     case 'copy':
       return withLog(task.directory, (log) => log.backup(task.to));
     case 'describe':
-      return describeCopy(task.folder);
+      return describeCopy(task.folder, signal, pauseIfDue);
     case 'check':
       return createManifest(task.about, task.files, () => (signal.throwIfAborted(), pauseIfDue()));
     case 'pack':
