@@ -35,6 +35,18 @@ x-settings: &settings
   STARLING_LOG_LEVEL:
   STARLING_LABEL:
   STARLING_METRICS_PORT:
+  OTEL_SDK_DISABLED:
+  OTEL_SERVICE_NAME:
+  OTEL_RESOURCE_ATTRIBUTES:
+  OTEL_TRACES_EXPORTER:
+  OTEL_TRACES_SAMPLER:
+  OTEL_TRACES_SAMPLER_ARG:
+  OTEL_EXPORTER_OTLP_ENDPOINT:
+  OTEL_EXPORTER_OTLP_TRACES_ENDPOINT:
+  OTEL_EXPORTER_OTLP_HEADERS:
+  OTEL_EXPORTER_OTLP_TRACES_HEADERS:
+  OTEL_EXPORTER_OTLP_PROTOCOL:
+  OTEL_EXPORTER_OTLP_TRACES_PROTOCOL:
   NATS_URL: >-
     nats://starling:${NATS_PASSWORD:?copy docker/.env.example to docker/.env}@nats-1:4222,nats://starling:${NATS_PASSWORD}@nats-2:4222,nats://starling:${NATS_PASSWORD}@nats-3:4222
   NODE_OPTIONS: --max-old-space-size=640
@@ -45,6 +57,7 @@ x-database-settings: &database-settings
   STARLING_DATABASE_CONNECTIONS:
   STARLING_SOURCES:
   STARLING_KEEP_DAYS:
+  STARLING_EXTENSION:
 
 x-nats: &nats
   <<: *common
@@ -110,6 +123,11 @@ services:
       STARLING_OIDC: ${STARLING_OIDC:-${OIDC:-}}
       STARLING_RATES: ${STARLING_RATES:-${RATES:-}}
       STARLING_SITE_KEY:
+      STARLING_SERVER_KEYS:
+      STARLING_BACKEND_ONLY:
+      STARLING_WEBHOOK_URL:
+      STARLING_WEBHOOK_SECRET:
+      STARLING_WEBHOOK_TYPES:
       STARLING_ORIGINS:
       STARLING_MEDIA_URL:
       STARLING_PUSH_SERVICES:
@@ -118,7 +136,7 @@ services:
       STARLING_SWEEP_MAX:
       STARLING_KEEP_ALIVE:
       STARLING_STOP_DELAY:
-    volumes: ['media:/pictures']
+    volumes: ['media:/pictures', './extension:/extension:ro']
     # Uploads are buffered here before they are sent to S3.
     tmpfs: ['/tmp:size=256m,mode=1777']
     networks: [front, back]
@@ -154,6 +172,7 @@ services:
     <<: *node
     command: [start, --roles, projections]
     environment: *database-settings
+    volumes: ['./extension:/extension:ro']
     networks: [back]
     deploy: { replicas: 2, resources: { limits: { memory: 1g, cpus: '1' } } }
     depends_on: *all-stores

@@ -38,11 +38,14 @@ export interface ClusterProcess {
 }
 
 /** Starts the built program on free ports and waits until its gateways are ready. */
-export async function startCluster(options: ClusterOptions = {}): Promise<ClusterProcess> {
+export async function startCluster(
+  options: ClusterOptions = {},
+  variables: Readonly<Record<string, string>> = {},
+): Promise<ClusterProcess> {
   const directory = await createTempDir('cluster');
   const counts = Object.entries(options).flatMap(([name, count]) => [`--${name}`, String(count)]);
   const args = ['cluster', '--data', directory.path, '--port', '0', '--nats-port', '0', '--log-level', 'info', ...counts];
-  const { child, output, ended } = launchStarling(args);
+  const { child, output, ended } = launchStarling(args, variables);
   // Track these separately, because only the tail of the output is retained.
   const pids = new Map<string, number>();
   const errors: string[] = [];

@@ -194,7 +194,7 @@ describe.each(engines)('the cluster with %s', (engine, compose) => {
     expect(Number.parseInt(service.stop_grace_period ?? '', 10) * 1_000).toBeGreaterThan(limits.stopTimeoutMs);
 
     const known = new Set<string>([...Object.values(settings).map((setting) => setting.environment), 'NODE_OPTIONS']);
-    expect(Object.keys(service.environment ?? {}).filter((name) => !known.has(name))).toEqual([]);
+    expect(Object.keys(service.environment ?? {}).filter((name) => !known.has(name) && !name.startsWith('OTEL_'))).toEqual([]);
     const config = configOf(service);
     expect(config).toMatchObject({ logEngine: engine, logReplicas: 3, space: 'starling' });
     expect(config.natsUrl).toHaveLength(3);
@@ -235,6 +235,17 @@ it('passes every setting in docker/.env on to the gateways, except those that co
   const names = Object.values(settings).map(({ environment }) => environment);
   const chosen = Object.fromEntries(names.filter((name) => !fixed.test(name)).map((name) => [name, 'chosen']));
   expect(environmentOf(base.services['gateway']!, { ...passwords, ...chosen })).toMatchObject(chosen);
+});
+
+it('configures tracing on every node, and mounts the extension on the nodes that load it', () => {
+  const chosen = { OTEL_EXPORTER_OTLP_ENDPOINT: 'http://collector:4318', STARLING_EXTENSION: '/extension/app.mjs' };
+  for (const [name, service] of starlingServices(base)) {
+    const environment = environmentOf(service, { ...passwords, ...chosen });
+    expect(environment['OTEL_EXPORTER_OTLP_ENDPOINT'], name).toBe(chosen.OTEL_EXPORTER_OTLP_ENDPOINT);
+    if (name === 'actors') continue;
+    expect(environment, name).toMatchObject(chosen);
+    expect(service.volumes, name).toContain('./extension:/extension:ro');
+  }
 });
 
 it("trusts only the load balancer's fixed IP address as a proxy", () => {

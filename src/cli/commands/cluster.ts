@@ -5,6 +5,8 @@ import { limits } from '../../config/limits.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import type { SettingName } from '../../config/settings.ts';
+import { loadExtension } from '../../network/extension/module/load.ts';
+import { checkWebhookTypes } from '../../operations/check-webhook-types.ts';
 import { startBalancer } from '../../operations/cluster/balancer.ts';
 import { assertFree, freePorts } from '../../operations/cluster/free-ports.ts';
 import { writeLocalCluster } from '../../operations/cluster/local-cluster.ts';
@@ -20,7 +22,9 @@ import { UsageError } from '../../config/usage-error.ts';
 import { aborted } from '../terminal/interrupts.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 
-const settings: readonly SettingName[] = ['data', 'port', 'host', 'logLevel', 'label', 'operators'];
+const settings: readonly SettingName[] = ['data', 'port', 'host', 'logLevel', 'label', 'operators', 'backendOnly', 'extension'];
+/** These have no flags, and are passed to the gateways unchanged. */
+const gatewayVariables: readonly SettingName[] = ['webhookUrl', 'webhookSecret', 'webhookTypes'];
 
 export const spec: CommandSpec = {
   name: 'cluster',
@@ -44,26 +48,29 @@ export const spec: CommandSpec = {
     },
   },
   settings,
-  environment: ['siteKey'],
+  environment: ['siteKey', ...gatewayVariables],
   settingDescriptions: {
     data: 'data directory (default ./data-cluster)',
     siteKey: 'key that encrypts stored secrets: 64 hexadecimal digits (default: site.key in the data directory)',
   },
   notes: [
-    'The command starts its own NATS and PostgreSQL servers, and ignores settings that are not listed here. It needs nats-server on PATH, or its path in STARLING_NATS_SERVER. On Debian, "npm run cluster" downloads it for you.',
+    'The command starts its own NATS and PostgreSQL servers, and ignores settings that are not listed here. The nodes inherit all other environment variables, such as those for OpenTelemetry. The command needs nats-server on PATH, or its path in STARLING_NATS_SERVER. On Debian, "npm run cluster" downloads it for you.',
     'The output shows the pid of each process. To see a failover, kill one of them: the others take over, and it is restarted a few seconds later.',
     'You cannot change the number of NATS servers for an existing data directory. Ctrl-C shuts the whole cluster down gracefully.',
   ],
 };
 
 export async function run(args: Arguments, { terminal, clock, interrupts }: CommandContext): Promise<number> {
-  const { environment, unused } = narrowEnvironment([...settings, 'siteKey']);
+  const { environment, unused } = narrowEnvironment([...settings, 'siteKey', ...gatewayVariables]);
   const config = readConfig(args.flags, environment, undefined, { data: './data-cluster' });
   if (unused.length > 0) terminal.notice(`ignoring settings that "starling cluster" does not use: ${unused.join(', ')}`);
   const count = (name: string, fallback: number): number => wholeNumber(args, name, fallback, 1, limits.clusterNodesMax);
   const counts = { gateway: count('gateways', 2), actors: count('actors', 3), projections: count('projections', 2) };
   const demo = args.switches.has('demo');
   const natsPort = wholeNumber(args, 'nats-port', 4222, 0, 65_533);
+  // A node with invalid settings would be restarted forever.
+  await checkWebhookTypes(config);
+  if (config.extension !== undefined) await loadExtension(config.extension);
   const nats = chooseNatsServers(args, config.dataDirectory);
 
   const logger = createLogger(config.logLevel);
@@ -79,7 +86,14 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
 
     const ports = { directory, started, output: terminal, clock, logger, signal: interrupts.signal };
     const servers = await startSharedServers(config, { path: nats.path, ports: natsPorts }, ports, stack);
-    const gatewayPorts = await startNodes(counts, { ...servers, directory, demo, operators: demo ? 'everybody' : config.operators });
+    const gatewayPorts = await startNodes(counts, {
+      ...servers,
+      directory,
+      demo,
+      operators: demo ? 'everybody' : config.operators,
+      extension: config.extension,
+      gatewayEnv: { ...narrowEnvironment(gatewayVariables).environment, STARLING_BACKEND_ONLY: String(config.backendOnly) },
+    });
     const balancer = await startBalancer(config, gatewayPorts);
     stack.push('balancer', () => balancer.close());
     const address = `http://${config.host.includes(':') ? `[${config.host}]` : config.host}:${balancer.port}`;

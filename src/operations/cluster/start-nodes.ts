@@ -12,6 +12,8 @@ interface NodesOptions {
   readonly directory: DataDirectory;
   readonly processes: Supervisor;
   readonly env: NodeJS.ProcessEnv;
+  readonly gatewayEnv: NodeJS.ProcessEnv;
+  readonly extension: Config['extension'];
   readonly operators: Config['operators'];
   /** Runs the demo's simulated users on the first gateway. */
   readonly demo: boolean;
@@ -20,7 +22,7 @@ interface NodesOptions {
 /** Starts the given number of nodes per role, each in its own process. Returns the ports of the gateways. */
 export async function startNodes(
   counts: Readonly<Record<Role, number>>,
-  { directory, processes, env, operators, demo }: NodesOptions,
+  { directory, processes, env, gatewayEnv, extension, operators, demo }: NodesOptions,
 ): Promise<number[]> {
   const operatorArgs = operators.length === 0 ? [] : ['--operators', operators === 'everybody' ? '*' : operators.join()];
   function start(role: Role, number: number, port?: number): void {
@@ -35,13 +37,14 @@ export async function startNodes(
       '--name',
       name,
       ...(port === undefined ? [] : ['--port', String(port), ...operatorArgs]),
+      ...(extension === undefined || role === 'actors' ? [] : ['--extension', extension]),
       ...(demo && name === 'gateway-1' ? ['--demo'] : []),
     ];
     processes.start({
       name,
       command: process.execPath,
       args: role === 'projections' ? [...nodeOptions, ...args] : args,
-      env: role === 'gateway' ? { ...env, STARLING_MEDIA: directory.inside('media') } : env,
+      env: role === 'gateway' ? { ...gatewayEnv, ...env, STARLING_MEDIA: directory.inside('media') } : env,
       shows: isWorthShowing,
     });
   }
