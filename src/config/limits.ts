@@ -506,6 +506,16 @@ export const limits = {
   verifyEntriesPerUserMax: 1_000,
   /** Records in a `verify --pushes` file. They are held in memory. */
   verifyRecordsMax: 5_000_000,
+  /** Spans that a gateway records for one request. Further spans are omitted. */
+  tracingSpansPerRequestMax: 1_000,
+  /** Spans that a process queues for the collector, unless `OTEL_BSP_MAX_QUEUE_SIZE` is set. Further spans are dropped. */
+  tracingQueuedSpansDefault: 8_192,
+  /** Spans in one request to the collector, unless `OTEL_BSP_MAX_EXPORT_BATCH_SIZE` is set. */
+  tracingBatchSpansDefault: 512,
+  /** Traced commits that a projection can fall behind and still add its span to their traces. */
+  tracingCommitsMax: 10_000,
+  /** How long a stopping process waits for the collector to accept its last spans. */
+  tracingFlushMs: 2_000,
   /** Timeout for a graceful shutdown. */
   stopTimeoutMs: 20_000,
   /** Nodes per role in `starling cluster`. One machine does not have the cores for more. */

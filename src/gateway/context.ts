@@ -19,6 +19,7 @@ import { apiError } from './errors.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import type { PushCounts } from './live/push-counts.ts';
 import type { Throughput } from './live/throughput.ts';
+import type { Tracer } from '../platform/tracing/tracer.ts';
 
 /** Services shared by all requests of a gateway. */
 export interface GatewayServices {
@@ -45,6 +46,8 @@ export interface GatewayServices {
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  /** Undefined while tracing is off. */
+  readonly tracer?: Tracer | undefined;
   /** Shared by the whole gateway, so that an outage is logged once. */
   readonly maskError: ErrorMask;
   /** Constructs `context.loaders`: the application's data loaders, which cache reads for one viewer and one operation. */

@@ -11,6 +11,7 @@ import { apiError, badUserInput, isErrorCode, retryAfterMs } from './errors.ts';
 import { toLimitError } from './graphql/query-limits.ts';
 import { createOutageLog } from './outage-log.ts';
 import { serverMessage } from '../i18n/server-message.ts';
+import type { ErrorCode } from './errors.ts';
 
 export type ErrorMask = (error: unknown) => GraphQLFormattedError;
 
@@ -25,6 +26,14 @@ export function createErrorMask(ports: { logger: Logger; metrics: Metrics; rando
     ports.metrics.graphqlErrors.inc({ code: String(masked.extensions?.['code']) });
     return masked;
   };
+}
+
+/** Returns the code that a client receives for an execution error, without logging or counting the error. */
+export function errorCodeOf(error: GraphQLError): ErrorCode {
+  const code = error.extensions['code'];
+  if (isErrorCode(code)) return code;
+  if (isRequestError(error)) return 'BAD_USER_INPUT';
+  return findUnavailableDependency(error.originalError) === undefined ? 'INTERNAL' : 'OVERLOADED';
 }
 
 interface MaskPorts {
@@ -45,17 +54,21 @@ function mask(error: unknown, ports: MaskPorts): GraphQLFormattedError {
 }
 
 function maskCause(cause: unknown, { logger, random, reportOutage }: MaskPorts, path?: GraphQLError['path']): GraphQLError {
-  // A missing table is temporary, because nodes recreate it.
-  const areReadModelsUnavailable = cause instanceof DatabaseUnavailable || isMissingTable(cause);
-  const dependency = areReadModelsUnavailable ? 'read models' : cause instanceof LogUnavailable ? 'event log' : undefined;
+  const dependency = findUnavailableDependency(cause);
   if (dependency !== undefined) {
     reportOutage(dependency, cause as Error);
-    const message = serverMessage(areReadModelsUnavailable ? 'error.databaseUnavailable' : 'error.logUnavailable');
+    const message = serverMessage(dependency === 'read models' ? 'error.databaseUnavailable' : 'error.logUnavailable');
     return apiError('OVERLOADED', message, { retryAfterMs });
   }
   const errorId = Buffer.from(random.bytes(9)).toString('base64url');
   logger.error({ error: toLogFields(cause), errorId, path }, 'operation failed with an unexpected error');
   return apiError('INTERNAL', undefined, { errorId });
+}
+
+function findUnavailableDependency(cause: unknown): 'read models' | 'event log' | undefined {
+  // A missing table is temporary, because nodes recreate it.
+  if (cause instanceof DatabaseUnavailable || isMissingTable(cause)) return 'read models';
+  return cause instanceof LogUnavailable ? 'event log' : undefined;
 }
 
 /** Picks the fields that are safe to log. Database errors can contain row data. */

@@ -1,6 +1,5 @@
-import DataLoader from 'dataloader';
+import { SharedLoader } from '../gateway/shared-loader.ts';
 import type { UserId, LogId } from '../events/ids.ts';
-import { sharedByRequests } from './model/shared-statement.ts';
 import type { PostRow } from './model/post-row.ts';
 import type { UserRow } from './model/user-row.ts';
 import type { Database } from '../projections/postgres/database.ts';
@@ -26,8 +25,8 @@ export function createReadModel(database: Database, logId: LogId): ReadModel {
 
 /** Batches the lookups of all requests in one turn of the event loop. Under load, a statement for each would double the cost of a like. */
 export function shareReads(readModel: ReadModel): ReadModel {
-  const users = new DataLoader<UserId, UserRow | null>((ids) => readModel.usersById(ids), sharedByRequests);
-  const posts = new DataLoader<PostLookup, PostRow | null>((wanted) => readModel.postsById(wanted), sharedByRequests);
+  const users = new SharedLoader<UserId, UserRow | null>((ids) => readModel.usersById(ids));
+  const posts = new SharedLoader<PostLookup, PostRow | null>((wanted) => readModel.postsById(wanted));
   return {
     ...readModel,
     usersById: (ids) => Promise.all(ids.map((id) => users.load(id))),

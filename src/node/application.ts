@@ -19,6 +19,7 @@ import type { CommandClient } from '../actors/command-client.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import type { Siblings } from '../gateway/siblings.ts';
 import type { StateTableSql } from '../projections/migrate.ts';
+import type { Tracer } from '../platform/tracing/tracer.ts';
 
 /** An application that runs on the engine, such as the social network in `network.ts`. */
 export interface Application {
@@ -42,6 +43,8 @@ export interface BackgroundTaskPorts {
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  /** Undefined while tracing is off. */
+  readonly tracer?: Tracer | undefined;
 }
 
 /** The client-facing part of an application. */

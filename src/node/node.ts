@@ -40,6 +40,9 @@ import { createReadiness } from './readiness.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import { startActors } from './start-actors.ts';
 import type { Application } from './application.ts';
+import { traceCommands } from '../actors/traced-commands.ts';
+import { traceTransport } from '../transport/traced-transport.ts';
+import { startTracing } from './start-tracing.ts';
 
 // A node is one Starling process, plus its worker processes if the machine has enough cores. This file wires its components together, in
 // the order below. A single node runs all of them. In a cluster, a node's roles select which of the last three it runs.
@@ -111,10 +114,11 @@ export async function startNode(application: Application, config: Config, option
   // Avoid an unhandled rejection if another component fails before this promise is awaited.
   loadingGateway?.catch(() => undefined);
 
+  const tracer = await startTracing({ nodeId: id, roles: ownRoles, clock, logger }, stack);
   const { log, embeddedLog, logFailed, space } = await openLog(config, directory, { eventTypes, clock, random, logger, metrics }, stack);
 
   const bareTransport = await openTransport(config, { nodeId: id, clock, random, logger, metrics }, stack);
-  const transport = measureTransport(bareTransport, clock, metrics);
+  const transport = traceTransport(measureTransport(bareTransport, clock, metrics), tracer);
   // Meters are counters that nodes publish for the live throughput. They are separate from the Prometheus metrics.
   const meters = startMeters({ transport, space, nodeId: id, clock });
   stack.push('meters', () => meters.stop());
@@ -154,6 +158,7 @@ export async function startNode(application: Application, config: Config, option
     random,
     logger,
     metrics,
+    tracer,
   };
 
   // Open the database before starting the actors, so that a database that is ahead of the log is rejected before anything is appended.
@@ -164,7 +169,7 @@ export async function startNode(application: Application, config: Config, option
   // Only an external log needs to be checked continuously for lost commits. An embedded log is opened only once, so comparing it with the
   // database at startup is enough.
   const lossGuard = readSide && !embeddedLog ? new LogLossGuard({ ...ports, database: readSide.database }) : undefined;
-  const commands = createCommandClient({ ...ports, ...(lossGuard && { canAppend: () => lossGuard.canAppend() }) });
+  const commands = traceCommands(createCommandClient({ ...ports, ...(lossGuard && { canAppend: () => lossGuard.canAppend() }) }), tracer);
   const ready = createReadiness({ ...ports, readSide, lossGuard });
 
   const node = { ...ports, id, roles, startedAt, embeddedLog, logFailed, readSide, actors, commands, ready };

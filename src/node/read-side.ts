@@ -30,6 +30,12 @@ import type { ProjectionStatus } from '../projections/runner/statuses.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import type { Positions } from '../projections/runner/checkpoints.ts';
 import type { StateTableSql } from '../projections/migrate.ts';
+import type { Tracer } from '../platform/tracing/tracer.ts';
+import { traceDatabase } from '../projections/postgres/traced-database.ts';
+import { BatchTracing } from '../projections/runner/batch-tracing.ts';
+import { traceCaughtUp } from '../projections/runner/traced-caught-up.ts';
+import { subscribeTracedCommits } from '../transport/traced-commits.ts';
+import type { Transport } from '../transport/transport.ts';
 
 /** The response timeout for a projection batch. It is long because a batch has thousands of rows and the server may be busy. */
 const batchTimeoutMs = 30_000;
@@ -64,6 +70,10 @@ export interface ReadSidePorts {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  /** Undefined while tracing is off. */
+  readonly tracer?: Tracer | undefined;
+  readonly transport: Transport;
+  readonly space: string;
   readonly throttle?: Throttle;
   /** Called with the number of events in each applied batch. */
   readonly onApplied: (events: number) => void;
@@ -110,7 +120,13 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   const restore = async () => roles.length > 0 && recreateMissingTables(database, { projections, stateMigrations, logId: log.id, logger });
   const watch = await watchDatabase({ database, clock, logger, caughtUp, projections: running, restore });
   stack.push('watch of the database', () => watch.stop());
-  return { database, positions, caughtUp, projections, running };
+  return {
+    database: traceDatabase(database, ports.tracer),
+    positions,
+    caughtUp: traceCaughtUp(caughtUp, ports.tracer),
+    projections,
+    running,
+  };
 }
 
 /**
@@ -141,9 +157,11 @@ async function startProjections(
     responseTimeoutMs: batchTimeoutMs,
   });
   stack.push('database of the projections', () => own.close());
+  const tracing = ports.tracer && new BatchTracing(ports.tracer);
+  if (tracing) stack.push('traced commits', await subscribeTracedCommits(ports, (traced) => tracing.addCommit(traced)));
   return Promise.all(
     projections.map(async (projection) => {
-      const started = await startProjection({ ...ports, projection, log, database: own });
+      const started = await startProjection({ ...ports, projection, log, database: own, tracing });
       stack.push(`projection ${projection.name}`, () => started.stop());
       return started;
     }),

@@ -1,7 +1,7 @@
 import { isRecord } from '../platform/json.ts';
 import type { Message } from './transport.ts';
 
-// The wire format is the JSON of { type, format, body }. The handler of each type validates the body.
+// The wire format is the JSON of a `Message`. The handler of each type validates the body.
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true });

@@ -12,3 +12,4 @@ export function shardOf(userId: string): number {
 export const commandSubject = (space: string, nodeId: string, shard: number | '*') => `starling.${space}.commands.${nodeId}.${shard}`;
 export const membersSubject = (space: string) => `starling.${space}.members`;
 export const metersSubject = (space: string) => `starling.${space}.meters`;
+export const tracedCommitsSubject = (space: string) => `starling.${space}.traced-commits`;

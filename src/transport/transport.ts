@@ -10,6 +10,8 @@ export interface Message {
   /** Version of the format of `body`, from 1. */
   readonly format: number;
   readonly body: unknown;
+  /** The W3C trace context of a traced request. Nodes without tracing ignore it, so it does not affect `format`. */
+  readonly traceparent?: unknown;
 }
 
 /** Stops receiving, and resolves when the running handlers have finished. */

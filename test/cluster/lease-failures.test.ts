@@ -17,9 +17,11 @@ import { newNodeId } from '../support/node-id.ts';
 import { eventually } from '../support/wait-for.ts';
 import { usePostgres } from '../integration/projections/setup.ts';
 import { createWriter } from '../integration/projections/writer.ts';
+import { createLocalTransport } from '../../src/transport/local-transport.ts';
 
 const postgres = usePostgres({ own: true });
-const common = { clock: systemClock, logger: silentLogger, metrics: createMetrics() };
+const transport = createLocalTransport({ clock: systemClock });
+const common = { transport, space: 'test', clock: systemClock, logger: silentLogger, metrics: createMetrics() };
 
 /** Wraps a database to simulate a process that freezes right after it has acquired a lease, until `resume` is called. */
 function freezeAfterLease(database: Database) {

@@ -77,6 +77,12 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   htmlparser2: ['src/network/reporting/trackers/sources'],
   yazl: ['src/network/reporting/export/zip.ts'],
   tar: ['src/operations/backup'],
+  '@opentelemetry/api': ['src/platform/tracing'],
+  '@opentelemetry/core': ['src/platform/tracing'],
+  '@opentelemetry/exporter-trace-otlp-http': ['src/platform/tracing'],
+  '@opentelemetry/exporter-trace-otlp-proto': ['src/platform/tracing'],
+  '@opentelemetry/resources': ['src/platform/tracing'],
+  '@opentelemetry/sdk-trace-base': ['src/platform/tracing'],
   pino: ['src/platform/logger.ts'],
   'prom-client': ['src/platform/metrics.ts'],
 };

@@ -11,6 +11,7 @@ import { replyMessage, readCommandMessage, refusalMessage } from '../messages.ts
 import type { Decider } from '../decider.ts';
 import { definitionOf } from '../decider.ts';
 import type { ActorTable } from './actor-table.ts';
+import type { ActorTracing } from './actor-tracing.ts';
 
 export interface CommandServicePorts {
   readonly actors: ActorTable;
@@ -22,6 +23,7 @@ export interface CommandServicePorts {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  readonly tracing?: ActorTracing | undefined;
   readonly meters?: Pick<Meters, 'count'> | undefined;
 }
 
@@ -36,7 +38,7 @@ export interface CommandService {
 
 /** Dispatches command messages to actors and collects their replies. */
 export function createCommandService(ports: CommandServicePorts): CommandService {
-  const { actors, membership, metrics, logger } = ports;
+  const { actors, membership, metrics, logger, tracing } = ports;
   const limitLog = createLogLimiter(ports.clock);
   let waiting = 0;
   let completed = 0;
@@ -54,7 +56,8 @@ export function createCommandService(ports: CommandServicePorts): CommandService
       limitLog((skipped) => logger.warn({ ...fields, skipped }, 'refused a command'));
       return refusalMessage(envelopes);
     }
-    const replies = await execute(envelopes, shard);
+    const replies = await (tracing?.traceMessage(message.traceparent, envelopes, () => execute(envelopes, shard)) ??
+      execute(envelopes, shard));
     recordMetrics(envelopes, replies);
     return replyMessage(replies, message.format);
   }

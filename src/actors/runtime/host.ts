@@ -24,6 +24,9 @@ import type { Decider } from '../decider.ts';
 import { ActorTable } from './actor-table.ts';
 import type { ActorTableLimits } from './actor-table.ts';
 import { createCommandService } from './command-service.ts';
+import type { Tracer } from '../../platform/tracing/tracer.ts';
+import { publishTracedCommit } from '../../transport/traced-commits.ts';
+import { ActorTracing } from './actor-tracing.ts';
 
 /** The retry delay suggested in an `overloaded` reply. A full mailbox drains in about this time. */
 const overloadedRetryMs = 200;
@@ -84,6 +87,8 @@ export interface ActorHostPorts {
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  /** Undefined while tracing is off. */
+  readonly tracer?: Tracer | undefined;
   /** Counts completed commands for this node's throughput reports. */
   readonly meters?: Pick<Meters, 'count'>;
   readonly limits?: Partial<ActorHostLimits>;
@@ -96,12 +101,14 @@ export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> 
   const snapshots = createSnapshotWriter({ store: ports.snapshots, everyEvents: hostLimits.snapshotEveryEvents, decider, logger });
   // Add jitter, so that senders that failed together do not retry together.
   const retryAfterMs = () => Math.round(hostLimits.overloadedRetryMs * (1 + random.float()));
+  const tracing = ports.tracer && new ActorTracing(ports.tracer, (traced) => publishTracedCommit(ports, traced));
+  const actorPorts = createActorPorts(ports, hostLimits);
   const actors = new ActorTable(
-    { ...createActorPorts(ports, hostLimits), saveSnapshotIfDue: snapshots.saveIfDue, retryAfterMs, metrics },
+    { ...actorPorts, ...tracing?.tracePorts(actorPorts), saveSnapshotIfDue: snapshots.saveIfDue, retryAfterMs, metrics },
     hostLimits,
   );
   const { commandsPerNodeMax } = hostLimits;
-  const shared = { membership, clock, logger, decider, metrics, meters };
+  const shared = { membership, clock, logger, decider, metrics, meters, tracing };
   const service = createCommandService({ ...shared, actors, namespace: log.namespace, commandsPerNodeMax, retryAfterMs });
 
   const stopped = new AbortController();

@@ -17,6 +17,7 @@ import type { Json } from '../graphql/compiled-operations.ts';
 import { acceptedType, contentType } from './media-types.ts';
 import { serializeResult, createOperationExecutor } from './execute-operation.ts';
 import type { OperationResult } from './execute-operation.ts';
+import { traceOperations } from './trace-operations.ts';
 
 /**
  * Serves /graphql: POST for an operation or a batch, and GET for a query. Frequent operations are compiled, and Mercurius executes the
@@ -38,7 +39,7 @@ export async function addGraphqlRoute(
     // The operation executor masks errors for both execution paths.
     errorFormatter: (response) => ({ statusCode: 200, response }),
   });
-  const executeOperation = createOperationExecutor({
+  const executor = createOperationExecutor({
     ...options,
     services,
     // Mercurius mutates the context, so it gets a copy.
@@ -47,6 +48,7 @@ export async function addGraphqlRoute(
       return { json: data === undefined ? undefined : toJson(data), errors };
     },
   });
+  const executeOperation = traceOperations(executor, options.schema, services.tracer);
 
   /** Runs sequentially, so that each operation sees the changes of earlier ones. */
   async function executeBatch(bodies: readonly unknown[], request: FastifyRequest): Promise<Json> {

@@ -17,6 +17,7 @@ import { HttpClientInfo } from './client-info.ts';
 import { Origins } from './origins.ts';
 import type { AddressInfo } from 'node:net';
 import type { FastifyInstance, RouteShorthandOptions, onRequestHookHandler } from 'fastify';
+import { traceRequests } from './trace-requests.ts';
 
 /** How often idle connections are closed during shutdown. */
 const drainPollMs = 20;
@@ -90,6 +91,7 @@ export async function createGateway(services: GatewayServices, options: GatewayO
     frameworkErrors: (_, request, reply) =>
       void sendGraphqlError(reply.headers(origins.headersFor(request.raw)), 400, maskError(badUserInput('The request is malformed.'))),
   });
+  if (services.tracer) traceRequests(app, services.tracer);
   const admit = guardRequests(app, services, { ...options, origins });
   await addGraphqlRoute(app, services, { ...options, admit });
   let stopping = false;

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import DataLoader from 'dataloader';
+import { SharedLoader } from '../shared-loader.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
 import type { Logger } from '../../platform/logger.ts';
@@ -39,7 +39,7 @@ export function createPostgresSessions(ports: {
   const { clock, random, siblings = noSiblings } = ports;
   const table = createSessionTable(ports.database, ports.isRevoked);
   // While invalidations lag, every request needs a lookup. That happens when the process is short of CPU, so lookups are batched.
-  const lookups = new DataLoader(table.find, { cache: false, batchScheduleFn: (send) => void setImmediate(send) });
+  const lookups = new SharedLoader(table.find);
   const cache = new SessionCache((sessionId) => lookups.load(sessionId));
   const watches = new SessionWatches();
   /** Set when a watched session may have ended without a notification. */

@@ -22,9 +22,11 @@ import { PendingOperation } from './pending-operation.ts';
 import { createSocketSink } from './socket-sink.ts';
 import type { LiveItem } from '../live/live-stream.ts';
 import { Executions } from './executions.ts';
+import { traceOperation } from './trace-operation.ts';
 
 export interface OperationArgs extends ExecutionArgs {
   readonly starting: StartingOperation & { readonly client: Client; readonly source: string };
+  readonly traceparent: unknown;
 }
 
 /** A subscription could not start. The client receives only `errors`. */
@@ -60,7 +62,12 @@ export class Operations {
   }
 
   /** Validates an operation, or returns the errors to send. `running` is the client's operation count, including this one. */
-  prepare(client: Client, id: string, request: GraphqlRequest, running: number): OperationArgs | readonly GraphQLError[] {
+  prepare(
+    client: Client,
+    id: string,
+    request: GraphqlRequest & { readonly traceparent?: unknown },
+    running: number,
+  ): OperationArgs | readonly GraphQLError[] {
     try {
       checkCount(Math.max(running, client.starting.size + 1));
       const { query, operationName, variables } = request;
@@ -83,6 +90,7 @@ export class Operations {
         operationName,
         contextValue,
         starting,
+        traceparent: request.traceparent,
       };
     } catch (error) {
       if (error instanceof GraphQLError) return [error];
@@ -94,7 +102,7 @@ export class Operations {
   async subscribe(args: OperationArgs): Promise<PendingOperation> {
     let operation: PendingOperation;
     try {
-      operation = this.#connect(args, await openStream(args));
+      operation = this.#connect(args, await openStream(args, this.#services));
     } catch (error) {
       operation = new PendingOperation(() => undefined);
       operation.fail(error instanceof Error ? error : new Error(String(error)));
@@ -106,7 +114,7 @@ export class Operations {
 
   /** Executes a query or mutation. */
   async execute(args: OperationArgs): Promise<ExecutionResult> {
-    const result = await execute(args);
+    const result = await traceOperation<ExecutionResult>(execute, this.#services.tracer)(args);
     return isReplaced(args) ? never() : result;
   }
 
@@ -171,8 +179,8 @@ function checkSize(messageBytes: number, { tokenCount = 0 }: DocumentNode): void
     );
 }
 
-async function openStream(args: OperationArgs): Promise<LiveStream<LiveItem>> {
-  const source = await createSourceEventStream(args);
+async function openStream(args: OperationArgs, { tracer }: GatewayServices): Promise<LiveStream<LiveItem>> {
+  const source = await traceOperation((given) => createSourceEventStream(given), tracer)(args);
   if (source instanceof LiveStream) return source as LiveStream<LiveItem>;
   throw new SubscribeFailed(('errors' in source && source.errors) || [badUserInput('The subscription must select a field.')]);
 }

@@ -98,11 +98,11 @@ function serverOptions({
     },
     onClose: ({ extra }) => extra.unwatchSession(),
     onSubscribe({ extra, subscriptions }, id, payload) {
-      const { query, variables, operationName } = payload;
+      const { query, variables, operationName, extensions } = payload;
       // The library would retain these for the life of the operation.
       Reflect.deleteProperty(payload, 'variables');
       const request = { query, ...(variables ? { variables } : {}), ...(operationName ? { operationName } : {}) };
-      return operations.prepare(extra, id, request, Object.keys(subscriptions).length);
+      return operations.prepare(extra, id, { ...request, traceparent: extensions?.['traceparent'] }, Object.keys(subscriptions).length);
     },
     subscribe: (args) => operations.subscribe(args as OperationArgs),
     execute: (args) => operations.execute(args as OperationArgs),

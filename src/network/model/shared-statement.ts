@@ -1,10 +1,7 @@
-import DataLoader from 'dataloader';
+import { SharedLoader } from '../../gateway/shared-loader.ts';
 import type { UserId } from '../../events/ids.ts';
 import { plainArray, textArray } from '../../projections/postgres/database.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
-
-/** Options for a DataLoader that all requests share. It batches per event loop turn and caches nothing, so results are never stale. */
-export const sharedByRequests = { cache: false, batchScheduleFn: (read: () => void) => void setImmediate(read) };
 
 type QueryInput<List extends string> = { readonly viewer: UserId | null } & Readonly<Record<List, Parameters<typeof plainArray>[0]>>;
 
@@ -29,9 +26,9 @@ export function sharedStatement<Row extends object, List extends string>(name: s
     return results;
   }
 
-  const loaders = new WeakMap<Queryable, DataLoader<QueryInput<List>, Row[]>>();
+  const loaders = new WeakMap<Queryable, SharedLoader<QueryInput<List>, Row[]>>();
   return (db: Queryable, input: QueryInput<List>): Promise<Row[]> => {
-    if (!loaders.has(db)) loaders.set(db, new DataLoader((inputs) => read(db, inputs), sharedByRequests));
+    if (!loaders.has(db)) loaders.set(db, new SharedLoader((inputs) => read(db, inputs)));
     return loaders.get(db)!.load(input);
   };
 }

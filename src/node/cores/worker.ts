@@ -26,6 +26,9 @@ import { mirrorMembership } from './mirror-membership.ts';
 import { openRemoteLog } from './remote-log.ts';
 import { joinSiblings } from './remote-siblings.ts';
 import { openRemoteTransport } from './remote-transport.ts';
+import { traceCommands } from '../../actors/traced-commands.ts';
+import { traceTransport } from '../../transport/traced-transport.ts';
+import { startTracing } from '../start-tracing.ts';
 
 export type WorkerRole = 'gateway' | 'projections';
 
@@ -78,7 +81,7 @@ export async function runWorker(application: Application, role: WorkerRole): Pro
       if (startGateway === undefined) return void (await application.startBackgroundTasks?.(ports, config, stack));
 
       const [membership] = await Promise.all([mirrorMembership(ports), node.announce()]);
-      const commands = createCommandClient({ ...ports, decider: application.decider, membership });
+      const commands = traceCommands(createCommandClient({ ...ports, decider: application.decider, membership }), ports.tracer);
       return startGateway({ ...ports, membership, commands, siblings, ready: () => node.ready() }, config, stack).finally(siblings.open);
     },
     status: async (projection) => running.find(({ name }) => name === projection)?.status(),
@@ -97,11 +100,12 @@ async function openPorts(
   stack: ShutdownStack,
 ) {
   const logger = createLogger(config.logLevel);
+  const tracer = await startTracing({ nodeId, roles: [role], worker: number, clock, logger }, stack);
   const log = await openRemoteLog(channel, eventTypes);
   stack.push('event log', () => log.close());
-  const transport = measureTransport(openRemoteTransport(channel, { clock, logger }), clock, metrics);
+  const transport = traceTransport(measureTransport(openRemoteTransport(channel, { clock, logger }), clock, metrics), tracer);
   stack.push('transport', () => transport.close());
-  const ports = { nodeId, space, log, transport, clock, random, logger, metrics };
+  const ports = { nodeId, space, log, transport, clock, random, logger, metrics, tracer };
   const meters = startMeters(ports);
   stack.push('meters', () => meters.stop());
   // Reports contain cumulative totals per sender, so each process needs its own id.

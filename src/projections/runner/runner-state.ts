@@ -14,6 +14,7 @@ import type { Lease } from './lease.ts';
 import { measureLag, readProjectionStatus } from './statuses.ts';
 import type { ProjectionStatus } from './statuses.ts';
 import { eventCount } from './apply.ts';
+import type { BatchTracing } from './batch-tracing.ts';
 
 export interface ProjectionOptions {
   readonly projection: Projection;
@@ -24,6 +25,7 @@ export interface ProjectionOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  readonly tracing?: BatchTracing | undefined;
   readonly caughtUp?: CaughtUp;
   /** Throttles cleanup steps. */
   readonly throttle?: Throttle;

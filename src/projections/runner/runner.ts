@@ -173,6 +173,7 @@ async function follow(runner: Runner): Promise<State> {
 
 async function apply(runner: Runner, writer: SchemaWriter, commits: readonly RecordedCommit[]): Promise<number> {
   const { projection, database } = runner;
+  const recordSpans = runner.tracing?.startBatch(projection.name, commits);
   try {
     await applyCommits(database, projection, writer, commits);
   } catch (cause) {
@@ -181,6 +182,7 @@ async function apply(runner: Runner, writer: SchemaWriter, commits: readonly Rec
     if (!(cause instanceof DatabaseUnavailable || cause instanceof FenceLost)) setPosition(runner, writer.place);
     throw cause;
   }
+  recordSpans?.();
   setPosition(runner, writer.place);
   return recordBatch(runner, commits);
 }

@@ -1,6 +1,5 @@
-import DataLoader from 'dataloader';
+import { SharedLoader } from '../../../../gateway/shared-loader.ts';
 import type { Clock } from '../../../../platform/clock.ts';
-import { sharedByRequests } from '../../../model/shared-statement.ts';
 
 /** During the first `shortMs` of a deletion, every request checks whether it has finished. After that, checks are throttled. */
 const polling = { shortMs: 1_000, intervalMs: 200, roundMs: 30_000 };
@@ -16,14 +15,14 @@ export const reloadsPerSecond = 1_000;
 export class AccountDeletions {
   round = 0;
   readonly #clock: Pick<Clock, 'monotonicMs'>;
-  readonly #isInProgress: DataLoader<true, boolean>;
+  readonly #isInProgress: SharedLoader<true, boolean>;
   /** Undefined while no deletion is running. */
   #times: { readonly startedAt: number; round: number; polledAt: number } | undefined;
   #reloads = { left: 0, since: -Infinity };
 
   constructor(isInProgress: () => Promise<boolean>, clock: Pick<Clock, 'monotonicMs'>) {
     this.#clock = clock;
-    this.#isInProgress = new DataLoader((keys) => isInProgress().then((result) => keys.map(() => result)), sharedByRequests);
+    this.#isInProgress = new SharedLoader((keys) => isInProgress().then((result) => keys.map(() => result)));
     // A deletion may already be running.
     this.begin();
   }

@@ -1,6 +1,5 @@
-import DataLoader from 'dataloader';
+import { SharedLoader } from '../../../../gateway/shared-loader.ts';
 import { LRUCache } from 'lru-cache';
-import { sharedByRequests } from '../../../model/shared-statement.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { AccountDeletions } from './deletions.ts';
 
@@ -14,7 +13,7 @@ const bytesPerRow = 200;
 export class RowCache<Id extends string, Row extends object> {
   readonly #cache: LRUCache<Id, { readonly row: Row | null; readonly round: number }>;
   readonly #inFlight = new Map<Id, Promise<Row | null>>();
-  readonly #loader: DataLoader<Id, Row | null>;
+  readonly #loader: SharedLoader<Id, Row | null>;
   readonly #rounds: Pick<AccountDeletions, 'round' | 'tryReload'>;
 
   constructor(
@@ -23,7 +22,7 @@ export class RowCache<Id extends string, Row extends object> {
     bytesMax = kindBytesMax,
   ) {
     this.#cache = new LRUCache({ maxSize: bytesMax, sizeCalculation: ({ row }) => bytesPerRow + 2 * JSON.stringify(row).length });
-    this.#loader = new DataLoader((ids) => read(ids).then((found) => ids.map((id) => found.get(id) ?? null)), sharedByRequests);
+    this.#loader = new SharedLoader((ids) => read(ids).then((found) => ids.map((id) => found.get(id) ?? null)));
     this.#rounds = rounds;
   }
 

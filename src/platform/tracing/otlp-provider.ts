@@ -1,0 +1,74 @@
+import { ExportResultCode } from '@opentelemetry/core';
+import type { ExportResult } from '@opentelemetry/core';
+import { OTLPTraceExporter as JsonExporter } from '@opentelemetry/exporter-trace-otlp-http';
+import { OTLPTraceExporter as ProtobufExporter } from '@opentelemetry/exporter-trace-otlp-proto';
+import { defaultResource, detectResources, envDetector, resourceFromAttributes } from '@opentelemetry/resources';
+import { BasicTracerProvider, BatchSpanProcessor } from '@opentelemetry/sdk-trace-base';
+import type { SpanExporter, SpanProcessor } from '@opentelemetry/sdk-trace-base';
+import type { Logger } from '../logger.ts';
+import type { Provider } from './host-provider.ts';
+import type { Attributes } from './tracer.ts';
+
+/** The SDK reads the other `OTEL_*` variables itself. */
+export interface OtlpSettings {
+  readonly protocol: 'http/protobuf' | 'http/json';
+  readonly queuedSpansMax: number;
+  readonly batchSpansMax: number;
+}
+
+/** Creates a provider that exports spans over OTLP. The environment overrides the attributes in `resource`. */
+export function createOtlpProvider(settings: OtlpSettings, resource: Attributes, logger: Logger): Provider {
+  const exporter = settings.protocol === 'http/json' ? new JsonExporter() : new ProtobufExporter();
+  const provider = new BasicTracerProvider({
+    resource: defaultResource()
+      .merge(resourceFromAttributes(resource))
+      .merge(detectResources({ detectors: [envDetector] })),
+    spanProcessors: [createProcessor(exporter, settings, logger)],
+  });
+  return { getTracer: (...args) => provider.getTracer(...args), finish: () => provider.shutdown() };
+}
+
+/** Batches spans, and logs when they are lost. The SDK reports that only to a global logger, which belongs to the host application. */
+function createProcessor(exporter: SpanExporter, { queuedSpansMax, batchSpansMax }: OtlpSettings, logger: Logger): SpanProcessor {
+  let queued = 0;
+  let isFailing = false;
+  let hasReportedOverflow = false;
+
+  function logChange({ code, error }: ExportResult): void {
+    const wasFailing = isFailing;
+    isFailing = code !== ExportResultCode.SUCCESS;
+    if (wasFailing && !isFailing) logger.info({}, 'exporting spans again');
+    if (wasFailing || !isFailing) return;
+    logger.warn(
+      { error: error?.message, code: (error as { readonly code?: unknown } | undefined)?.code },
+      'cannot export spans, so they are dropped; check the collector and the OTEL_EXPORTER_OTLP_* variables',
+    );
+  }
+
+  const observed: SpanExporter = {
+    export(spans, done) {
+      queued -= spans.length;
+      exporter.export(spans, (result) => {
+        logChange(result);
+        done(result);
+      });
+    },
+    shutdown: () => exporter.shutdown(),
+  };
+  const batches = new BatchSpanProcessor(observed, { maxQueueSize: queuedSpansMax, maxExportBatchSize: batchSpansMax });
+
+  return {
+    onStart: () => undefined,
+    onEnd(span) {
+      if (queued < queuedSpansMax) {
+        queued += 1;
+        batches.onEnd(span);
+      } else if (!isFailing && !hasReportedOverflow) {
+        hasReportedOverflow = true;
+        logger.warn({}, 'dropping spans because the collector cannot keep up; sample fewer requests with OTEL_TRACES_SAMPLER');
+      }
+    },
+    forceFlush: () => batches.forceFlush(),
+    shutdown: () => batches.shutdown(),
+  };
+}
