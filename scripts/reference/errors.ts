@@ -3,6 +3,7 @@ import { httpStatusOf } from '../../src/gateway/errors.ts';
 import type { ErrorCode } from '../../src/gateway/errors.ts';
 import { serverTexts, toServerMessage } from '../../src/i18n/server-message.ts';
 import { mediaErrors } from '../../src/media/image.ts';
+import { recordErrors } from '../../src/network/content/records/errors.ts';
 import { userErrorMessages } from '../../src/network/errors.ts';
 import { code, codeBlock, page, table } from './markdown.ts';
 import { commonErrorCodes, errorCodesIn, linkTo, operations } from './schema.ts';
@@ -93,6 +94,7 @@ export function errorsPage(): string {
 
 function returnedBy(errorCode: string): string {
   if (commonErrorCodes.includes(errorCode)) return 'Most mutations';
+  if (errorCode in recordErrors) return "An extension's mutations that create [records](../building/post-data.md#records)";
   return operations
     .filter(({ errors }) => errorCodesIn(errors).includes(errorCode))
     .map(({ name, field }) => `[${code(field.name)}](graphql/${linkTo(name, field)})`)

@@ -250,8 +250,10 @@ export const limits = {
    * largest filter has about 1,600.
    */
   requestFieldsMax: 2_500,
-  /** Fields in one GraphQL input object, including nested objects. No input type has this many. */
+  /** Fields in one GraphQL input object, including nested objects. No input type has this many. A `JSON` value can have more. */
   inputObjectFieldsMax: 100,
+  /** Levels of objects and lists in a GraphQL variable. This keeps a `JSON` value from overflowing the stack of the code that reads it. */
+  variableDepthMax: 64,
   /** Operations in a batched request. */
   batchSizeMax: 10,
 

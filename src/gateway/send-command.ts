@@ -41,6 +41,8 @@ async function sendToActor(
     case 'overloaded':
       throw apiError('OVERLOADED', serverMessage('error.accountOverloaded'), { commandId, retryAfterMs: reply.retryAfterMs });
     case 'unavailable':
+      if (reply.reason === 'upgrade-in-progress')
+        throw apiError('OVERLOADED', serverMessage('error.upgradeInProgress'), { commandId, retryAfterMs });
       throw apiError('OVERLOADED', serverMessage('error.writesUnavailable'), { commandId, retryAfterMs });
     case 'unknown':
       throw apiError('TIMEOUT', undefined, { commandId });

@@ -3,10 +3,12 @@ import { expect, test } from 'vitest';
 import { internalErrorCode } from '../../scripts/reference/errors.ts';
 import { commonErrorCodes, errorCodesIn, operations, types } from '../../scripts/reference/schema.ts';
 import { errorCodes } from '../../src/gateway/errors.ts';
+import { recordErrors } from '../../src/network/content/records/errors.ts';
 import { userErrorMessages } from '../../src/network/errors.ts';
 
 const userErrorCodes = Object.keys(userErrorMessages);
-const documentedCodes = [...commonErrorCodes, ...operations.flatMap(({ errors }) => errorCodesIn(errors))];
+// Only the operations of an extension return record errors.
+const documentedCodes = [...Object.keys(recordErrors), ...commonErrorCodes, ...operations.flatMap(({ errors }) => errorCodesIn(errors))];
 
 test('every operation states its purpose, who can use it and its errors', () => {
   for (const { name, purpose, access, errors } of operations) {

@@ -1,6 +1,6 @@
 import { translatorOf } from '../../i18n/catalogue.ts';
 import type { Language } from '../../i18n/text.ts';
-import { attachmentsOf, postUrl } from '../../network/content/posts/presentation.ts';
+import { attachmentsOf, displayTextOf, postUrl } from '../../network/content/posts/presentation.ts';
 import { getQuote } from '../../network/content/quotes/service.ts';
 import { imageUrl } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';
@@ -25,7 +25,7 @@ async function renderArticle(context: Context, language: Language, post: PostRow
   ]);
   const createdAt = new Date(postTime(post.id, post.createdAt));
   const media = attachmentsOf(post);
-  const words = [post.text, ...(post.poll?.options ?? [])].join('\n○ ');
+  const words = [displayTextOf(post, t), ...(post.poll?.options ?? [])].join('\n○ ');
   const quoted = quote?.post && postUrl(context, quote.post);
   const text = [
     words && html`<p class="text" dir="auto">${isolateMentions(words)}</p>`,

@@ -1,6 +1,6 @@
 import { translatorOf } from '../../i18n/catalogue.ts';
 import type { Language } from '../../i18n/text.ts';
-import { attachmentsOf, postUrl, visibilityOf } from '../../network/content/posts/presentation.ts';
+import { attachmentsOf, displayTextOf, postUrl, visibilityOf } from '../../network/content/posts/presentation.ts';
 import { getPostByUrl } from '../../network/content/posts/service/read.ts';
 import { getLine, listAncestors, listDescendants } from '../../network/content/threads/service/read.ts';
 import type { Context } from '../../network/model/context.ts';
@@ -25,7 +25,9 @@ export async function postPage(context: Context, language: Language, url: string
   const shown = post.sensitive || post.contentWarning !== null ? undefined : media[0];
   return {
     title: formatUserName(post.author),
-    description: truncateForPreview(post.contentWarning ?? (post.text || shown?.description || t('media.count', { count: media.length }))),
+    description: truncateForPreview(
+      post.contentWarning ?? (displayTextOf(post, t) || shown?.description || t('media.count', { count: media.length })),
+    ),
     image: shown ? { ...toPreviewImage(context, shown), isLarge: true } : avatarPreview(context, post.author),
     url: postUrl(context, post),
     kind: 'article',

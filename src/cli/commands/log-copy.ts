@@ -31,7 +31,7 @@ export const spec: CommandSpec = {
     verify: { description: 'compare the two logs event by event after copying' },
     forget: {
       description:
-        'erase deleted content from the copy: the text of deleted posts, everything that deleted accounts wrote, and previous avatars and header images. Content under an open report is kept. TO must be empty',
+        'erase deleted content from the copy: the text and data of deleted posts, deleted records, everything that deleted accounts wrote, and previous avatars and header images. Content under an open report is kept. TO must be empty',
     },
     'log-only': { description: 'copy only the event log, without the state tables, images and site key' },
     'verify-only': { description: 'compare the logs without copying; TO can be in use' },

@@ -1,4 +1,14 @@
-import { GraphQLInt, Kind, getNamedType, getNullableType, isInterfaceType, isListType, isObjectType } from 'graphql';
+import {
+  GraphQLInt,
+  Kind,
+  getNamedType,
+  getNullableType,
+  isInterfaceType,
+  isListType,
+  isNonNullType,
+  isObjectType,
+  typeFromAST,
+} from 'graphql';
 import type {
   DocumentNode,
   FieldNode,
@@ -14,14 +24,20 @@ import { limits } from '../../config/limits.ts';
 
 export type Variables = Readonly<Record<string, unknown>> | null | undefined;
 
+export interface DeclaredVariable {
+  readonly name: string;
+  /** Undefined if the schema has no such type. */
+  readonly type: GraphQLNamedType | undefined;
+}
+
 export interface QueryAnalysis {
   /** The deepest field nesting. Introspection is excluded, because graphql-js has its own limit for it. */
   readonly depth: number;
   readonly aliases: number;
   /** The field count of the largest operation. A fragment's fields count once per spread. */
   readonly fields: number;
-  /** The variables declared by all operations. */
-  readonly variableNames: readonly string[];
+  /** The variables of the named operation, or of the first one if no name is given. */
+  variablesOf(operationName: string | null | undefined): readonly DeclaredVariable[];
   /** Returns the complexity of the named operation, or of the first one if no name is given. It is the sum of its selections' costs. */
   complexity(operationName: string | null | undefined, variables: Variables): number;
 }
@@ -30,20 +46,25 @@ export interface QueryAnalysis {
 export function measure(schema: GraphQLSchema, document: DocumentNode): QueryAnalysis {
   const measurer = new Measurer(schema, document);
   const operations = document.definitions.filter((definition) => definition.kind === Kind.OPERATION_DEFINITION);
-  const costs = new Map(operations.map((operation) => [operation.name?.value ?? '', measurer.costOf(operation)]));
+  const byName = new Map(
+    operations.map((operation) => [
+      operation.name?.value ?? '',
+      { cost: measurer.costOf(operation), variables: declaredVariables(schema, operation) },
+    ]),
+  );
+  const find = (name: string | null | undefined) => (name ? byName.get(name) : byName.values().next().value);
   const sizes = operations.map(({ selectionSet }) => measurer.sizeOf(selectionSet));
   return {
     depth: Math.max(0, ...sizes.map(({ depth }) => depth)),
     aliases: measurer.aliases,
     fields: Math.max(0, ...sizes.map(({ fields }) => fields)),
-    variableNames: [
-      ...new Set(operations.flatMap(({ variableDefinitions = [] }) => variableDefinitions.map(({ variable }) => variable.name.value))),
-    ],
-    complexity(operationName, variables) {
-      const cost = typeof operationName === 'string' && operationName !== '' ? costs.get(operationName) : costs.values().next().value;
-      return cost ? cost(variables, new Map()) : 0;
-    },
+    variablesOf: (operationName) => find(operationName)?.variables ?? [],
+    complexity: (operationName, variables) => find(operationName)?.cost(variables, new Map()) ?? 0,
   };
+}
+
+function declaredVariables(schema: GraphQLSchema, { variableDefinitions = [] }: OperationDefinitionNode): DeclaredVariable[] {
+  return variableDefinitions.map(({ variable, type }) => ({ name: variable.name.value, type: getNamedType(typeFromAST(schema, type)) }));
 }
 
 interface Size {
@@ -124,8 +145,10 @@ class Measurer {
     const isConnection = field?.args.some((argument) => argument.name === 'first' && argument.type === GraphQLInt);
     const assumed = field && assumedSizeOf(field);
     if (!isConnection && assumed === undefined) return (variables, memo) => 1 + inner(variables, memo);
+    const isLookup = field !== undefined && isBatchLookup(field);
+    const requestedSize = (variables: Variables) => (isLookup ? countIds(node, variables) : intArgument(node, 'first', variables));
     const size = (variables: Variables) =>
-      assumed === undefined ? pageSize(node, variables) : Math.max(intArgument(node, 'first', variables) ?? assumed, 1);
+      assumed === undefined ? pageSize(node, variables) : Math.max(requestedSize(variables) ?? assumed, 1);
     return (variables, memo) => limits.connectionComplexity + size(variables) * inner(variables, memo);
   }
 
@@ -158,6 +181,19 @@ export function assumedSizeOf(field: GraphQLField<unknown, unknown>): number | u
   const declared = field.astNode?.directives?.find(({ name }) => name.value === 'listSize')?.arguments?.[0]?.value;
   if (declared?.kind === Kind.INT) return Number(declared.value);
   return isListOfNodes(field.type) ? limits.pageSizeMax : undefined;
+}
+
+/** Whether the field returns one item, or null, for each of its `ids`. */
+function isBatchLookup({ args, type }: GraphQLField<unknown, unknown>): boolean {
+  const list = getNullableType(type);
+  return isListType(list) && !isNonNullType(list.ofType) && args.some(({ name }) => name === 'ids');
+}
+
+function countIds(node: FieldNode, variables: Variables): number | undefined {
+  const value = node.arguments?.find((argument) => argument.name.value === 'ids')?.value;
+  if (value?.kind === Kind.LIST) return value.values.length;
+  const variable = value?.kind === Kind.VARIABLE ? variables?.[value.name.value] : undefined;
+  return Array.isArray(variable) ? variable.length : undefined;
 }
 
 /** The page size to charge, from 1 to the maximum. The resolver rejects larger sizes. */

@@ -25,7 +25,7 @@ export function checkComplexity(
   spent = 0,
 ): number {
   const { queryComplexityMax } = limits;
-  if (variables) checkVariableSize(analysis.variableNames.map((name) => variables[name]));
+  if (variables) checkVariableSize(analysis.variablesOf(operationName), variables);
   const complexity = spent + analysis.complexity(operationName, variables);
   if (complexity <= queryComplexityMax) return complexity;
   throw apiError(

@@ -18,6 +18,7 @@ import { acceptedType, contentType } from './media-types.ts';
 import { serializeResult, createOperationExecutor } from './execute-operation.ts';
 import type { OperationResult } from './execute-operation.ts';
 import { traceOperations } from './trace-operations.ts';
+import { parseRecord } from '../../platform/json.ts';
 
 /**
  * Serves /graphql: POST for an operation or a batch, and GET for a query. Frequent operations are compiled, and Mercurius executes the
@@ -127,7 +128,13 @@ function acceptOnlyJson(app: FastifyInstance): void {
   app.addContentTypeParser('application/json', async (request: Parameters<typeof parseJson>[0], payload: IncomingMessage) => {
     const text = await readText(payload);
     return new Promise((resolve, reject) => {
-      void parseJson(request, text, (error, value) => (error ? reject(error) : resolve(value)));
+      void parseJson(request, text, (error, value) => (error ? reject(explainJsonError(error, text)) : resolve(value)));
     });
   });
+}
+
+/** Fastify reports a forbidden key as if it were a syntax error. */
+function explainJsonError(error: Error, text: string): Error {
+  if (parseRecord(text) === undefined) return error;
+  return badUserInput('The body has a key that could cause prototype pollution: "__proto__" or "constructor.prototype". Use another key.');
 }

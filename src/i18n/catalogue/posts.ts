@@ -3,6 +3,14 @@ import type { Texts } from '../text.ts';
 export const postsTexts = {
   'posts.title': { en: 'Posts', de: 'Beiträge', es: 'Publicaciones', fr: 'Publications', ja: '投稿', ar: 'المنشورات' },
   'posts.post': { en: 'Post', de: 'Beitrag', es: 'Publicación', fr: 'Publication', ja: '投稿', ar: 'منشور' },
+  'posts.dataOnly': {
+    en: 'This post has content that cannot be shown here.',
+    de: 'Dieser Beitrag hat Inhalte, die hier nicht angezeigt werden können.',
+    es: 'Esta publicación tiene contenido que no se puede mostrar aquí.',
+    fr: 'Cette publication a un contenu qui ne peut pas être affiché ici.',
+    ja: 'この投稿には、ここでは表示できないコンテンツが含まれています。',
+    ar: 'يتضمن هذا المنشور محتوى لا يمكن عرضه هنا.',
+  },
   'posts.count': {
     en: { one: '{number} post', other: '{number} posts' },
     de: { one: '{number} Beitrag', other: '{number} Beiträge' },

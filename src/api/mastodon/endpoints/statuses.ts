@@ -8,7 +8,7 @@ import { toDirectStatus } from '../entities/direct.ts';
 import { textToHtml } from '../entities/html.ts';
 import { formatTime } from '../entities/time.ts';
 import { findMessageByNumericId } from '../messages.ts';
-import { toPostStatus, toStatus } from '../entities/status.ts';
+import { toPostStatus, toStatus, statusTextOf } from '../entities/status.ts';
 import { findEntryByNumericId, requirePost } from '../ids.ts';
 import { fromConnection } from '../readers.ts';
 import { awaitNonNull } from '../pagination.ts';
@@ -83,7 +83,7 @@ async function history(call: Call) {
   if (!post.edited) return [{ ...unchanged, content, spoiler_text, sensitive, created_at, media_attachments }];
   return (await listPostVersions(context, post, { first: limits.pageSizeMax })).toReversed().map((version) => ({
     ...unchanged,
-    content: textToHtml(version.text, context.clientInfo.publicUrl),
+    content: textToHtml(statusTextOf(version), context.clientInfo.publicUrl),
     spoiler_text: version.contentWarning ?? '',
     sensitive: version.sensitive,
     ...(poll && { poll: { ...poll, options: version.pollOptions.map((title, at) => ({ ...poll.options[at], title })) } }),

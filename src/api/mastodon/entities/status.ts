@@ -1,4 +1,5 @@
 import { toNumericId } from '../../../events/position.ts';
+import { translatorOf } from '../../../i18n/catalogue.ts';
 import { extractEntities } from '../../../text/entities.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { matchingFilters } from '../../../network/graph/filters/service/matches.ts';
@@ -12,7 +13,7 @@ import { textToHtml, renderQuoteLink } from './html.ts';
 import { toPoll } from './poll.ts';
 import { formatTime, formatTimeOrNull } from './time.ts';
 import { toTagLink } from './tag.ts';
-import { attachmentsOf, postUrl } from '../../../network/content/posts/presentation.ts';
+import { attachmentsOf, displayTextOf, postUrl } from '../../../network/content/posts/presentation.ts';
 import { listMentionedUsers, getPostSummary } from '../../../network/content/posts/service/read.ts';
 import { getQuote } from '../../../network/content/quotes/service.ts';
 import { postTime } from '../../../network/model/post-id.ts';
@@ -22,6 +23,13 @@ import { getRepostTime } from '../../../network/content/reactions/service.ts';
 /** Serializes a visible post, or the repost in its `entry`. Returns null if the reposter is inactive. Queries are batched across a page. */
 export function toStatus(row: PostRow, context: Context): Promise<object | null> {
   return row.entry?.repostedBy ? toRepostStatus(row, context) : toPostStatus(row, context);
+}
+
+const english = translatorOf('en');
+
+/** A streamed status is shared between viewers, so a notice in it cannot be in each viewer's language. */
+export function statusTextOf(post: Pick<PostRow, 'text' | 'data' | 'media'>): string {
+  return displayTextOf(post, english);
 }
 
 export async function toPostStatus(post: PostRow, context: Context, isQuoted = false) {
@@ -43,7 +51,8 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     created_at: formatTime(postTime(post.id, post.createdAt)),
     edited_at: formatTimeOrNull(post.edited?.at),
     account,
-    content: textToHtml(post.text, clientInfo.publicUrl, (handle) => mentions.some(({ acct }) => acct === handle)) + (quoted?.line ?? ''),
+    content:
+      textToHtml(statusTextOf(post), clientInfo.publicUrl, (handle) => mentions.some(({ acct }) => acct === handle)) + (quoted?.line ?? ''),
     reblog: null,
     in_reply_to_id: parent && toNumericId(parent.post),
     in_reply_to_account_id: parent && toNumericId(parent.author),

@@ -89,6 +89,14 @@ export const generalErrorTexts = {
     ja: 'サーバーを一時的に利用できないため、変更は保存されませんでした。もう一度お試しください。',
     ar: 'لم يُحفظ التغيير لأن الخادم غير متاح مؤقتًا. حاول مجددًا.',
   },
+  'error.upgradeInProgress': {
+    en: 'Your change was not saved, because not all servers support it yet. Try again when their upgrade is complete.',
+    de: 'Deine Änderung wurde nicht gespeichert, weil noch nicht alle Server sie unterstützen. Versuch es nach deren Aktualisierung noch einmal.',
+    es: 'El cambio no se guardó porque aún no lo admiten todos los servidores. Inténtalo de nuevo cuando termine su actualización.',
+    fr: 'Ta modification n’a pas été enregistrée, car certains serveurs ne la prennent pas encore en charge. Réessaie après leur mise à jour.',
+    ja: '一部のサーバーが未対応のため、変更は保存されませんでした。アップグレードの完了後にもう一度お試しください。',
+    ar: 'لم يُحفظ التغيير لأن بعض الخوادم لا تدعمه بعد. حاول مجددًا بعد اكتمال ترقيتها.',
+  },
   'error.requestTooLarge': {
     en: 'The request is too large. The limit is {max} bytes.',
     de: 'Die Anfrage ist zu groß. Erlaubt sind höchstens {max} Bytes.',

@@ -1,4 +1,5 @@
 import { toNumericId } from '../../../events/position.ts';
+import type { Translate } from '../../../i18n/catalogue.ts';
 import type { Attachment } from '../../instance/media/urls.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostRow } from '../../model/post-row.ts';
@@ -6,6 +7,11 @@ import type { PostVisibility } from './input.ts';
 
 export function postUrl({ clientInfo }: Context, { author, position }: PostRow): string {
   return `${clientInfo.publicUrl}/@${author.handle}/${toNumericId(position)}`;
+}
+
+/** The text for a client that cannot render data. A post that has nothing else gets a notice, so that it does not look broken. */
+export function displayTextOf({ text, data, media }: Pick<PostRow, 'text' | 'data' | 'media'>, t: Translate): string {
+  return data && !media?.length && text.trim() === '' ? t('posts.dataOnly') : text;
 }
 
 export function visibilityOf({ followersOnly, unlisted }: PostRow): PostVisibility {

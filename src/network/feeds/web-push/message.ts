@@ -13,6 +13,7 @@ import type { PushMessage } from '../../model/push-notifier.ts';
 import { countNotifications, findNotifications } from '../notifications/queries.ts';
 import type { ReadMarkers } from '../notifications/read-markers.ts';
 import type { Subscription } from './subscriptions.ts';
+import { displayTextOf } from '../../content/posts/presentation.ts';
 
 export interface Reads {
   readonly database: Queryable;
@@ -59,7 +60,7 @@ export async function buildPushMessage(
 /** Text behind a content warning or a filter must not appear on the lock screen. */
 export function notificationBody(post: PostRow, filterTitle: string | undefined, t: Translate): string {
   if (filterTitle !== undefined) return t('filters.matched', { title: filterTitle });
-  return post.contentWarning || post.text || t('media.count', { count: post.media?.length ?? 1 });
+  return post.contentWarning || displayTextOf(post, t) || t('media.count', { count: post.media?.length ?? 1 });
 }
 
 /** The payload that `web/public/service-worker.js` reads. */

@@ -23,7 +23,15 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
   const filtered = filterWarningOf(post.viewerFilters);
   if (filtered && !isFilterDismissed) return <FilteredPost warning={filtered} onShow={() => setFilterDismissed(true)} />;
   const warning = contentWarning ?? (sensitive && media.length > 0 ? t('posts.sensitive') : null);
-  const body = text !== '' && <LongText text={text} language={post.language} />;
+  // Only a post with data can lack both text and images.
+  const isDataOnly = text.trim() === '' && media.length === 0;
+  const body = isDataOnly ? (
+    <p>
+      <i>{t('posts.dataOnly')}</i>
+    </p>
+  ) : (
+    text !== '' && <LongText text={text} language={post.language} />
+  );
   return (
     <>
       {contentWarning === null && body}

@@ -6,5 +6,6 @@ import { filterWarningOf } from '../../graph/filters/filter-warning.ts';
 export function summaryOf({ contentWarning, text, media, sensitive, viewerFilters }: QuotedPost): string {
   const filtered = filterWarningOf(viewerFilters);
   if (filtered) return filtered;
+  if (media.length === 0) return contentWarning || text || t('posts.dataOnly');
   return contentWarning || text || (!sensitive && media[0]?.description) || t('media.count', { count: media.length });
 }

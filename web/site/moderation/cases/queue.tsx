@@ -8,7 +8,7 @@ import type { Reload } from '../../components/query.tsx';
 import { casePath } from '../../identity/roles/role.ts';
 import { queueLength } from '../account-status/live.ts';
 import { Handle, PlainText } from '../evidence/text.tsx';
-import { UserSummary } from '../evidence/evidence.tsx';
+import { formatData, UserSummary } from '../evidence/evidence.tsx';
 import { AppealCard } from '../decisions/appeal-card.tsx';
 import type { QueuedCase, QueueQuery } from './operations.generated.ts';
 import { queueQuery } from './operations.generated.ts';
@@ -54,7 +54,7 @@ function CaseCard({ person, post, reports }: QueuedCase) {
       <UserSummary person={person} />
       {post && (
         <div class="mod-quote">
-          <PlainText text={post.text || t('moderation.imageCount', { count: post.pictures.length })} />
+          <PlainText text={post.text || formatData(post.data) || t('moderation.imageCount', { count: post.pictures.length })} />
         </div>
       )}
       <p class="mod-meta">

@@ -21,6 +21,9 @@ export function UserSummary({ person }: { readonly person: ModeratedUser }) {
   );
 }
 
+/** A product may display any part of a post's data, so moderators see all of it. */
+export const formatData = (data: unknown): string => (data ? JSON.stringify(data) : '');
+
 /** The text is not linked and the images are collapsed, because either may be harmful. */
 export function PostEvidence({ post }: { readonly post: Evidence }) {
   return (
@@ -33,12 +36,12 @@ export function PostEvidence({ post }: { readonly post: Evidence }) {
         )}
         {post.url && <a href={siteUrl(post.url.slice(post.url.lastIndexOf('/@')))}>{t('moderation.viewPost')}</a>}
       </p>
-      <PlainText text={[post.contentWarning, post.text].filter(Boolean).join('\n')} />
+      <PlainText text={[post.contentWarning, post.text, formatData(post.data)].filter(Boolean).join('\n')} />
       {post.edits.length > 0 && (
         <details>
           <summary>{t('edits.history')}</summary>
-          {post.edits.map(({ text, contentWarning, createdAt }, at) => (
-            <PlainText key={at} text={[fullTime(createdAt), contentWarning, text].filter(Boolean).join('\n')} />
+          {post.edits.map(({ text, contentWarning, data, createdAt }, at) => (
+            <PlainText key={at} text={[fullTime(createdAt), contentWarning, text, formatData(data)].filter(Boolean).join('\n')} />
           ))}
         </details>
       )}

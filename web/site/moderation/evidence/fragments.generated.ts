@@ -11,15 +11,17 @@ export type Evidence = {
   readonly createdAt: string;
   readonly text: string;
   readonly contentWarning: string | null;
+  readonly data: unknown | null;
   readonly deleted: boolean;
   readonly pictures: ReadonlyArray<{ readonly url: string; readonly description: string | null }>;
   readonly edits: ReadonlyArray<{
     readonly text: string;
     readonly contentWarning: string | null;
+    readonly data: unknown | null;
     readonly createdAt: string;
   }>;
 };
-export const evidenceFragment = "fragment Evidence on Evidence{postId isMessage isQuote url handle createdAt text contentWarning deleted pictures{url description}edits{text contentWarning createdAt}}";
+export const evidenceFragment = "fragment Evidence on Evidence{postId isMessage isQuote url handle createdAt text contentWarning data deleted pictures{url description}edits{text contentWarning data createdAt}}";
 
 export type ModeratedUser = {
   readonly handle: string;
