@@ -4,6 +4,8 @@ import { readConfig } from '../../src/config/config.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import type { Logger } from '../../src/platform/logger.ts';
 import type { RegistrationMode } from '../../src/network/identity/registration/mode-cache.ts';
+import type { NetworkServices } from '../../src/network/model/context.ts';
+import type { StartedApi } from '../../src/node/application.ts';
 import type { Node } from '../../src/node/node.ts';
 import { createShutdownStack } from '../../src/node/shutdown-stack.ts';
 import { startGateway } from '../../src/node/start-gateway.ts';
@@ -18,6 +20,8 @@ export interface WholeSystem {
   readonly node: Node;
   /** The URLs of two gateways that share the same actors and read models. */
   readonly urls: readonly [string, string];
+  /** The second gateway's services, for calling use cases directly. */
+  readonly services: NetworkServices;
   /** Runs a CLI job, such as `replay`. */
   readonly runJob: Awaited<ReturnType<typeof runNode>>['runJob'];
   setRegistration(way: RegistrationMode): Promise<unknown>;
@@ -49,8 +53,10 @@ export async function startWholeSystem({
   };
   const ready = async () => ({ ready: true, details: {} });
   const meters = { count: () => undefined, stop: async () => undefined };
+  const apiModule = await loadNetworkApiModule();
+  let started: StartedApi | undefined;
   const second = await startGateway(
-    await loadNetworkApiModule(),
+    { ...apiModule, start: async (...parts) => (started = await apiModule.start!(...parts)) },
     { nodeId: node.id, ...node, ...readSide, space: node.log.id, meters, cluster, ready },
     config,
     stack,
@@ -58,6 +64,7 @@ export async function startWholeSystem({
   return {
     node,
     urls: [node.url!, second.url],
+    services: started!.services as NetworkServices,
     runJob,
     setRegistration: (way) =>
       runJob({ job: 'registration', arguments: { way } }, { signal: new AbortController().signal, report: () => undefined }),

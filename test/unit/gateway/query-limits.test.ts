@@ -143,3 +143,32 @@ describe('a document', () => {
     expect(codesOf(prepareDocument(schema, endless))).toEqual(['Maximum introspection depth exceeded']);
   });
 });
+
+test('charges a batch lookup for its ids, or for a full page if their number is unknown', () => {
+  const base = limits.connectionComplexity;
+  expect(complexity('{ posts(ids: [1, 2, 3]) { id text } }')).toBe(base + 6);
+  expect(complexity('query ($ids: [ID!]!) { posts(ids: $ids) { id text } }', { ids: ['a', 'a'] })).toBe(base + 4);
+  expect(complexity('query ($ids: [ID!] = [1, 2]) { posts(ids: $ids) { id text } }')).toBe(base + 200);
+});
+
+describe('JSON in variables', () => {
+  const wide = Object.fromEntries(Array.from({ length: 500 }, (_, index) => [index, 0]));
+  const analysis = measured(`mutation Whole($v: CreatePostInput!) { createPost(input: $v) { position } }
+    mutation Part($v: JSON) { createPost(input: { text: "", data: $v }) { position } }`);
+  const check = (operation: string, v: unknown) => () => checkComplexity(analysis, operation, { v });
+
+  test('can have more fields than an input object', () => {
+    expect(check('Whole', { data: { wide } })).not.toThrow();
+    expect(check('Part', wide)).not.toThrow();
+    expect(check('Whole', wide)).toThrow('at most 100 fields');
+  });
+
+  test('counts in full if many errors would print it', () => {
+    expect(check('Whole', { data: wide, a: 1, b: 1, c: 1, d: 1 })).toThrow('at most 100 fields');
+  });
+
+  test('is limited in depth and in its number of values', () => {
+    expect(check('Part', JSON.parse('['.repeat(60_000) + ']'.repeat(60_000)))).toThrow('nested at most 64 levels');
+    expect(check('Part', Array(10).fill(wide))).toThrow('at most 2500 fields');
+  });
+});

@@ -32,7 +32,17 @@ describe('EditPost', () => {
       .isRejectedWith('too-many-edits');
   });
 
-  test('accepts an empty text only with an image', () => {
+  test('reserves further edits for changes to the data', () => {
+    const [number, details] = [limits.dataEditsMax, { data: '{}' }];
+    const almostExhausted = given(annRegistered, posted, edited({ number: number - 1 }));
+    almostExhausted.when(edit({ number, details })).isRejectedWith('too-many-edits');
+    almostExhausted.when(edit({ number, details, changesData: true })).isAcceptedWith(edited({ number, details }));
+    given(annRegistered, posted, edited({ number }))
+      .when(edit({ number: number + 1, details, changesData: true }))
+      .isRejectedWith('too-many-edits');
+  });
+
+  test('accepts an empty text with an image', () => {
     const details = { media: [{ id: '0'.repeat(32), width: 1, height: 1, animated: false, blurhash: '' }] };
     given(annRegistered, posted)
       .when(edit({ text: '' }))
