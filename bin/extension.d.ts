@@ -9,7 +9,7 @@ export interface Extension {
   readonly apiVersion: 1;
   /** Lowercase letters, digits and underscores, such as `running`. */
   readonly name: string;
-  /** A positive integer. Increment it whenever you change `tables`, so that they are rebuilt from the event log. */
+  /** A positive integer. Increment it whenever you change a table's `map`, so that the tables are rebuilt from the event log. */
   readonly version: number;
   /** Read models, by table name. */
   readonly tables?: Readonly<Record<string, Table>>;
@@ -34,8 +34,6 @@ export interface PostTable extends TableOptions {
   readonly from: 'posts';
   /** Returns the post's row, or null for no row. It runs again after an edit. It must be synchronous and depend only on its argument. */
   readonly map: (post: SourcePost) => Row | null | undefined;
-  /** Also maps unlisted and followers-only posts. Your resolvers are then responsible for not revealing them. */
-  readonly includeNonPublic?: boolean;
 }
 
 export interface RecordTable extends TableOptions {
@@ -50,6 +48,11 @@ interface TableOptions {
   readonly columns: Readonly<Record<string, ColumnType>>;
   /** Each index is a list of columns, such as `['user_id', 'created_at']`. */
   readonly indexes?: readonly (readonly string[])[];
+  /**
+   * Also includes unlisted and followers-only posts, the records on them, and private and limited accounts. Your resolvers are then
+   * responsible for not revealing them.
+   */
+  readonly includeNonPublic?: boolean;
 }
 
 export type ColumnType = 'text' | 'integer' | 'bigint' | 'double precision' | 'boolean' | 'timestamptz' | 'uuid' | 'jsonb';

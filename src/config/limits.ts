@@ -500,6 +500,24 @@ export const limits = {
   extensionColumnsMax: 100,
   /** Indexes that an extension declares for one table. */
   extensionIndexesMax: 16,
+  /** Text in the columns of one index, for one row of an extension's table. PostgreSQL limits an index entry to 2,704 bytes. */
+  extensionIndexedBytesMax: 2_000,
+  /** Size of one row of an extension's table, as JSON. */
+  extensionRowBytesMax: 65_536,
+  /** Nesting depth of a value in an extension's `jsonb` column. */
+  extensionJsonDepthMax: 64,
+  /** Rows that one query of an extension can return. */
+  extensionQueryRowsMax: 10_000,
+  /** Timeout for a query of an extension. A query that has waited this long for a connection is not started. */
+  extensionQueryTimeoutMs: 3_000,
+  /** Running and waiting queries of an extension, per gateway. */
+  extensionQueriesPendingMax: 10_000,
+  /** Share of a gateway's connections for requests that an extension's queries can occupy, rounded up. */
+  extensionConnectionShareMax: 0.3,
+  /** How far an extension's tables can lag behind the core tables before queries on them fail. */
+  extensionLagMaxMs: 2_000,
+  /** How long a cluster keeps the tables of an extension version that no node updates. */
+  extensionUnusedTablesMs: 600_000,
   /** Timeout for importing an extension module. */
   extensionImportTimeoutMs: 20_000,
   /** Users whose home timelines `verify` checks by default. */

@@ -24,7 +24,5 @@ export const networkProjection = createProjection({
 
 export const projections: NonEmpty<Projection> = [networkProjection, statisticsProjection];
 
-export const projectionNames = projections.map(({ name }) => name);
-
 /** The SQL that creates the tables outside the log. */
 export const stateMigrations: readonly StateTableSql[] = [stateOriginTable, ...features.flatMap(({ state }) => state?.migrations ?? [])];

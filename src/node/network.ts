@@ -1,3 +1,4 @@
+import type { Config } from '../config/config.ts';
 import { createSources } from '../network/reporting/trackers/sources/sources.ts';
 import { startRetention } from '../network/retention.ts';
 import { eventTypes } from '../network/events.ts';
@@ -7,7 +8,7 @@ import type { Application } from './application.ts';
 import { stateMigrations, projections } from '../network/tables.ts';
 
 /** The social network, packaged as an application for the engine. */
-export const network: Application = {
+const network: Application = {
   eventTypes,
   decider,
   projections,
@@ -20,3 +21,11 @@ export const network: Application = {
   },
   loadApi: async () => (await import('./network-api.ts')).loadNetworkApiModule(),
 };
+
+/**
+ * Returns the social network, together with the extension if one is configured.
+ * @throws {InvalidExtension}
+ */
+export async function loadNetwork({ extension }: Pick<Config, 'extension'>): Promise<Application> {
+  return extension === undefined ? network : (await import('./network-extension.ts')).withExtension(network, extension);
+}

@@ -35,7 +35,7 @@ import { startMetrics } from './node-metrics.ts';
 import { openLog } from './open-log.ts';
 import { openTransport } from './open-transport.ts';
 import type { ReadSide } from './read-side.ts';
-import { openReadSide } from './read-side.ts';
+import { openReadSide, withoutOptional } from './read-side.ts';
 import { createReadiness } from './readiness.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import { startActors } from './start-actors.ts';
@@ -170,7 +170,7 @@ export async function startNode(application: Application, config: Config, option
   // database at startup is enough.
   const lossGuard = readSide && !embeddedLog ? new LogLossGuard({ ...ports, database: readSide.database }) : undefined;
   const commands = traceCommands(createCommandClient({ ...ports, ...(lossGuard && { canAppend: () => lossGuard.canAppend() }) }), tracer);
-  const ready = createReadiness({ ...ports, readSide, lossGuard });
+  const ready = createReadiness({ ...ports, readSide: readSide && withoutOptional(readSide), lossGuard });
 
   const node = { ...ports, id, roles, startedAt, embeddedLog, logFailed, readSide, actors, commands, ready };
   await startMetrics(config, { ...ports, roles, ready, logDirectory: embeddedLog && directory.inside(logFolder) }, stack);

@@ -21,6 +21,7 @@ import { leaseIdleInTransactionMs, connectionName } from '../projections/runner/
 import { migrate } from '../projections/migrate.ts';
 import { openDatabase } from '../projections/postgres/pg-database.ts';
 import type { DatabaseTarget } from '../config/addresses/database.ts';
+import { isRequired } from '../projections/projection.ts';
 import type { Projection } from '../projections/projection.ts';
 import type { RunningProjection } from '../projections/runner/runner.ts';
 import { startProjection } from '../projections/runner/runner.ts';
@@ -48,6 +49,13 @@ export interface ReadSide {
   readonly projections: readonly Projection[];
   /** The projections that this node runs. */
   readonly running: readonly Pick<RunningProjection, 'name' | 'status'>[];
+}
+
+/** Omits the optional projections, on which the health of a node does not depend. */
+export function withoutOptional(readSide: ReadSide): ReadSide {
+  const projections = readSide.projections.filter(isRequired);
+  const running = readSide.running.filter(({ name }) => projections.some((projection) => projection.name === name));
+  return { ...readSide, projections, running };
 }
 
 /**
@@ -106,7 +114,8 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   else await assertDatabaseMatchesLog(database, log.id);
   // A gateway may start before any projection node, so it creates the tables too. Jobs skip this, so that a replay can upgrade outdated
   // tables.
-  if (roles.length > 0) for (const projection of projections) await ensureLive(database, projection, log.id);
+  const created = roles.includes('projections') ? projections : projections.filter(isRequired);
+  if (roles.length > 0) for (const projection of created) await ensureLive(database, projection, log.id);
   if (roles.includes('projections') && ports.isClusterUpToDate()) await dropOutdated(database, projections);
   await ports.beforeServing?.(database, log);
   const positions = createPositions(database, log.id, projections);
@@ -117,7 +126,8 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   const running = roles.includes('projections')
     ? await startProjections(target, { ...ports, caughtUp, hasWaiters, poolSize: share.projections }, stack)
     : [];
-  const restore = async () => roles.length > 0 && recreateMissingTables(database, { projections, stateMigrations, logId: log.id, logger });
+  const restore = async () =>
+    roles.length > 0 && recreateMissingTables(database, { projections: created, stateMigrations, logId: log.id, logger });
   const watch = await watchDatabase({ database, clock, logger, caughtUp, projections: running, restore });
   stack.push('watch of the database', () => watch.stop());
   return {
@@ -138,7 +148,9 @@ function shareConnections({ databaseConnections: all, roles, projections }: Read
   readonly projections: number;
 } {
   const quarter = Math.max(projections.length + 1, Math.min(2 * projections.length, Math.floor(all / 4)));
-  const forProjections = roles.includes('projections') ? quarter : 0;
+  // An optional projection does not take either of the last two connections for requests.
+  const affordable = Math.max(projections.filter(isRequired).length + 1, all - 3);
+  const forProjections = roles.includes('projections') ? Math.min(quarter, affordable) : 0;
   return { requests: all - forProjections - 1, projections: forProjections };
 }
 

@@ -22,8 +22,6 @@ export interface LocalNode {
   stop(): Promise<void>;
 }
 
-const loadNetwork = async () => (await import('../node/network.ts')).network;
-
 /** The bundled `worker.ts`. */
 const workerProgram = new URL('../../dist/bundle/worker.js', import.meta.url);
 
@@ -32,6 +30,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
   if (roles.includes('gateway') && config.mail && config.publicUrl === undefined)
     throw new ConfigError('STARLING_MAIL: needs --public-url, the base URL for links in emails');
   await checkWebhookTypes(config);
+  const loadNetwork = async () => (await import('../node/network.ts')).loadNetwork(config);
   const { node, directory, stack } = await launchNode(loadNetwork, config, {
     roles,
     logger,

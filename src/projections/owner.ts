@@ -20,7 +20,7 @@ export async function transferOwnership(db: Queryable, schema: string): Promise<
           end if;
           for relation in
             select relname from pg_class
-            where relnamespace = (select oid from pg_namespace where nspname = '${schema}') and relkind in ('r', 'p') and pg_get_userbyid(relowner) <> owner
+            where relnamespace = (select oid from pg_namespace where nspname = '${schema}') and relkind in ('r', 'p', 'v') and pg_get_userbyid(relowner) <> owner
           loop
             execute format('alter table ${schema}.%I owner to %I', relation.relname, owner);
           end loop;

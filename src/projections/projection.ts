@@ -1,5 +1,6 @@
 import type { RecordedCommit } from '../events/event-log.ts';
 import type { EventType } from '../events/event-types.ts';
+import type { Logger } from '../platform/logger.ts';
 import type { Queryable } from './postgres/database.ts';
 
 /** The schema that a projection writes to: the live one, the shadow that a replay builds, or the one kept for a rollback. */
@@ -23,13 +24,20 @@ export interface Projection {
   readonly pauseMs?: { readonly min: number; readonly max: number; readonly withoutWaiters?: number };
   /** Increment this whenever the tables or their meaning change. Tables of a different version are neither compared nor written. */
   readonly version: number;
+  /**
+   * Set this if a node can serve without the read model. It then affects neither readiness nor the replay of other projections, and only
+   * the nodes that run it create its tables. A swap locks only its first table, so slow queries on the others cannot delay it.
+   */
+  readonly isOptional?: boolean;
   readonly tables: readonly TableSql[];
-  /** Applies commits to a schema in log order. Must be idempotent. */
-  write(db: Queryable, schema: SchemaName, commits: readonly RecordedCommit[]): Promise<void>;
+  /** Applies commits to a schema in log order. Must be idempotent. Replays pass no logger, because they would repeat old messages. */
+  write(db: Queryable, schema: SchemaName, commits: readonly RecordedCommit[], logger?: Logger): Promise<void>;
   readonly cleanUp?: CleanUp;
   /** An optional bulk loader for replays, which write to a schema that has no readers yet. Without it, a replay uses `write`. */
   startLoad?(schema: SchemaName): Loader;
 }
+
+export const isRequired = ({ isOptional }: Pick<Projection, 'isOptional'>): boolean => !isOptional;
 
 /** Long-running work triggered by an event. It runs in small steps between batches. */
 export interface CleanUp {

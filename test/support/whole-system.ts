@@ -13,8 +13,7 @@ import { readProjectionStatuses } from '../../src/projections/runner/statuses.ts
 import { createFreshData } from './fresh-data.ts';
 import { createLivedInData } from './lived-in/lived-in-data.ts';
 import { createTempDir } from './temp-dir.ts';
-import { projections } from '../../src/network/tables.ts';
-import { loadNetworkApiModule } from '../../src/node/network-api.ts';
+import { loadNetwork } from '../../src/node/network.ts';
 
 export interface WholeSystem {
   readonly node: Node;
@@ -49,11 +48,11 @@ export async function startWholeSystem({
     understands: (generation: number) => generation <= node.membership.supportedVersions().events,
     transport: node.transport.name,
     eventLog: config.logEngine,
-    projections: () => readProjectionStatuses(readSide.database, node.log, projections),
+    projections: () => readProjectionStatuses(readSide.database, node.log, readSide.projections),
   };
   const ready = async () => ({ ready: true, details: {} });
   const meters = { count: () => undefined, stop: async () => undefined };
-  const apiModule = await loadNetworkApiModule();
+  const apiModule = await (await loadNetwork(config)).loadApi();
   let started: StartedApi | undefined;
   const second = await startGateway(
     { ...apiModule, start: async (...parts) => (started = await apiModule.start!(...parts)) },
@@ -69,8 +68,9 @@ export async function startWholeSystem({
     setRegistration: (way) =>
       runJob({ job: 'registration', arguments: { way } }, { signal: new AbortController().signal, report: () => undefined }),
     async caughtUp() {
+      const names = readSide.projections.map(({ name }) => name);
       const tail = await node.log.tail();
-      if (tail && !(await readSide.caughtUp.waitFor(['network', 'statistics'], tail.position, 30_000)))
+      if (tail && !(await readSide.caughtUp.waitFor(names, tail.position, 30_000)))
         throw new Error('the read models did not catch up with the log');
     },
     async stop() {

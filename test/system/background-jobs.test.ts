@@ -12,6 +12,7 @@ import { gql } from '../support/graphql-client.ts';
 import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { isRunning } from '../support/postgres-of.ts';
+import { writeRunsExtension } from '../support/runs-extension.ts';
 import { endOrphans, launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
@@ -40,8 +41,11 @@ test(
   async ({ skip }) => {
     skip(process.platform !== 'linux', 'needs /proc to find the process');
     const data = await livedInData('background-jobs');
-    const node = await startStarling({ dataDirectory: data });
+    const extension = await writeRunsExtension();
+    const node = await startStarling({ dataDirectory: data, args: ['--extension', extension] });
     onTestFinished(() => node.kill().then(() => endOrphans(data)));
+    // A replay must use the module that the node has loaded.
+    await writeFile(extension, 'throw new Error("replaced by a deployment")');
     await importFollows(data);
     const token = await tokenOf(node.url, 'ada');
     const post = () => gql(node.url, 'mutation { createPost(input: { text: "meanwhile" }) { post { id } } }', {}, token);
@@ -80,6 +84,7 @@ test(
     const { createPost } = await post();
     expect(await completed.ended, completed.output()).toBe(0);
     expect(completed.output()).toMatch(/network: the rows are equal, swapped[\s\S]*statistics: the rows are equal, swapped/);
+    expect(completed.output()).toContain('extension: the rows are equal, swapped');
     expect(await isRunning(completed.loader)).toBe(false);
     expect((await home()).homeTimeline.edges).toEqual([{ node: createPost.post }]);
 

@@ -1,4 +1,3 @@
-import { projectionNames } from '../../network/tables.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import { hint } from '../../text/spelling-hint.ts';
@@ -6,22 +5,24 @@ import type { CommandContext } from '../command.ts';
 import { duration } from '../terminal/progress.ts';
 import type { ProjectionReplay } from '../../projections/replay/replay.ts';
 import { existingSystem, systemSettings } from '../command.ts';
-import { replayJob, rollbackJob } from '../../operations/replay/jobs.ts';
+import { projectionNames, replayJob, rollbackJob } from '../../operations/replay/jobs.ts';
 import { counted } from '../../text/counted.ts';
 
 export const spec: CommandSpec = {
   name: 'replay',
   summary: 'Rebuild the read models from the event log, compare them with the live read models row by row, and swap them in.',
   positionals: [
-    { name: 'PROJECTION', optional: true, description: `the projection to rebuild: ${projectionNames.join(' or ')} (default: all)` },
+    { name: 'PROJECTION', optional: true, description: `the projection to rebuild: ${projectionNames.join(', ')} (default: all)` },
   ],
   options: {
     force: { description: 'swap the rebuilt tables in even if their rows differ from the live tables' },
     rollback: { description: 'switch back to the tables from before the last replay, and bring them up to date' },
   },
   ...systemSettings,
+  settings: [...systemSettings.settings, 'extension'],
   notes: [
     'The live read models keep serving requests during the replay. If any rows differ, the command lists the affected tables, swaps nothing and exits with code 1.',
+    'A running server replays the extension that it has loaded, and --extension is ignored. If only the rows of the extension differ, the other read models are still swapped.',
     'Without --force, the replay waits until the rows of deleted accounts have been removed.',
     'You do not need a replay after losing the database, because the next start rebuilds the read models. A replay never changes the state tables, and only a backup can restore them. They contain data such as sessions and email addresses (see docs/reference/data.md).',
   ],
@@ -48,8 +49,15 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
     `${counted(report.events, 'event')} in ${duration(report.seconds)}, ${count(report.events / Math.max(report.seconds, 0.001))} events/s`,
   );
   for (const each of report.projections) for (const line of describe(each, count)) terminal.print(line);
+  // A server of an earlier release omits this field.
+  for (const schema of report.omittedSchemas ?? [])
+    terminal.notice(`The extension tables in ${schema} were not replayed, because their module is not loaded.`);
   const swapped = report.projections.every((each) => each.swapped);
-  if (!swapped) terminal.notice(`${terminal.red('Nothing was swapped.')} The live tables are unchanged. Use --force to swap anyway.`);
+  if (!swapped && report.projections.some((each) => each.swapped))
+    terminal.notice(
+      `${terminal.red("The extension's tables were not swapped.")} Check that each "map" is unchanged and depends only on its argument. Use --force to swap anyway.`,
+    );
+  else if (!swapped) terminal.notice(`${terminal.red('Nothing was swapped.')} The live tables are unchanged. Use --force to swap anyway.`);
   return swapped ? 0 : 1;
 }
 

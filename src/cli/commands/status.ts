@@ -165,7 +165,11 @@ function table(rows: readonly (readonly [string, string])[], report: Omit<Cluste
             ? 'up to date'
             : `${counted(projection.lagEvents, 'event')} behind`;
     const holder = projection.heldBy === null ? 'not running on any node' : `running on ${nameOfHolder(report.nodes, projection.heldBy)}`;
-    return [projection.name, `${state}, ${count(projection.eventsPerSecond)} events/s, ${holder}`] as const;
+    const { name, extension } = projection;
+    return [
+      extension ? `${name} ${extension.name} v${extension.version}` : name,
+      `${state}, ${count(projection.eventsPerSecond)} events/s, ${holder}`,
+    ] as const;
   });
   // A stable order keeps each node on the same line with --watch.
   const nameOf = (node: NodeStatus) => node.name ?? node.id;

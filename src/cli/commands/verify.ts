@@ -9,6 +9,7 @@ import type { EventLog } from '../../events/event-log.ts';
 import { limits } from '../../config/limits.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { systemRandom } from '../../platform/random.ts';
+import { loadNetwork } from '../../node/network.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import { serverSettings } from '../../config/settings.ts';
 import { section } from '../terminal/arguments.ts';
@@ -49,7 +50,7 @@ export const spec: CommandSpec = {
     media: { description: 'also read all images, and list missing, corrupt and orphaned files' },
     json: { description: 'print the report as JSON' },
   },
-  settings: ['data', 'log', 'space', 'publicUrl', 'logLevel'],
+  settings: ['data', 'log', 'space', 'publicUrl', 'extension', 'logLevel'],
   environment: [...serverSettings, 'media'],
   notes: [
     'Run this command after a crash, restore, migration or upgrade. It changes nothing and uses one core at low priority, so Starling can keep running. It prints "sound" and exits with code 0 if it finds no problems. Otherwise it prints "NOT SOUND" and exits with code 1.',
@@ -69,6 +70,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
   };
   const media = args.switches.has('media') ? config.media : undefined;
   if (args.switches.has('media') && !media) throw new UsageError('--media needs STARLING_MEDIA, set to the same value as on the gateways');
+  const { projections } = await loadNetwork(config);
   const logger = createLogger(config.logLevel);
   const display = createProgressDisplay(terminal, clock);
   const stack = createShutdownStack(logger);
@@ -83,7 +85,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
       folders: [config.dataDirectory, tmpdir()],
       onFull: () => logger.warn({}, 'sorting in memory because less than 1 GB of disk space is free: free some space or change TMPDIR'),
     };
-    const options = { sample, media, sort, ...(await readRecords(args, system.log)) };
+    const options = { sample, projections, media, sort, ...(await readRecords(args, system.log)) };
     const report = await verifySystem(system, options, { signal: interrupts.signal, report: display.show });
     display.finish();
     if (args.switches.has('json')) terminal.print(JSON.stringify(report, null, 2));
@@ -127,7 +129,7 @@ async function readRecords({ text }: Arguments, log: EventLog): Promise<Pick<Ver
   };
 }
 
-function table({ sound, postponed, looked, faults }: Report, terminal: Terminal): string[] {
+function table({ sound, postponed, uncheckedSchemas = [], looked, faults }: Report, terminal: Terminal): string[] {
   const lines: string[] = [];
   for (const name of new Set(faults.map((fault) => fault.section))) {
     lines.push(...section(headingOf(name, looked[name] ?? {}), faults.filter((fault) => fault.section === name).map(rowOf)));
@@ -141,7 +143,11 @@ function table({ sound, postponed, looked, faults }: Report, terminal: Terminal)
     ? 'rows of deleted accounts have not been removed yet. Start Starling so that it removes them, then verify again.'
     : 'there are no read models, or DATABASE_URL is not set.';
   const skipped = 'read models' in looked ? [] : ['', `Only the event log was checked: ${reason}`];
-  return [...lines.slice(1), ...examples, ...skipped, '', sound ? terminal.bold('sound') : terminal.bold('NOT SOUND')];
+  const unchecked = uncheckedSchemas.flatMap((schema) => [
+    '',
+    `The extension tables in ${schema} were not checked: pass their module as --extension, while a node is updating them.`,
+  ]);
+  return [...lines.slice(1), ...examples, ...skipped, ...unchecked, '', sound ? terminal.bold('sound') : terminal.bold('NOT SOUND')];
 }
 
 /** The terminal's words for names that the JSON output must keep. */

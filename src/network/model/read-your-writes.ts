@@ -25,7 +25,7 @@ type WaitServices = Pick<NetworkServices, 'logId' | 'logTail' | 'caughtUp'>;
  * @throws CURSOR_INVALID if the position belongs to another log.
  */
 export async function waitForPosition(
-  { logId, caughtUp }: WaitServices,
+  { logId, caughtUp }: Omit<WaitServices, 'logTail'>,
   projections: readonly ProjectionName[],
   position: Position | null | undefined,
 ): Promise<void> {

@@ -62,8 +62,7 @@ interface Assignment {
 }
 
 /** Runs this process as a worker of the process that forked it. */
-export async function runWorker(application: Application, role: WorkerRole): Promise<void> {
-  const startGateway = role === 'gateway' ? await loadGateway(application) : undefined;
+export async function runWorker(loadApplication: (config: Config) => Promise<Application>, role: WorkerRole): Promise<void> {
   const channel = new Channel((frames) => process.send!(frames, () => undefined));
   process.on('message', (frames: Frame[]) => channel.receive(frames));
   const node = channel.remote<NodeService>('node');
@@ -74,6 +73,8 @@ export async function runWorker(application: Application, role: WorkerRole): Pro
   channel.serve<WorkerService>('worker', {
     async start(assignment) {
       const { config, number, gateways } = assignment;
+      const application = await loadApplication(config);
+      const startGateway = role === 'gateway' ? await loadGateway(application) : undefined;
       stack = createShutdownStack(createLogger(config.logLevel));
       const siblings = joinSiblings(channel, { count: gateways, isFirst: number === 1 });
       const ports = await openPorts(application, assignment, { role, channel, metrics }, stack);

@@ -2,10 +2,13 @@ import { fork } from 'node:child_process';
 import { join } from 'node:path';
 import { settlesWithin } from '../../platform/clock.ts';
 import { postgresFolder } from '../../platform/disk/data-directory.ts';
+import { projections as builtInProjections } from '../../network/tables.ts';
 import type { Node } from '../../node/node.ts';
 import { findEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
+import { catchUp } from '../../projections/replay/catch-up.ts';
 import type { ReplayContext } from '../../projections/replay/catch-up.ts';
+import { load } from '../../projections/replay/load.ts';
 import type { AfterLoad, LoadOptions, LoadTarget } from '../../projections/replay/load.ts';
 import type { ReplayOptions } from '../../projections/replay/replay.ts';
 import type { Files } from '../backup/archive.ts';
@@ -72,9 +75,35 @@ export async function openBackground(node: Node): Promise<ReplayOptions['backgro
   if (node.embeddedLog === undefined) return { database };
   return {
     database,
-    load: (shadows, options) => replayInChild('load', places, shadows, options),
-    catchUp: async (shadows, work) => void (await replayInChild('catch up', places, shadows, work)),
+    load: (shadows, options) => loadShadows(places, shadows, options),
+    async catchUp(shadows, work) {
+      const { inChild, here } = divideShadows(shadows);
+      await catchUp(here, work);
+      await replayInChild('catch up', places, inChild, work);
+    },
   };
+}
+
+/**
+ * An extension's tables are rebuilt in this process, under its throttle. The child would have to import the module again, which may need
+ * this process's environment, and may have changed on disk since the node started.
+ */
+function divideShadows(shadows: readonly LoadTarget[]) {
+  const inChild = shadows.filter(({ projection }) => builtInProjections.includes(projection));
+  return { inChild, here: shadows.filter((shadow) => !inChild.includes(shadow)) };
+}
+
+async function loadShadows(places: ReplayStep['places'], shadows: readonly LoadTarget[], options: LoadOptions): Promise<AfterLoad> {
+  const { inChild, here } = divideShadows(shadows);
+  if (inChild.length === 0) return load(here, options);
+  const failed = new AbortController();
+  const work = { ...options, signal: AbortSignal.any([options.signal, failed.signal]) };
+  const loads = [replayInChild('load', places, inChild, work), load(here, { ...work, count: () => undefined })];
+  // Both must have ended before a failure makes the replay drop its shadows.
+  await Promise.all(loads.map((loading) => loading.catch((cause: unknown) => failed.abort(cause))));
+  failed.signal.throwIfAborted();
+  const afterLoad = (await Promise.all(loads)).flat();
+  return shadows.map((shadow) => afterLoad[[...inChild, ...here].indexOf(shadow)]!);
 }
 
 /** A step would take many times longer on an event loop that is busy with requests. */
@@ -84,6 +113,7 @@ async function replayInChild(
   shadows: readonly LoadTarget[],
   work: ReplayContext,
 ): Promise<AfterLoad> {
+  if (shadows.length === 0) return [];
   const named = shadows.map(({ projection, held, targetCommit }) => ({ name: projection.name, held, targetCommit }));
   const { reached, afterLoad } = await runInChild<ReplayStepResult>({ step, places, shadows: named }, work);
   for (const [at, { held }] of shadows.entries()) held.place = reached[at]!;

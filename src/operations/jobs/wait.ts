@@ -1,6 +1,7 @@
 import type { Position } from '../../events/position.ts';
 import { networkProjection } from '../../network/tables.ts';
 import type { Node } from '../../node/node.ts';
+import { withoutOptional } from '../../node/read-side.ts';
 import { readProjectionStatus } from '../../projections/runner/statuses.ts';
 import { requireReadSide } from './job.ts';
 import { JobFailed } from './job-failed.ts';
@@ -27,10 +28,10 @@ export async function waitUntilReadable(node: Node, { signal, report }: JobConte
   }
 }
 
-/** Waits until this node's projections have caught up with the current head. Returns immediately if it runs none. */
+/** Waits until this node's required projections have caught up with the current head. Returns immediately if it runs none. */
 export async function waitUntilProjected(node: Node, context: JobContext): Promise<void> {
   const tail = await node.log.tail();
-  const { running = [], caughtUp } = node.readSide ?? {};
+  const { running = [], caughtUp } = node.readSide ? withoutOptional(node.readSide) : {};
   if (tail === undefined || running.length === 0) return;
   const total = tail.position.commit;
   for (;;) {

@@ -1,9 +1,15 @@
-import { projectionNames, projections } from '../../network/tables.ts';
+import { findLastCommit } from '../../events/confirmed-end.ts';
+import { unpackCommitNumber } from '../../events/position.ts';
+import { dropExtensionTables, extensionProjectionName, findOtherSchemas } from '../../network/extension/tables/schemas.ts';
+import { projections as builtInProjections } from '../../network/tables.ts';
 import type { Node } from '../../node/node.ts';
 import { replay, rollback } from '../../projections/replay/replay.ts';
 import { openBackground } from '../jobs/background.ts';
 import { booleanArg, defineJob, oneOf, optional, requireReadSide } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/context.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+
+export const projectionNames = [...builtInProjections.map(({ name }) => name), extensionProjectionName];
 
 const projectionArg = optional(oneOf(projectionNames));
 
@@ -12,9 +18,10 @@ export const replayJob = defineJob(
   { projection: projectionArg, force: booleanArg },
   async (node, { projection, force }, context) => {
     const { replayEvents } = node.metrics;
+    const options = buildReplayOptions(node, projection, context);
     const background = await openBackground(node);
-    return replay({
-      ...buildReplayOptions(node, projection, context),
+    const report = await replay({
+      ...options,
       force,
       background,
       onProgress: ({ phase, eventsDone, eventsTotal }) => {
@@ -27,6 +34,7 @@ export const replayJob = defineJob(
       replayEvents.reset();
       return background?.database.close();
     });
+    return { ...report, omittedSchemas: projection === undefined ? await settleOtherSchemas(node, force) : [] };
   },
 );
 
@@ -35,7 +43,28 @@ export const rollbackJob = defineJob('rollback', { projection: projectionArg }, 
 );
 
 function buildReplayOptions(node: Node, only: string | undefined, { signal }: JobContext) {
+  const { projections, database } = requireReadSide(node);
   const chosen = projections.filter(({ name }) => only === undefined || name === only);
+  if (chosen.length === 0)
+    throw new JobFailed(
+      'BAD_REQUEST',
+      'no extension with tables is loaded: pass --extension to the server, or to this command if the server is not running',
+    );
   const { log, clock, logger, throttle } = node;
-  return { projections: chosen, log, database: requireReadSide(node).database, clock, logger, throttle, signal };
+  return { projections: chosen, log, database, clock, logger, throttle, signal };
+}
+
+/**
+ * Returns the extension schemas that this node has no module for. `force` drops those that contain commits that the log has lost,
+ * because that cannot be detected once the log has grown again.
+ */
+async function settleOtherSchemas(node: Node, force: boolean): Promise<string[]> {
+  const { database, projections } = requireReadSide(node);
+  const kept: string[] = [];
+  for (const { schema, place } of await findOtherSchemas(database, projections)) {
+    const commit = unpackCommitNumber(place ?? '0');
+    if (!force || commit <= (await findLastCommit(node.log, commit))) kept.push(schema);
+    else await dropExtensionTables(database, (stored) => stored.schema === schema);
+  }
+  return kept;
 }

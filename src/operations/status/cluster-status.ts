@@ -9,7 +9,8 @@ import { systemRandom } from '../../platform/random.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import { connectNats } from '../../transport/nats-transport.ts';
 import { configuredLog, openLogToRead } from '../log-copy/log-address.ts';
-import { network } from '../../node/network.ts';
+import { projections as builtInProjections } from '../../network/tables.ts';
+import { findExtensionTableWarnings, readExtensionTables } from './extension-tables.ts';
 import { describeFailure } from '../../network/instance/health/describe.ts';
 import {
   loadDependencyFailures,
@@ -64,10 +65,11 @@ export async function readClusterStatus(
     const [members, logStatus, statuses, pictures] = await Promise.all([
       watchMembers({ ...ports, transport, space }, signal),
       readLogStatus(log),
-      database ? readProjectionStatuses(database, log, network.projections) : null,
+      database ? readProjectionStatuses(database, log, builtInProjections) : null,
       database ? readMediaStatus(database, config.media, ports.clock) : null,
     ]);
     const dependencyFailures = await loadDependencyFailures(database, pictures);
+    const extensionTables = await readExtensionTables(database, log);
     signal.throwIfAborted();
     const nodes = members.map(toNodeStatus);
     const projections = statuses?.map(toReadModelStatus) ?? null;
@@ -77,12 +79,13 @@ export async function readClusterStatus(
       problems,
       warnings: [
         ...findReplicaWarnings(logStatus),
+        ...findExtensionTableWarnings(extensionTables),
         ...dependencyFailures.map(describeFailure),
         ...(database ? await stateLossWarnings(database) : []),
       ],
       log: logStatus,
       nodes,
-      projections,
+      projections: projections && [...projections, ...extensionTables.map(toReadModelStatus)],
       pictures,
       rateLimitExemptions: await loadRateLimitExemptions(database),
       dependencyFailures,

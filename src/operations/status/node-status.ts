@@ -8,9 +8,11 @@ import type { DependencyFailure } from '../../network/instance/health/table.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import { stateLossWarnings } from '../../network/state-loss.ts';
 import type { Node } from '../../node/node.ts';
-import { readStatuses } from '../../node/read-side.ts';
+import { readStatuses, withoutOptional } from '../../node/read-side.ts';
 import type { ProjectionStatus } from '../../projections/runner/statuses.ts';
 import { shardCount } from '../../transport/subjects.ts';
+import { findExtensionTableWarnings, readExtensionTables } from './extension-tables.ts';
+import type { ExtensionTablesStatus } from './extension-tables.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { readMediaStatus } from '../../network/reporting/dashboard/media-status.ts';
@@ -87,6 +89,8 @@ export interface ReadModelStatus {
   readonly waitsFor: string | null;
   /** The id of the node that holds the projection's lease, if any. */
   readonly heldBy: string | null;
+  /** Present for the tables of an extension. During an upgrade, each version has its own status. */
+  readonly extension?: ExtensionTablesStatus['extension'];
 }
 
 export const statusJob: Job<StatusReport> = { name: 'status', run: (node, _, context) => readNodeStatus(node, context) };
@@ -97,7 +101,8 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
   await clock.sleep(statusSampleMs, context.signal);
   const commandsPerSecond = ((await sum(metrics.commands)) - before) / ((clock.monotonicMs() - startMs) / 1000);
   const log = await readLogStatus(node.log);
-  const projections = node.readSide ? (await readStatuses(node.readSide, node.log)).map(toReadModelStatus) : [];
+  const projections = node.readSide ? (await readStatuses(withoutOptional(node.readSide), node.log)).map(toReadModelStatus) : [];
+  const extensionTables = await readExtensionTables(node.readSide?.database, node.log);
   const nodes = node.membership.members().map(toNodeStatus);
   // Only gateways use the store.
   const media = node.roles.includes('gateway') ? node.media : undefined;
@@ -117,6 +122,7 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
     problems,
     warnings: [
       ...findReplicaWarnings(log),
+      ...findExtensionTableWarnings(extensionTables),
       ...dependencyFailures.map(describeFailure),
       ...(node.readSide ? await stateLossWarnings(node.readSide.database) : []),
     ],
@@ -132,7 +138,7 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
     log,
     actors: { active: node.actors?.activeActors ?? 0, waiting: await sum(metrics.mailboxDepth), commandsPerSecond },
     nodes,
-    projections,
+    projections: [...projections, ...extensionTables.map(toReadModelStatus)],
     pictures: mediaStatus,
     rateLimitExemptions: await loadRateLimitExemptions(node.readSide?.database),
     dependencyFailures,

@@ -2,7 +2,7 @@ import { findLastCommit } from '../../events/confirmed-end.ts';
 import { unpackCommitNumber } from '../../events/position.ts';
 import { findCheckpoint, assertDatabaseMatchesLog } from '../../projections/runner/checkpoints.ts';
 import { waitingUntilClean, waitUntilClean } from '../../projections/runner/until-clean.ts';
-import { projections } from '../../network/tables.ts';
+import { findOtherSchemas } from '../../network/extension/tables/schemas.ts';
 import { systemClock } from '../../platform/clock.ts';
 import type { Database, Queryable } from '../../projections/postgres/database.ts';
 import type { Projection } from '../../projections/projection.ts';
@@ -17,24 +17,26 @@ interface Ports extends Omit<Comparison, 'live' | 'rebuilt'> {
   readonly database: Database;
   readonly scratch: Database;
   readonly sample: Sample;
+  readonly projections: readonly Projection[];
 }
 
 /** Rebuilds each projection from the log up to its checkpoint, and compares a snapshot of the live rows with that. */
 export async function compareReadModels(ports: Ports): Promise<void> {
-  const { database, log, findings, report, signal } = ports;
+  const { database, log, projections, findings, report, signal } = ports;
   const onWait = () => report({ phase: waitingUntilClean, done: 0, total: 0, unit: 'rows' });
   const waiting = { database, clock: systemClock, signal, onWait };
   if (!(await hasRows(database, `select where to_regclass('starling.checkpoints') is not null`))) return;
   await assertDatabaseMatchesLog(database, log.id);
+  for (const { schema } of await findOtherSchemas(database, projections)) findings.markUnchecked(schema);
   for (const projection of projections) {
     const commit = await readValidCheckpoint(projection, database, ports);
     if (commit === undefined) continue;
-    if (!(await waitUntilClean(projection, waiting))) return findings.markPostponed();
+    const postpone = () => (projection.isOptional ? findings.markUnchecked(projection.schema) : findings.markPostponed());
+    if (!(await waitUntilClean(projection, waiting))) return postpone();
     await withRebuildConnection(projection, ports, async (rebuilt) => {
       // Apply most of the log before taking the snapshot, to keep the snapshot's transaction short.
       await rebuilt.advanceTo(commit);
-      while (!(await compareSnapshot(projection, rebuilt, ports)))
-        if (!(await waitUntilClean(projection, waiting))) return findings.markPostponed();
+      while (!(await compareSnapshot(projection, rebuilt, ports))) if (!(await waitUntilClean(projection, waiting))) return postpone();
     }).catch((error: unknown) => {
       // SQLSTATE class 23: the events violate a constraint, for example with two posts that share an id.
       if (!/^23...$/.test(String((error as { code?: unknown }).code))) throw error;

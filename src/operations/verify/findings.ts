@@ -55,6 +55,7 @@ export interface Findings {
   addFault(kind: FaultKind, example: string, order?: number): void;
   /** Records that the read models cannot be compared yet. */
   markPostponed(): void;
+  markUnchecked(schema: string): void;
   report(): Report;
 }
 
@@ -62,6 +63,8 @@ export interface Report {
   readonly sound: boolean;
   /** The read models were not compared, because rows of deleted accounts remain and no node is cleaning them up. */
   readonly postponed?: true;
+  /** The extension schemas that were not compared, because their module was not given or their cleanup is unfinished. */
+  readonly uncheckedSchemas?: readonly string[];
   /** What was checked, by section. */
   readonly looked: Readonly<Partial<Record<Section, Readonly<Record<string, number>>>>>;
   /** Every kind that was checked, including those with a count of 0. */
@@ -72,7 +75,9 @@ export function createFindings(examplesMax: number): Findings {
   const looked: Partial<Record<Section, Readonly<Record<string, number>>>> = {};
   const found = new Map<FaultKind, { count: number; examples: { example: string; order: number }[] }>();
   let isPostponed = false;
+  const uncheckedSchemas: string[] = [];
   return {
+    markUnchecked: (schema) => void uncheckedSchemas.push(schema),
     markPostponed() {
       isPostponed = true;
     },
@@ -94,7 +99,13 @@ export function createFindings(examplesMax: number): Findings {
           const { count = 0, examples = [] } = found.get(kind) ?? {};
           return { kind, section, says, count, examples: examples.map(({ example }) => example) };
         });
-      return { sound: found.size === 0, ...(isPostponed && { postponed: true }), looked, faults };
+      return {
+        sound: found.size === 0,
+        ...(isPostponed && { postponed: true }),
+        ...(uncheckedSchemas.length > 0 && { uncheckedSchemas }),
+        looked,
+        faults,
+      };
     },
   };
 }

@@ -3,6 +3,8 @@ import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { LmdbEventLog } from '../../events/lmdb/log.ts';
 import type { PauseIfDue } from '../../platform/throttle.ts';
 import type { Database } from '../../projections/postgres/database.ts';
+import type { Projection } from '../../projections/projection.ts';
+import { projections as builtInProjections } from '../../network/tables.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { createAcknowledgedCheck } from './acknowledged.ts';
 import { compareReadModels } from './compare-read-models.ts';
@@ -26,6 +28,8 @@ const verifyExamplesMax = 5;
 
 export interface VerifyOptions {
   readonly sample: Sample;
+  /** Defaults to the built-in projections. */
+  readonly projections?: readonly Projection[];
   /** The responses and subscription events that load clients recorded. */
   readonly responses?: AsyncIterable<RecordedResponse>;
   readonly subscribers?: readonly Subscriber[];
@@ -60,7 +64,7 @@ export async function verifySystem(system: System, options: VerifyOptions, conte
 
 async function runChecks(
   { log, database, scratch }: System,
-  { sample, responses, subscribers, media }: VerifyOptions,
+  { sample, projections = builtInProjections, responses, subscribers, media }: VerifyOptions,
   context: SortContext,
 ): Promise<Report> {
   const findings = createFindings(verifyExamplesMax);
@@ -77,7 +81,7 @@ async function runChecks(
     for (const check of checks) check[step]?.(commit);
   };
 
-  if (database) await compareReadModels({ log, database, scratch: scratch ?? database, sample, findings, ...context });
+  if (database) await compareReadModels({ log, database, scratch: scratch ?? database, projections, sample, findings, ...context });
   const last = (await log.tail())?.position.commit ?? 0;
   if (subscribers) await createLogWalk(log, { visit: all('survey'), undecodable: () => undefined }, context, 'pushes').advanceTo(last);
   await createLogWalk(log, { visit: all('visit'), undecodable: logCheck.undecodable }, context).advanceTo(last);

@@ -5,6 +5,8 @@ export interface Statement {
   readonly name?: string;
   readonly text: string;
   readonly values?: readonly unknown[];
+  /** Makes PostgreSQL reject a text with several statements, which it otherwise accepts if there are no values. */
+  readonly queryMode?: 'extended';
 }
 
 /** A single statement whose result is ignored. */
@@ -41,6 +43,8 @@ export interface TransactionOptions {
 }
 
 export interface Database extends Queryable {
+  /** The maximum number of concurrent queries and transactions. */
+  readonly poolSize: number;
   /** Commits when `work` resolves, rolls back when it throws. */
   transaction<T>(options: TransactionOptions, work: (db: Queryable) => Promise<T>): Promise<T>;
   /**

@@ -49,15 +49,20 @@ export interface DatabaseOptions {
  * @throws {Error} if it is unsuitable.
  */
 export async function openDatabase(target: DatabaseTarget, options: DatabaseOptions): Promise<Database> {
-  const { logger, clock = systemClock, responseTimeoutMs = databaseResponseTimeoutMs, readOnly = false } = options;
+  const {
+    logger,
+    clock = systemClock,
+    responseTimeoutMs = databaseResponseTimeoutMs,
+    readOnly = false,
+    poolSize = databasePoolSize,
+  } = options;
   const throwExplained = (cause: unknown): never => {
     throw 'url' in target ? explainDatabaseUrlError(cause) : cause;
   };
   const found = await readTarget(target).catch(throwExplained);
   const applicationName = options.applicationName ?? found.applicationName ?? 'starling';
   const choose = () => chooseServer(found, { applicationName, readOnly });
-  const open = () =>
-    openConnections(server, { size: options.poolSize ?? databasePoolSize, setup: connectionSetupSql(options), clock, logger });
+  const open = () => openConnections(server, { size: poolSize, setup: connectionSetupSql(options), clock, logger });
   let server = await choose().catch(throwExplained);
   let connections = open();
   let choosing: Promise<void> | undefined;
@@ -102,6 +107,7 @@ export async function openDatabase(target: DatabaseTarget, options: DatabaseOpti
 
   const listener = createListener({ config: () => server, responseTimeoutMs, clock });
   return {
+    poolSize,
     query: (statement) => withConnections((current) => withClient(current, (client) => run(client, statement, responseTimeoutMs))),
     transaction: (settings, work) => withConnections((current) => inTransaction(current, settings, responseTimeoutMs, work)),
     listen: listener.listen,

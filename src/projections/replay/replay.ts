@@ -6,13 +6,15 @@ import { createPauser, fullSpeed } from '../../platform/throttle.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import { cleanUpStep } from '../runner/apply.ts';
 import type { SchemaWriter } from '../runner/apply.ts';
-import { advanceCheckpoint, rethrowFenceError, findCheckpoint, replayLock } from '../runner/checkpoints.ts';
+import { advanceCheckpoint, rethrowFenceError, findCheckpoint, takeReplayLock } from '../runner/checkpoints.ts';
 import { waitUntilClean } from '../runner/until-clean.ts';
 import { DatabaseUnavailable, withoutTimeouts } from '../postgres/database.ts';
 import type { Database, Queryable } from '../postgres/database.ts';
 import { migrate } from '../migrate.ts';
 import { unpackCommitNumber, packEventPosition } from '../../events/position.ts';
+import { isRequired } from '../projection.ts';
 import type { Projection, ProjectionName } from '../projection.ts';
+import { findMissingPart } from './catalog.ts';
 import { batchSizeFor, catchUp, forEachCommit } from './catch-up.ts';
 import type { ReplayContext } from './catch-up.ts';
 import { compareDigests, digestTable } from './digest.ts';
@@ -77,13 +79,9 @@ export interface ReplayReport {
   readonly seconds: number;
 }
 
-export class ReplayRunning extends Error {
-  readonly code = 'REPLAY_RUNNING';
-  override readonly name = 'ReplayRunning';
-}
-
 /**
- * Rebuilds projections. All of them are compared first: if any differs, none is swapped unless `force` is set.
+ * Rebuilds projections. All of them are compared first: if any differs, none is swapped unless `force` is set. An optional
+ * projection that differs prevents only its own swap.
  * @throws {ReplayRunning} if another replay is running on this database.
  * @throws {DatabaseOfAnotherLog}
  * @throws {CannotApply}
@@ -132,24 +130,27 @@ async function rebuild(options: ReplayOptions, assertLockHeld: () => Promise<voi
       }),
     );
     await assertLockHeld();
-    const isUnsafe = compared.some(({ outcome }) => outcome === 'different') || shadows.some(({ aheadOfLog }) => aheadOfLog);
-    if (!isUnsafe || options.force) {
+    const unsafe = shadows.filter(({ aheadOfLog }, at) => !options.force && (aheadOfLog || compared[at]!.outcome === 'different'));
+    const rejected = unsafe.some(({ projection }) => isRequired(projection)) ? shadows : unsafe;
+    const results = compared.map((each, at) => ({ ...each, swapped: !rejected.includes(shadows[at]!) }));
+    const accepted = shadows.filter((shadow) => !rejected.includes(shadow));
+    if (accepted.length > 0) {
       progress.enter('catching up');
-      await (options.background?.catchUp ?? catchUp)(shadows, work);
+      await (options.background?.catchUp ?? catchUp)(accepted, work);
       progress.enter('swapping');
       for (const [at, { projection, held }] of shadows.entries()) {
+        if (!results[at]!.swapped) continue;
         await swapIn(database, clock, projection, { kind: 'shadow', isEqual: compared[at]!.outcome === 'equal' }, async (db, place) => {
           await assertLockHeld();
           await advanceTo(options, db, projection, held, place, signal);
         });
       }
-    } else {
-      for (const { projection } of shadows) await dropShadow(database, projection);
     }
+    for (const { projection } of rejected) await dropShadow(database, projection);
     progress.enter('done');
-    const swapped = !isUnsafe || options.force === true;
+    const swapped = rejected.length === 0;
     logger.info({ outcomes: compared.map(({ projection, outcome }) => `${projection} ${outcome}`), swapped }, 'replay finished');
-    return { projections: compared.map((each) => ({ ...each, swapped })), events: progress.events(), seconds: progress.seconds() };
+    return { projections: results, events: progress.events(), seconds: progress.seconds() };
   } catch (cause) {
     for (const projection of projections) await dropShadow(database, projection).catch(() => undefined);
     throw cause;
@@ -197,6 +198,8 @@ export function rollback(
     for (const projection of projections) {
       const schema = `${projection.schema}_old` as const;
       const old = await findCheckpoint(database, schema);
+      // An optional projection may have been added since the last replay.
+      if (old === undefined && projection.isOptional && projections.length > 1) continue;
       if (old === undefined) throw new Error(`${projection.name}: there are no rows from before a replay to roll back to`);
       if (old.version !== projection.version) {
         throw new Error(
@@ -204,6 +207,9 @@ export function rollback(
             'roll back with the version of Starling that created them',
         );
       }
+      const missing = await findMissingPart(database, schema, projection.schema);
+      if (missing !== undefined)
+        throw new Error(`${projection.name}: cannot roll back, because the tables from before the last replay lack ${missing}`);
       previous.push({ projection, held: { schema, epoch: old.epoch, place: old.place } });
     }
     for (const { projection, held } of previous) {
@@ -213,8 +219,9 @@ export function rollback(
         await advanceTo(options, db, projection, held, place, signal);
       });
     }
-    logger.info({ projections: projections.map(({ name }) => name) }, 'rolled back to the rows from before the last replay');
-    return { projections: projections.map(({ name }) => name) };
+    const names = previous.map(({ projection }) => projection.name);
+    logger.info({ projections: names }, 'rolled back to the rows from before the last replay');
+    return { projections: names };
   });
 }
 
@@ -225,8 +232,7 @@ export function rollback(
  */
 async function withReplayLock<T>(database: Database, work: (assertLockHeld: () => Promise<void>) => Promise<T>): Promise<T> {
   return database.transaction({}, async (db) => {
-    const [lock] = await db.query<{ taken: boolean }>({ text: 'select pg_try_advisory_xact_lock($1) as taken', values: [replayLock] });
-    if (!lock!.taken) throw new ReplayRunning('another replay or rollback is running on this database: wait for it to finish');
+    await takeReplayLock(db);
     // This statement must come last and have no parameters. A parameterized statement holds its snapshot until the next statement, which
     // would prevent vacuuming of the live tables.
     await db.query({ text: 'set local idle_in_transaction_session_timeout = 0' });

@@ -17,6 +17,7 @@ import { unpackCommitNumber } from '../../events/position.ts';
 import { inSchema } from '../tables/table-sql.ts';
 import { tableSql } from '../projection.ts';
 import type { Loader, Projection, SchemaName } from '../projection.ts';
+import { findMissingPart } from './catalog.ts';
 import { digestTable } from './digest.ts';
 import type { TableDigest } from './digest.ts';
 
@@ -75,8 +76,9 @@ export async function beginShadow(
   untilClean: () => Promise<boolean>,
 ): Promise<Shadow> {
   const held: SchemaWriter = { schema: `${projection.schema}_shadow`, epoch: '0', place: null };
-  let live = await readLive(database, projection);
-  while (!live.isClean && (await untilClean())) live = await readLive(database, projection);
+  const missing = await findMissingPart(database, projection.schema, held.schema);
+  let live = await readLive(database, projection, missing === undefined);
+  while (!live.isClean && (await untilClean())) live = await readLive(database, projection, true);
   const { checkpoint, isClean, digests } = live;
   // Read the end of the log after the checkpoint. Otherwise the advancing checkpoint could appear to be ahead of the log.
   const end = await findLastCommit(log, checkpoint?.place == null ? 0 : unpackCommitNumber(checkpoint.place));
@@ -90,6 +92,7 @@ export async function beginShadow(
     const notComparable = `not comparable: the live rows are at commit ${targetCommit}, but the log ends at commit ${end}`;
     return { ...uncompared, notComparable, aheadOfLog: true };
   }
+  if (missing !== undefined) return { ...uncompared, notComparable: `not comparable: the live tables lack ${missing}` };
   if (!isClean) return { ...uncompared, notComparable: 'not comparable: the live rows of a deleted account are still being removed' };
   return { ...uncompared, targetCommit, live: digests };
 }
@@ -98,12 +101,14 @@ export async function beginShadow(
 async function readLive(
   database: Database,
   projection: Projection,
+  isComplete: boolean,
 ): Promise<{ checkpoint: Checkpoint | undefined; isClean: boolean; digests: Promise<readonly TableDigest[]> }> {
   let digests: Promise<readonly TableDigest[]>;
   const live = await new Promise<{ checkpoint: Checkpoint | undefined; isClean: boolean }>((resolve, reject) => {
     digests = database.transaction({ isolation: 'repeatable read', readOnly: true }, async (db) => {
       const checkpoint = await findCheckpoint(db, projection.schema);
-      const isCurrentVersion = checkpoint !== undefined && checkpoint.place !== null && checkpoint.version === projection.version;
+      const isCurrentVersion =
+        isComplete && checkpoint !== undefined && checkpoint.place !== null && checkpoint.version === projection.version;
       const isClean = !isCurrentVersion || !(await projection.cleanUp?.isNeeded(db, projection.schema));
       resolve({ checkpoint, isClean });
       const comparable = isCurrentVersion && isClean;

@@ -5,6 +5,7 @@ import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { Database, Queryable } from '../postgres/database.ts';
 import { databaseLockMs } from '../postgres/pg-database.ts';
 import type { Projection, SchemaName } from '../projection.ts';
+import { findTables } from './catalog.ts';
 import { dropSchema } from './shadow.ts';
 
 /**
@@ -78,12 +79,17 @@ async function prepare(db: Queryable, projection: Projection, kind: Incoming['ki
   if (kind === 'old') await dropSchema(db, `${name}_shadow`);
   else if (hasLive) await dropSchema(db, `${name}_old`);
   // Take these locks early, because autovacuum releases a table only after a lock request has waited for a second.
-  await db.query({ text: `lock table ${tableListSql(projection, `${name}_${kind}`)} in access exclusive mode` });
-  if (hasLive) await db.query({ text: `lock table ${tableListSql(projection, name)} in share update exclusive mode` });
+  await db.query({ text: await lockSql(db, projection, `${name}_${kind}`, 'access exclusive') });
+  if (hasLive) await db.query({ text: await lockSql(db, projection, name, 'share update exclusive') });
   await transferOwnership(db, `${name}_${kind}`);
 }
 
-const tableListSql = ({ tables }: Projection, schema: SchemaName) => tables.map((table) => `${schema}.${table.name}`).join(', ');
+/** Omits missing tables, so that a replay can repair their schema. */
+async function lockSql(db: Queryable, { tables }: Pick<Projection, 'tables'>, schema: SchemaName, mode: string): Promise<string> {
+  const names = tables.map(({ name }) => name);
+  const found = await findTables(db, schema, names);
+  return found.length === 0 ? 'select' : `lock table ${found.join(', ')} in ${mode} mode`;
+}
 
 async function rename(db: Queryable, from: SchemaName, to: SchemaName): Promise<void> {
   await db.query({ text: `alter schema ${from} rename to ${to}` });
@@ -95,11 +101,13 @@ async function rename(db: Queryable, from: SchemaName, to: SchemaName): Promise<
  * Queries lock their tables in arbitrary order, so this backs off before PostgreSQL would detect a deadlock.
  */
 async function lockTables(db: Queryable, clock: Clock, projection: Projection, schema: SchemaName): Promise<void> {
-  const tables = tableListSql(projection, schema);
+  // `verify` locks the first table to postpone a swap.
+  const tables = projection.isOptional ? projection.tables.slice(0, 1) : projection.tables;
+  const text = await lockSql(db, { tables }, schema, 'access exclusive');
   for (let attempts = 1; ; attempts += 1) {
     await db.query({ text: `savepoint before_lock; set local lock_timeout = ${swapLockMs + attempts}` });
     try {
-      await db.query({ text: `lock table ${tables} in access exclusive mode` });
+      await db.query({ text });
       await db.query({ text: `release savepoint before_lock; set local lock_timeout = ${databaseLockMs}` });
       return;
     } catch (cause) {

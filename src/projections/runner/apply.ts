@@ -1,4 +1,5 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
+import type { Logger } from '../../platform/logger.ts';
 import { advanceCheckpoint, rethrowFenceError, FenceLost } from './checkpoints.ts';
 import { DatabaseUnavailable, runAll } from '../postgres/database.ts';
 import type { Database, Queryable } from '../postgres/database.ts';
@@ -28,8 +29,9 @@ export function applyCommits(
   projection: Projection,
   writer: SchemaWriter,
   commits: readonly RecordedCommit[],
+  logger?: Logger,
 ): Promise<void> {
-  return applyOrBisect(database, writer, commits, (subset) => (db) => projection.write(db, writer.schema, subset));
+  return applyOrBisect(database, writer, commits, (subset) => (db) => projection.write(db, writer.schema, subset, logger));
 }
 
 /** The planner's row estimate for an array parameter. Generic plans suit batches up to this size. */

@@ -154,6 +154,20 @@ export async function rejectForeignSchema(db: Queryable, schema: SchemaName): Pr
 /** The advisory lock that allows only one replay or rollback per database. */
 export const replayLock = 7_254_113_003;
 
+export class ReplayRunning extends Error {
+  readonly code = 'REPLAY_RUNNING';
+  override readonly name = 'ReplayRunning';
+}
+
+/**
+ * Takes `replayLock` until the transaction ends.
+ * @throws {ReplayRunning}
+ */
+export async function takeReplayLock(db: Queryable): Promise<void> {
+  const [lock] = await db.query<{ taken: boolean }>({ text: 'select pg_try_advisory_xact_lock($1) as taken', values: [replayLock] });
+  if (!lock!.taken) throw new ReplayRunning('another replay or rollback is running on this database: wait for it to finish');
+}
+
 /** Serializes creating, swapping and claiming schemas. The lock is held until the transaction ends. */
 export async function lockSchemas(db: Queryable): Promise<void> {
   await db.query({ text: `select pg_advisory_xact_lock(7254113002)` });

@@ -2,6 +2,7 @@ import { LogEndLost, LogUnavailable } from '../../events/event-log.ts';
 import type { RecordedCommit } from '../../events/event-log.ts';
 import { fullSpeed } from '../../platform/throttle.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
+import { isMissingTable } from '../postgres/failures.ts';
 import type { ProjectionName } from '../projection.ts';
 import { applyCommits, cleanUpStep } from './apply.ts';
 import { recordBatch, createRunner, registerLagMetric, setPosition, readStatus } from './runner-state.ts';
@@ -175,7 +176,7 @@ async function apply(runner: Runner, writer: SchemaWriter, commits: readonly Rec
   const { projection, database } = runner;
   const recordSpans = runner.tracing?.startBatch(projection.name, commits);
   try {
-    await applyCommits(database, projection, writer, commits);
+    await applyCommits(database, projection, writer, commits, runner.logger);
   } catch (cause) {
     // Part of the batch may have been applied, so record the progress. The position is unknown, however, if the database is unavailable or
     // another writer has moved the checkpoint.
@@ -206,7 +207,8 @@ async function handleError(runner: Runner, cause: unknown): Promise<State> {
     await clock.sleep(pauseMs, AbortSignal.any([runner.shutdown.signal, lease.lost]));
     return claimCheckpoint;
   }
-  const reason = cause instanceof Error ? cause.message : String(cause);
+  const remedy = isMissingTable(cause) ? `: run "npx starling replay ${runner.projection.name}"` : '';
+  const reason = `${cause instanceof Error ? cause.message : String(cause)}${remedy}`;
   if (reason !== runner.stoppedBy) logger.error({ error: reason }, 'projection stopped: an event cannot be read or applied');
   runner.stoppedBy = reason;
   return cause instanceof LogEndLost ? stoppedPastEnd : stopped;

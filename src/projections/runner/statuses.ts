@@ -63,7 +63,7 @@ interface StatusRow {
 export async function readProjectionStatuses(
   database: Database,
   log: EventLog,
-  projections: readonly Projection[],
+  projections: readonly Pick<Projection, 'name' | 'schema'>[],
 ): Promise<ProjectionStatus[]> {
   const rows = await readRows(database, projections);
   const tail = (await log.tail())?.position;
@@ -84,7 +84,7 @@ export async function readProjectionStatuses(
   );
 }
 
-async function readRows(database: Database, projections: readonly Projection[]): Promise<StatusRow[]> {
+async function readRows(database: Database, projections: readonly Pick<Projection, 'name' | 'schema'>[]): Promise<StatusRow[]> {
   try {
     return await database.query<StatusRow>({
       text: `select name, place, node_id, coalesce(expires_at >= clock_timestamp(), false) as held, coalesce(events_per_second, 0) as events_per_second,

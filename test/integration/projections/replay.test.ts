@@ -50,6 +50,24 @@ const largeTables = (report: Awaited<ReturnType<typeof rebuild>>) =>
   report.projections[0]!.tables.filter(({ table }) => ['users', 'follows', 'posts'].includes(table));
 
 describe('replay', () => {
+  it.each([
+    ['the table "hashtags"', `drop table ${networkProjection.schema}.hashtags`],
+    ['the column "posts.language"', `alter table ${networkProjection.schema}.posts drop column language`],
+  ])('repairs a read model that has stopped because it lacks %s', async (missing, text) => {
+    const writer = createWriter();
+    const { database, reach, running } = await postgres.project(writer.log);
+    await reach(await writer.register(1));
+    await database.query({ text });
+    await writer.post(1, 1, '#first');
+    await eventually(async () => (await running[0]!.status()).stoppedBy !== null, 'the projection has stopped');
+    const [network] = (await rebuild(writer.log, database)).projections;
+    expect(network).toMatchObject({ detail: `not comparable: the live tables lack ${missing}`, swapped: true });
+    await reach(await writer.post(1, 2, '#second'));
+    expect(await database.query({ text: `table ${networkProjection.schema}.hashtags` })).toHaveLength(2);
+    const options = { projections: bothProjections, log: writer.log, database, clock: systemClock, logger: silentLogger };
+    await expect(rollback(options)).rejects.toThrow(`the tables from before the last replay lack ${missing}`);
+  });
+
   it('rebuilds and swaps equal rows during concurrent writes, and the projections continue', async () => {
     const writer = createWriter();
     const { database, reach, running, readModel } = await postgres.project(writer.log);

@@ -1,0 +1,43 @@
+import { limits } from '../../../config/limits.ts';
+import type { Clock } from '../../../platform/clock.ts';
+import type { Logger } from '../../../platform/logger.ts';
+import { repeat } from '../../../platform/repeat.ts';
+import type { Database } from '../../../projections/postgres/database.ts';
+import type { SchemaName } from '../../../projections/projection.ts';
+import { dropExtensionTables } from './schemas.ts';
+
+interface Ports {
+  readonly database: Database;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+const schedule = {
+  firstMs: 0,
+  intervalMs: 60_000,
+  failure: 'could not drop the tables of unused extension versions; retrying every minute',
+};
+
+export function startVersionSweep(current: SchemaName | undefined, isCluster: boolean, ports: Ports): () => Promise<void> {
+  return repeat(ports, schedule, createVersionSweep(current, isCluster, ports));
+}
+
+/**
+ * Returns a function that drops the tables of other extension versions, which would otherwise retain deleted content. In a cluster, they
+ * are kept while any node updates them, and long enough for that node to restart.
+ */
+export function createVersionSweep(current: SchemaName | undefined, isCluster: boolean, { database, clock, logger }: Ports) {
+  const lastUsedAt = new Map<SchemaName, number>();
+  return async (): Promise<void> => {
+    const now = clock.monotonicMs();
+    const versions = await dropExtensionTables(database, ({ schema, isLeased }) => {
+      if (isLeased || !lastUsedAt.has(schema)) lastUsedAt.set(schema, now);
+      return schema !== current && (!isCluster || now - lastUsedAt.get(schema)! >= limits.extensionUnusedTablesMs);
+    }).catch((error: unknown) => {
+      // Leases expire during an outage, so it must not count as disuse.
+      lastUsedAt.clear();
+      throw error;
+    });
+    if (versions > 0) logger.info({ versions }, 'dropped the tables of unused extension versions');
+  };
+}
