@@ -25,6 +25,7 @@ export function createGeneratedFollows({ users, followsPerUser }: FollowsSize): 
     ...session,
     transaction: (_, work) => work(session),
     listen: () => Promise.reject(new Error('listen is not supported')),
+    poolSize: 1,
     isBusy: () => false,
     close: () => Promise.resolve(),
   };
