@@ -24,14 +24,16 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
     addManifestRoute(app, services.about);
     await addRestRoutes(app, services, gateway);
     await app.register(mediaRoutes(services, clientInfoOf));
-    const extraRoutes = [
-      ...oauthRoutes,
-      ...instanceRoutes,
-      ...wellKnownRoutes,
-      ...pushRoutes,
-      ...eventStreamRoutes(app, services.siblings),
-    ];
-    await app.register(mastodonRoutes(services, gateway, extraRoutes));
+    if (!services.backendOnly) {
+      const extraRoutes = [
+        ...oauthRoutes,
+        ...instanceRoutes,
+        ...wellKnownRoutes,
+        ...pushRoutes,
+        ...eventStreamRoutes(app, services.siblings),
+      ];
+      await app.register(mastodonRoutes(services, gateway, extraRoutes));
+    }
     await addSiteRoutes(app, services, gateway, { folder: site, mediaUrl });
   };
 }

@@ -87,6 +87,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
   const services: NetworkServices = {
     ...engineServices,
     about,
+    backendOnly: config.backendOnly,
     registrationMode: createRegistrationModeStore({ ...ports, projections }),
     Loaders,
     readModel: shareReads(readModel),
@@ -142,7 +143,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
   return {
     services,
     routes: networkRoutes(services, site, config.mediaUrl),
-    socketRoute: streamingSocket(services),
+    ...(!config.backendOnly && { socketRoute: streamingSocket(services) }),
     async ready() {
       const { ready, details } = await ports.ready();
       if (liveFeed.stoppedBy === null) return { ready, details: { ...details, liveFeed: 'running' } };

@@ -9,6 +9,8 @@ export const identity = signal({
 });
 
 export const site = {
+  /** With `--backend-only`, visitors can only log in. */
+  isBackendOnly: metaContent('name="backend-only"') !== undefined,
   get name(): string {
     return identity.value.name;
   },

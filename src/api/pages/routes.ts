@@ -82,11 +82,12 @@ export async function addSiteRoutes(
   { admit, clientInfoOf }: Parameters<Routes>[1],
   { folder = '', mediaUrl }: SiteOptions,
 ): Promise<void> {
-  const { about, publicUrl, maskError } = services;
+  const { about, publicUrl, maskError, backendOnly = false } = services;
   const policy = contentSecurityPolicy(mediaUrl ?? publicUrl);
   const hasSite = existsSync(join(folder, 'index.html'));
   // Crawlers that run scripts need `/graphql`, as the pages do.
-  app.get('/robots.txt', (_, reply) => reply.type('text/plain; charset=utf-8').send('User-agent: *\nDisallow: /rest\n'));
+  const robots = `User-agent: *\nDisallow: ${backendOnly ? '/' : '/rest'}\n`;
+  app.get('/robots.txt', (_, reply) => reply.type('text/plain; charset=utf-8').send(robots));
   app.get('/', (request, reply) => {
     // Keep old `/?query=` links working. The redirect is relative, so it works behind a path prefix.
     const { search } = new URL(request.url, 'http://localhost');
@@ -95,7 +96,7 @@ export async function addSiteRoutes(
   });
   if (!hasSite) return;
 
-  const renderPage = createSitePage(readFileSync(join(folder, 'index.html'), 'utf8'));
+  const renderPage = createSitePage(readFileSync(join(folder, 'index.html'), 'utf8'), backendOnly);
   await app.register(fastifyStatic, {
     root: resolve(folder),
     // Register only the files that exist at startup, which rules out path traversal.
@@ -142,6 +143,8 @@ export async function addSiteRoutes(
   });
 
   async function render(request: FastifyRequest, reply: FastifyReply, page: DynamicPage): Promise<FastifyReply> {
+    // The page still contains the web client, which shows the profile or post to a moderator who is logged in.
+    if (backendOnly) return send(request, reply, 404, notFoundPage);
     // Always anonymous, because a browser sends no token when it navigates.
     const context = createNetworkContext(services, null, clientInfoOf(request.raw));
     const { language } = await siteFor(request);

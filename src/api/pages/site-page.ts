@@ -29,8 +29,12 @@ export interface PreviewImage {
 }
 
 /** Renders pages from the web client's `index.html`. The client takes over if JavaScript is enabled. */
-export function createSitePage(index: string): (path: string, content: PageContent, publicUrl: string, site: About) => string {
+export function createSitePage(
+  index: string,
+  backendOnly = false,
+): (path: string, content: PageContent, publicUrl: string, site: About) => string {
   const title = /<title>[^<]*<\/title>/;
+  const mode = backendOnly ? '<meta name="backend-only" content="true" />' : '';
   return (path, content, publicUrl, site) => {
     // URLs in the page are relative to the site's root, which may be behind a path prefix.
     const depth = path.split('/').length - 2;
@@ -44,7 +48,7 @@ export function createSitePage(index: string): (path: string, content: PageConte
     return index
       .replace('<html lang="en"', `<html lang="${site.language}" dir="${directionOf(site.language)}"`)
       .replace(title, () => renderHead(content, image, site).markup)
-      .replace('<head>', (head) => head + base)
+      .replace('<head>', (head) => head + base + mode)
       .replace('<body>', (body) => body + noscript);
   };
 }

@@ -1,4 +1,5 @@
 import type { Config } from '../../config/config.ts';
+import { ConfigError } from '../../config/config.ts';
 import { userIdOf, userStreamOf } from '../../events/ids.ts';
 import { limits } from '../../config/limits.ts';
 import { createLogger } from '../../platform/logger.ts';
@@ -19,6 +20,7 @@ export async function runUntilStopped(
   { demo: wantsDemo = false } = {},
 ): Promise<number> {
   const startedAt = clock.monotonicMs();
+  if (wantsDemo && configured.backendOnly) throw new ConfigError('--demo: the demo is a public site, so it cannot run with --backend-only');
   // A demo makes the operations dashboard public.
   const config: Config = wantsDemo ? { ...configured, operators: 'everybody' } : configured;
   requireClusterSettings(config);
@@ -59,11 +61,13 @@ function printBanner(terminal: Terminal, { id, roles, url }: Node, config: Confi
   const role = roles.length === allRoles.length ? '' : `: node ${id}, ${roles.join(' + ')}`;
   const ready = `${terminal.bold('Starling is ready')} ${terminal.dim(`(${duration(seconds)})`)}${role}`;
   if (url === undefined) return terminal.print(ready);
+  // Passkeys require a host name, not an IP address.
+  const site = url.replace('//127.0.0.1:', '//localhost:');
+  const authorization = config.backendOnly ? ` -H 'authorization: Bearer SERVER_KEY'` : '';
   const lines = [
     ready,
     '',
-    // Passkeys require a host name, not an IP address.
-    `  Site       ${url.replace('//127.0.0.1:', '//localhost:')}/`,
+    config.backendOnly ? `  Moderation ${site}/moderation` : `  Site       ${site}/`,
     `  GraphiQL   ${url}/graphiql`,
     `  GraphQL    ${url}/graphql  (HTTP and WebSocket)`,
     `  Health     ${url}/healthz  and ${url}/readyz`,
@@ -71,7 +75,7 @@ function printBanner(terminal: Terminal, { id, roles, url }: Node, config: Confi
     `  Memory     up to ${config.timelineMemoryMb} MB for timelines, including ${Math.min(config.postsMemoryMb, config.timelineMemoryMb)} MB for posts  (--timeline-memory)`,
     '',
     'A first query to try:',
-    `  curl -s ${url}/graphql -H 'content-type: application/json' -d '{"query":"{ publicTimeline(first: 5) { edges { node { author { handle } text createdAt } } } }"}'`,
+    `  curl -s ${url}/graphql${authorization} -H 'content-type: application/json' -d '{"query":"{ publicTimeline(first: 5) { edges { node { author { handle } text createdAt } } } }"}'`,
     ...(extraLines.length > 0 ? ['', ...extraLines] : []),
     '',
     'Ctrl-C stops it.',

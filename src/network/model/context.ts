@@ -14,6 +14,8 @@ export interface NetworkServices extends GatewayServices {
   readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt' | 'read'>;
   /** Undefined in a cluster without STARLING_SITE_KEY. */
   readonly siteKey?: SiteKey | undefined;
+  /** Whether the gateway runs with `--backend-only`. */
+  readonly backendOnly?: boolean;
   readonly hydration: Hydration;
   readonly liveUpdates: LiveUpdates;
   readonly pushNotifier: PushNotifier;

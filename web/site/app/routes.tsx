@@ -10,6 +10,7 @@ import { Empty } from '../components/empty.tsx';
 import { Profile } from './profile.tsx';
 import { Everyone, Hashtag, Home, Saved } from '../feeds/timelines/pages.tsx';
 import { Welcome } from './welcome.tsx';
+import { site } from '../../base/site.ts';
 
 type Routes = Readonly<Record<string, (props: object) => ComponentChildren>>;
 
@@ -21,23 +22,28 @@ const Thread = lazy(async () => (await import('../content/threads/page.tsx')).Th
 const AccountLink = lazy(async () => (await import('../identity/email/account-link.tsx')).AccountLink);
 const FollowsPage = lazy(async () => (await import('../graph/follows/follows-page.tsx')).FollowsPage);
 
-const publicRoutes: Routes = {
-  '/': () => (viewer.value ? <Home /> : <Welcome />),
+/** The pages for logging in and for regaining access to an account. */
+const loginRoutes: Routes = {
   '/recover': lazy(async () => (await import('../identity/accounts/recover.tsx')).Recover),
   '/forgot': lazy(async () => (await import('../identity/password-reset/forgot.tsx')).Forgot),
   '/reset': AccountLink,
   '/confirm': AccountLink,
   '/undo': AccountLink,
   '/link': lazy(async () => (await import('../identity/accounts/login-link.tsx')).LoginLink),
-  '/oauth/authorize': lazy(async () => (await import('../identity/oauth/authorize.tsx')).Authorize),
   '/provider': lazy(async () => (await import('../identity/oidc/callback.tsx')).ProviderCallback),
   '/standing': () => (viewer.value || suspensionPass.value ? <AccountStatusPage /> : renderRoute('/login')),
+  '/login': Login,
+};
+
+const publicRoutes: Routes = {
+  ...loginRoutes,
+  '/': () => (viewer.value ? <Home /> : <Welcome />),
+  '/oauth/authorize': lazy(async () => (await import('../identity/oauth/authorize.tsx')).Authorize),
   '/everyone': Everyone,
   '/join': lazy(async () => (await import('../identity/registration/join.tsx')).Join),
   '/about': lazy(async () => (await import('../instance/about/about.tsx')).AboutPage),
   '/privacy': lazy(async () => (await import('../instance/about/about.tsx')).PrivacyPage),
   '/search': lazy(async () => (await import('../feeds/search/search.tsx')).Search),
-  '/login': Login,
 };
 
 const loggedInRoutes: Routes = {
@@ -60,7 +66,8 @@ registerRoutes(Object.keys({ ...publicRoutes, ...loggedInRoutes }));
 
 /** Returns the view for a site path. */
 export function renderRoute(path: string): ComponentChildren {
-  const View = loggedInRoutes[path] && !viewer.value ? publicRoutes['/login'] : (loggedInRoutes[path] ?? publicRoutes[path]);
+  const needsLogin = site.isBackendOnly ? !loginRoutes[path] : loggedInRoutes[path];
+  const View = needsLogin && !viewer.value ? Login : (loggedInRoutes[path] ?? publicRoutes[path]);
   if (View) return <View key={path} />;
   const [, first = '', second] = path.split('/');
   if (first === 'lists' && second) return viewer.value ? <ListPage key={second} id={second} /> : renderRoute('/login');

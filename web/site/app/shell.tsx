@@ -73,9 +73,11 @@ function TopBar() {
       <a class="button small" href={siteUrl('/login')}>
         {t('login.logIn')}
       </a>
-      <a class="button main small" href={siteUrl('/join')}>
-        {t('signUp.submit')}
-      </a>
+      {!site.isBackendOnly && (
+        <a class="button main small" href={siteUrl('/join')}>
+          {t('signUp.submit')}
+        </a>
+      )}
     </header>
   );
 }

@@ -29,7 +29,7 @@ export const resolvers = {
     viewer: (_, args, context) => getViewer(context, args),
     user: (_, args, context) => getUser(context, args),
     sessions: (_, __, context) => listSessions(context),
-    registrationOpen: (_, __, { services }) => services.attempts.isRegistrationOpen(),
+    registrationOpen: (_, __, { services }) => !services.backendOnly && services.attempts.isRegistrationOpen(),
     async waysIn(_, __, context) {
       viewerOf(context);
       await waitForLogTail(context.services);

@@ -47,6 +47,7 @@ const invitationInvalid = () => fail('invitation-invalid', 'invitation');
 export async function signUp(context: Context, request: SignUpRequest): Promise<SignUpResult> {
   const { services } = context;
   const { handle, name, invitation, commandId, mailbox = null } = request;
+  if (services.backendOnly && !request.admitted) return fail('registration-closed');
   const reason = parseText(request.reason ?? '', 'reason', limits.siteTextLengthMax);
   // Validated first, so that a malformed id does not use up an invitation.
   parseClientCommandId(commandId);

@@ -12,6 +12,7 @@ import { PasswordlessLogin } from './passwordless-login.tsx';
 import { returnAfterLogin } from '../../navigation/router.ts';
 import { DemoUsers } from './demo-users.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
+import { site } from '../../../base/site.ts';
 import './login.css';
 
 export function Login() {
@@ -49,11 +50,13 @@ export function Login() {
         <p>
           <a href={siteUrl('/forgot')}>{t('password.forgot')}</a>
         </p>
-        <p>
-          {t('login.newHere')} <a href={siteUrl('/join')}>{t('signUp.submit')}</a>
-        </p>
+        {!site.isBackendOnly && (
+          <p>
+            {t('login.newHere')} <a href={siteUrl('/join')}>{t('signUp.submit')}</a>
+          </p>
+        )}
       </div>
-      <DemoUsers />
+      {!site.isBackendOnly && <DemoUsers />}
     </div>
   );
 }

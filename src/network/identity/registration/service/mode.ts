@@ -1,10 +1,10 @@
-import { authorizeOperator } from '../../roles/caller.ts';
+import { authorizeOperator, isCommandLine } from '../../roles/caller.ts';
 import type { Caller } from '../../roles/caller.ts';
 import { readCachedMode } from '../mode-cache.ts';
 import type { RegistrationMode } from '../mode-cache.ts';
 
-export function getRegistrationMode({ services }: Caller): Promise<RegistrationMode> {
-  return readCachedMode(services.database);
+export async function getRegistrationMode(caller: Caller): Promise<RegistrationMode> {
+  return !isCommandLine(caller) && caller.services.backendOnly ? 'CLOSED' : readCachedMode(caller.services.database);
 }
 
 /** @throws as `EventLog.append` does. */
