@@ -7,7 +7,7 @@ export function limitsPage(): string {
   const sections = source.split(/^ {2}\/\/ -+ /m).slice(1);
   return page(
     'Limits',
-    'This page lists the sizes, counts and timeouts that Starling enforces. They are constants in [`src/config/limits.ts`](../../src/config/limits.ts), and are not configurable unless a note names a setting. The hourly [rate limits](../building/rate-limits.md) per account are separate, and you can configure them.',
+    'This page lists the sizes, counts and timeouts that Starling enforces. They are constants in `src/config/limits.ts`, and are not configurable unless a note names a setting. The hourly [rate limits](../building/rate-limits.md) per account are separate, and you can configure them.',
     'A grapheme is what a reader sees as one character, such as a letter with its accents or a whole emoji.',
     ...sections.flatMap((section) => [`## ${section.split('\n')[0]}`, table(['Limit', 'Value', 'Notes'], rowsOf(section))]),
   );

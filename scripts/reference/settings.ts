@@ -21,13 +21,10 @@ export function settingsPage(): string {
     'Settings',
     'You configure Starling with flags or environment variables. These two commands are equivalent:',
     codeBlock('sh', 'npx starling start --port 3000', 'STARLING_PORT=3000 npx starling start'),
-    "A flag overrides the variable, and an empty variable counts as unset. If a flag takes no value, set its variable to `true` or `false`. Settings that may contain a password have no flag, because every user of a machine can see a process's arguments. Starling warns about `STARLING_` variables that it does not recognize. [Commands](commands.md) lists the settings that each command accepts.",
+    "A flag overrides the variable, and an empty variable counts as unset. If a flag takes no value, set its variable to `true` or `false`. Settings that may contain a password have no flag, because every user of a machine can see a process's arguments. Starling warns about `STARLING_` variables that it does not recognize. [Commands](commands.md) lists the settings that each command accepts. The Option column gives the names for [`startStarling`](../building/embedding.md#run-starling-in-your-process).",
     ...Object.entries(groups).flatMap(([title, names]) => [
       `## ${title}`,
-      table(
-        ['Variable', 'Flag', 'Description'],
-        names.map((name) => rowOf(settings[name])),
-      ),
+      table(['Variable', 'Flag', 'Option', 'Description'], names.map(rowOf)),
     ]),
     '## Other variables',
     table(
@@ -54,10 +51,12 @@ export function settingsPage(): string {
   );
 }
 
-function rowOf({ environment, flag, placeholder, description }: Setting): string[] {
+function rowOf(name: SettingName): string[] {
+  const { environment, flag, placeholder, description }: Setting = settings[name];
   return [
     code(environment),
     flag === undefined ? '' : code(`--${flag} ${placeholder ?? ''}`.trim()),
+    code(name),
     capitalize(fromHelpText(description)),
   ];
 }

@@ -59,7 +59,7 @@ export function anchorsOf(text: string): Set<string> {
   return anchors;
 }
 
-function linksOf(page: string, text: string) {
+export function linksOf(page: string, text: string) {
   return [...withoutCodeBlocks(text).matchAll(/\]\((?![a-z]+:)([^)\s]+)\)/g)].map(([, link = '']) => {
     const [path, anchor] = link.split('#');
     return { link, anchor, target: path ? join(dirname(page), path) : page };

@@ -1,32 +1,58 @@
 import { execFile } from 'node:child_process';
 import { access, chmod, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createFreshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { upload } from '../support/images.ts';
 import { startStarling } from '../support/starling-process.ts';
-import { tempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
+import type { TempDir } from '../support/temp-dir.ts';
 
 const run = promisify(execFile);
-const checkout = fileURLToPath(new URL('../..', import.meta.url));
 const post = 'mutation { createPost(input: { text: "installed" }) { post { text } } }';
 
-test('the installed package starts, accepts a post, and can be embedded', { timeout: 600_000 }, async () => {
-  const folder = await tempDir('installed');
-  // The test script has already built the package.
-  await run('npm', ['pack', '--ignore-scripts', '--pack-destination', folder], { cwd: checkout });
-  const [archive] = (await readdir(folder)).filter((name) => name.endsWith('.tgz'));
-  await writeFile(join(folder, 'package.json'), '{ "private": true, "type": "module" }');
-  // Many users disable install scripts. The dependencies are already in npm's cache.
-  const flags = ['--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'];
-  const { stderr } = await run('npm', ['install', ...flags, join(folder, archive!)], { cwd: folder });
-  // Every dependency supports this version of Node.js.
-  expect(stderr).not.toContain('EBADENGINE');
+let directory: TempDir;
+let folder: string;
+let installed: string;
 
-  const installed = join(folder, 'node_modules', 'starling');
+beforeAll(async () => {
+  directory = await createTempDir('installed');
+  folder = directory.path;
+  installed = join(folder, 'node_modules', 'starling');
+  await writeFile(join(folder, 'package.json'), '{ "private": true, "type": "module" }');
+  await installPacked(folder, '.');
+}, 600_000);
+afterAll(() => directory?.remove());
+
+test('the package contains no unbundled modules, and its manual links only to files that it contains', async () => {
+  const files = await readdir(installed, { recursive: true });
+  expect(files.filter((path) => /^dist\/(?!bundle|web|graphiql).*\.js$|^dist\/.*\.map$|^dist\/bundle\/compiled/.test(path))).toEqual([]);
+  // These pages are also guides to the repository.
+  const guides = ['README.md', 'docs/README.md', 'docs/building/guarantees.md'];
+  const pages = files.filter((path) => /^(?!dist|node_modules).*\.md$/.test(path) && !guides.includes(path));
+  expect(pages).toContain('docs/building/embedding.md');
+  const links = pages.flatMap((page) => linksOf(page, readPage(page)).map(({ target }) => ({ page, target })));
+  expect(links.filter(({ target }) => !files.includes(target))).toEqual([]);
+});
+
+test('the types need no other package, and reject wrong options', async () => {
+  const program = `import { startStarling } from 'starling';
+    import type { Extension } from 'starling/extension';
+    import type { Scenario } from 'starling/load';
+    export const extension: Extension = { apiVersion: 1, name: 'empty', version: 1 };
+    export const scenario: Scenario = { act: (user) => user.home() };
+    await startStarling({ origins: 'a,b', operators: ['ada'], serverKeys: ['key'], cores: 4, backendOnly: true, database: undefined });
+    // @ts-expect-error
+    await startStarling({ orgins: 'a' });
+    // @ts-expect-error
+    await startStarling({ cores: 'all' });`;
+  await writeFile(join(folder, 'types.ts'), program);
+  expect(await typeErrors(folder, 'types.ts')).toBe('');
+});
+
+test('the installed program starts and accepts a post', { timeout: 120_000 }, async () => {
   const named = (await readFile(join(installed, 'README.md'), 'utf8')).match(/examples\/\S+/g) ?? [];
   expect(named).toContain('examples/follows.csv');
   for (const file of named) await access(join(installed, file));
@@ -56,9 +82,14 @@ test('the installed package starts, accepts a post, and can be embedded', { time
     expect(await gql(ordinary.url, '{ publicTimeline { edges { cursor } } }')).toEqual({ publicTimeline: { edges: [] } });
     expect(await ordinary.stop()).toBe(0);
   }
+});
 
+test.each([1, 4])('a program embeds Starling with cores: %i, and exits after stopping it', { timeout: 120_000 }, async (cores) => {
   const program = `import { startStarling } from 'starling';
-    const starling = await startStarling({ data: 'embedded' });
+import { linksOf, readPage } from '../support/page-links.ts';
+import { installPacked, typeErrors } from '../support/install-packed.ts';
+    const starling = await startStarling({ data: 'embedded', cores: ${cores}, orgins: '*' });
+    starling.failed.then(console.log);
     const response = await fetch(starling.url + '/graphql', {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
@@ -67,7 +98,8 @@ test('the installed package starts, accepts a post, and can be embedded', { time
     console.log(await response.text());
     await starling.stop();`;
   await writeFile(join(folder, 'program.js'), program);
-  const { stdout } = await run(process.execPath, ['program.js'], { cwd: folder });
+  const { stdout, stderr } = await run(process.execPath, ['program.js'], { cwd: folder });
+  expect(stderr).toContain('did you mean origins?');
   expect(JSON.parse(stdout)).toMatchObject({ data: { publicTimeline: { edges: [] } } });
 });
 
