@@ -14,6 +14,8 @@ export interface StarlingSettings {
   readonly name?: string | undefined;
   /** Comma-separated handles of the operators, who can moderate, appoint moderators, change site settings and view the operations dashboard. Create these accounts with "starling user create". Use * for a public dashboard and no operators (default: none; --demo always uses *). */
   readonly operators?: string | readonly string[] | undefined;
+  /** Comma-separated secret keys with which your product's server manages users, acts for them and reads events (default: none). */
+  readonly serverKeys?: string | readonly string[] | undefined;
   /** Turn off the public website, the Mastodon API, self-registration and anonymous reads; staff can still log in to moderate. */
   readonly backendOnly?: boolean | undefined;
   /** Name under which the dashboard and the statistics list this run, which lasts from startup to shutdown (default "run"). */

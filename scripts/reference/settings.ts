@@ -3,7 +3,18 @@ import type { Setting, SettingName } from '../../src/config/settings.ts';
 import { capitalize, code, codeBlock, fromHelpText, page, table } from './markdown.ts';
 
 const groups: Readonly<Record<string, readonly SettingName[]>> = {
-  'Site and users': ['publicUrl', 'operators', 'backendOnly', 'mail', 'oidc', 'rates', 'suggest', 'pushServices', 'extension'],
+  'Site and users': [
+    'publicUrl',
+    'operators',
+    'serverKeys',
+    'backendOnly',
+    'mail',
+    'oidc',
+    'rates',
+    'suggest',
+    'pushServices',
+    'extension',
+  ],
   HTTP: ['host', 'port', 'trustProxy', 'origins', 'keepAlive', 'stopDelay'],
   Storage: ['data', 'database', 'media', 'mediaUrl', 'sweepMax', 'siteKey'],
   Resources: ['cores', 'timelineMemory', 'databaseConnections'],

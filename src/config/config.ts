@@ -46,6 +46,7 @@ import {
   parseReplicas,
   parseRoles,
   parseSeconds,
+  parseServerKeys,
   parseSpace,
   parseSwitch,
 } from './parse-settings.ts';
@@ -81,6 +82,8 @@ export interface Config {
   readonly name: string;
   /** The accounts that have the operator role. `everybody` makes the operations dashboard public, but gives nobody the role. */
   readonly operators: readonly Handle[] | 'everybody';
+  /** Never log these. */
+  readonly serverKeys: readonly string[];
   /** Whether Starling serves only another product, and nothing to anonymous clients. */
   readonly backendOnly: boolean;
   /** The name of this run in the statistics. */
@@ -203,6 +206,7 @@ export function readConfig(
     logLevel: read('logLevel', parseLogLevel) ?? (interactive ? 'warn' : 'info'),
     name: read('name', parseNodeName) ?? machineName(),
     operators: read('operators', parseHandles) ?? [],
+    serverKeys: read('serverKeys', parseServerKeys) ?? [],
     backendOnly: read('backendOnly', parseSwitch) ?? false,
     label: read('label', parseLabel) ?? 'run',
     trustedProxies: read('trustProxy', parseProxies) ?? [],

@@ -149,3 +149,11 @@ export function parseCount(text: string): number {
   if (!/^\d{1,9}$/.test(text)) throw new TypeError(`"${text}" is not a whole number`);
   return Number(text);
 }
+
+/** The message never quotes a key, because it is logged. */
+export function parseServerKeys(text: string): string[] {
+  const keys = text.split(',').map((key) => key.trim());
+  const invalid = keys.findIndex((key) => !/^[\x21-\x7e]{32,200}$/.test(key));
+  if (invalid < 0) return keys;
+  throw new Error(`key ${invalid + 1} must have 32 to 200 ASCII characters without spaces: generate one with "openssl rand -hex 32"`);
+}

@@ -52,6 +52,12 @@ export const settings = {
     description:
       'comma-separated handles of the operators, who can moderate, appoint moderators, change site settings and view the operations dashboard. Create these accounts with "starling user create". Use * for a public dashboard and no operators (default: none; --demo always uses *)',
   },
+  serverKeys: {
+    environment: 'STARLING_SERVER_KEYS',
+    placeholder: 'LIST',
+    description:
+      "comma-separated secret keys with which your product's server manages users, acts for them and reads events (default: none)",
+  },
   backendOnly: {
     environment: 'STARLING_BACKEND_ONLY',
     flag: 'backend-only',

@@ -20,6 +20,8 @@ import type { Database } from '../projections/postgres/database.ts';
 import type { PushCounts } from './live/push-counts.ts';
 import type { Throughput } from './live/throughput.ts';
 import type { Tracer } from '../platform/tracing/tracer.ts';
+import type { Credentials } from './sessions/credentials.ts';
+import type { ServerKeys } from './sessions/server-keys.ts';
 
 /** Services shared by all requests of a gateway. */
 export interface GatewayServices {
@@ -35,6 +37,7 @@ export interface GatewayServices {
   readonly throughput: Throughput;
   readonly pushCounts: PushCounts;
   readonly sessions: Sessions;
+  readonly serverKeys?: ServerKeys | undefined;
   readonly passwords: Passwords;
   readonly attempts: AttemptLimits;
   readonly cluster: ClusterView;
@@ -65,9 +68,8 @@ export interface ClusterView {
 }
 
 /** The context of one query, one mutation or one subscription event. */
-export interface GatewayContext {
+export interface GatewayContext extends Credentials {
   readonly services: GatewayServices;
-  readonly session: Session | null;
   readonly viewerId: UserId | null;
   readonly clientInfo: ClientInfo;
   readonly loaders: unknown;
@@ -81,9 +83,21 @@ export interface ClientInfo {
   readonly publicUrl: string;
 }
 
-export function createContext(services: GatewayServices, session: Session | null, clientInfo: ClientInfo): GatewayContext {
+export function createContext(
+  services: GatewayServices,
+  session: Session | null,
+  clientInfo: ClientInfo,
+  hasServerKey = false,
+): GatewayContext {
   const viewerId = session?.userId ?? null;
-  return { services, session, viewerId, clientInfo, loaders: services.Loaders && new services.Loaders(services as never, viewerId) };
+  return {
+    services,
+    session,
+    hasServerKey,
+    viewerId,
+    clientInfo,
+    loaders: services.Loaders && new services.Loaders(services as never, viewerId),
+  };
 }
 
 /** A command is accepted or rejected. Any other outcome is thrown. */
@@ -110,4 +124,13 @@ export type CommandGate = (
 export function viewerOf(context: GatewayContext): UserId {
   if (context.viewerId === null) throw apiError('UNAUTHENTICATED');
   return context.viewerId;
+}
+
+/** @throws UNAUTHENTICATED or FORBIDDEN unless the request was made with a server key. */
+export function requireServerKey({ session, hasServerKey }: Credentials): void {
+  if (!hasServerKey)
+    throw apiError(
+      session ? 'FORBIDDEN' : 'UNAUTHENTICATED',
+      'This requires a server key. Send one of STARLING_SERVER_KEYS as "Authorization: Bearer KEY".',
+    );
 }

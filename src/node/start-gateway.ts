@@ -15,6 +15,7 @@ import { attachWebSocket } from '../gateway/websocket/websocket.ts';
 import { subscribeMeters } from '../meters/meter-reports.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import type { ApiModule, GatewayPorts } from './application.ts';
+import { createServerKeys } from '../gateway/sessions/server-keys.ts';
 
 /** Wires up the gateway. This is a separate file so that its many imports can load while PostgreSQL starts. */
 export async function startGateway(
@@ -38,6 +39,7 @@ export async function startGateway(
     throughput,
     pushCounts: new PushCounts(ports),
     sessions,
+    serverKeys: createServerKeys(config.serverKeys),
     passwords: createPasswords(),
     attempts: createPostgresAttemptLimits({ database, clock, siblings, namespace: log.namespace }),
   };

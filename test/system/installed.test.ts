@@ -9,6 +9,8 @@ import { upload } from '../support/images.ts';
 import { startStarling } from '../support/starling-process.ts';
 import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
+import { linksOf, readPage } from '../support/page-links.ts';
+import { installPacked, typeErrors } from '../support/install-packed.ts';
 
 const run = promisify(execFile);
 const post = 'mutation { createPost(input: { text: "installed" }) { post { text } } }';
@@ -86,8 +88,6 @@ test('the installed program starts and accepts a post', { timeout: 120_000 }, as
 
 test.each([1, 4])('a program embeds Starling with cores: %i, and exits after stopping it', { timeout: 120_000 }, async (cores) => {
   const program = `import { startStarling } from 'starling';
-import { linksOf, readPage } from '../support/page-links.ts';
-import { installPacked, typeErrors } from '../support/install-packed.ts';
     const starling = await startStarling({ data: 'embedded', cores: ${cores}, orgins: '*' });
     starling.failed.then(console.log);
     const response = await fetch(starling.url + '/graphql', {

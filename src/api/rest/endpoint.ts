@@ -10,7 +10,7 @@ export interface Endpoint {
   /** Whether the endpoint requires a token. This is only documentation: the use case enforces it. */
   readonly requiresLogin: boolean;
   /** Clients may still send their old token when they log in or register. */
-  readonly ignoresInvalidToken?: true;
+  readonly createsSession?: true;
   readonly input?: Inputs;
   /** An example of the response, or of one entry in a list. It also determines the OpenAPI schema. */
   readonly example: Example;

@@ -15,11 +15,12 @@ import { readText } from '../../gateway/http/bodies.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { parseForm, tooManyFields } from '../../gateway/http/forms.ts';
 import type { Routes } from '../../gateway/http/server.ts';
-import { findSession } from '../../gateway/sessions/find-session.ts';
-import type { Session } from '../../gateway/sessions/sessions.ts';
 import { createNetworkContext } from '../context.ts';
 import type { RestRoute } from './call.ts';
 import type { Endpoint } from './endpoint.ts';
+import { anonymous, findCredentials } from '../../gateway/sessions/credentials.ts';
+import type { Credentials } from '../../gateway/sessions/credentials.ts';
+import { requireCredentials } from '../backend-only.ts';
 
 /** The REST API, for scripts. It accepts JSON and forms, and responds with JSON. */
 export async function addRestRoutes(
@@ -30,8 +31,10 @@ export async function addRestRoutes(
   async function run(endpoint: Endpoint, request: FastifyRequest<RestRoute>): Promise<object> {
     const call = parseCall(endpoint, request, services.random);
     try {
-      const session = await authenticate(services, endpoint, request);
-      return await endpoint.run(createNetworkContext(services, session, clientInfoOf(request.raw)), call);
+      const { session, hasServerKey } = await authenticate(services, endpoint, request);
+      const context = createNetworkContext(services, session, clientInfoOf(request.raw), hasServerKey);
+      if (services.backendOnly && !endpoint.createsSession) requireCredentials(context);
+      return await endpoint.run(context, call);
     } catch (error) {
       throw fromThrown(error, services.maskError, call.commandId);
     }
@@ -69,11 +72,11 @@ export async function addRestRoutes(
   );
 }
 
-async function authenticate({ sessions }: NetworkServices, endpoint: Endpoint, { headers }: FastifyRequest): Promise<Session | null> {
+async function authenticate(services: NetworkServices, endpoint: Endpoint, { headers }: FastifyRequest): Promise<Credentials> {
   try {
-    return await findSession(sessions, headers.authorization);
+    return await findCredentials(services, headers);
   } catch (error) {
-    if (endpoint.ignoresInvalidToken && hasCode(error, 'UNAUTHENTICATED')) return null;
+    if (endpoint.createsSession && hasCode(error, 'UNAUTHENTICATED')) return anonymous;
     throw error;
   }
 }

@@ -11,9 +11,9 @@ import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 import { createContext } from '../context.ts';
 import { CompiledOperations, toJson } from '../graphql/compiled-operations.ts';
 import type { SerializedResult, Json } from '../graphql/compiled-operations.ts';
-import { findSession } from '../sessions/find-session.ts';
-import type { Session } from '../sessions/sessions.ts';
 import { HttpClientInfo } from './client-info.ts';
+import { anonymous, findCredentials } from '../sessions/credentials.ts';
+import type { CredentialHeaders, Credentials } from '../sessions/credentials.ts';
 
 /** The result of one operation. `json` is undefined if its document, its variables or a limit prevented execution. */
 export interface OperationResult extends Pick<SerializedResult, 'json'> {
@@ -39,14 +39,11 @@ export function createOperationExecutor(options: {
   const failed = (errors: readonly unknown[]): OperationResult => ({ errors: errors.map((error) => maskError(error)) });
 
   /** An invalid token fails every operation except `login` and `register`, because clients still send their expired token with those. */
-  async function authenticate(
-    definition: OperationDefinitionNode | null | undefined,
-    authorization: string | undefined,
-  ): Promise<Session | null> {
+  async function authenticate(definition: OperationDefinitionNode | null | undefined, headers: CredentialHeaders): Promise<Credentials> {
     try {
-      return await findSession(services.sessions, authorization);
+      return await findCredentials(services, headers);
     } catch (error) {
-      if (hasCode(error, 'UNAUTHENTICATED') && createsSession(definition)) return null;
+      if (hasCode(error, 'UNAUTHENTICATED') && createsSession(definition)) return anonymous;
       throw error;
     }
   }
@@ -60,8 +57,8 @@ export function createOperationExecutor(options: {
       if (definition?.operation === 'subscription')
         throw badUserInput('Subscriptions require a WebSocket connection with the graphql-transport-ws protocol.');
       spent.complexity = checkComplexity(parsed.analysis, operation.operationName, operation.variables, spent.complexity);
-      const session = await authenticate(definition, request.headers.authorization);
-      const context = createContext(services, session, new HttpClientInfo(request, { trustedProxies, publicUrl }));
+      const { session, hasServerKey } = await authenticate(definition, request.headers);
+      const context = createContext(services, session, new HttpClientInfo(request, { trustedProxies, publicUrl }), hasServerKey);
       const compiled = definition && compiledOperations.execute(definition, operation, context);
       const { json, errors } = await (compiled ?? options.execute(operation, context));
       return errors ? { json, ...failed(errors) } : { json };

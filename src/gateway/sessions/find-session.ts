@@ -20,8 +20,12 @@ export async function findSession(sessions: Sessions, authorization: string | un
 /** Like `findSession`, but also accepts app tokens. The caller must enforce their scopes. */
 export async function findScopedSession(sessions: Sessions, authorization: string | undefined | null): Promise<Session | null> {
   if (authorization === undefined || authorization === null || authorization === '') return null;
-  const token = bearerPattern.exec(authorization)?.[1];
+  const token = bearerTokenOf(authorization);
   const session = token === undefined ? null : await sessions.find(token);
   if (session === null) throw apiError('UNAUTHENTICATED', serverMessage('error.sessionExpired'));
   return session;
+}
+
+export function bearerTokenOf(authorization: string): string | undefined {
+  return bearerPattern.exec(authorization)?.[1];
 }

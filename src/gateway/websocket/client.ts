@@ -34,6 +34,7 @@ export class Client {
   readonly socket: Socket;
   readonly clientInfo: ClientInfo;
   session: Session | null = null;
+  hasServerKey = false;
   unwatchSession: () => void = () => undefined;
   /** The size of the message being handled. */
   messageBytes = 0;

@@ -18,6 +18,7 @@ export interface Subscriber {
   /** The document as the client sent it. */
   readonly source: string;
   readonly viewerId: UserId | null;
+  readonly hasServerKey?: boolean;
   /** The site's base URL for this subscriber. */
   readonly publicUrl: string;
   /** Each execution gets a new context, so that loaded rows are not retained. */
@@ -39,10 +40,16 @@ export class Executions {
     return this.#groups.size;
   }
 
-  join({ args, source, viewerId, publicUrl, newContext }: Subscriber): ExecutionGroup {
+  join({ args, source, viewerId, hasServerKey, publicUrl, newContext }: Subscriber): ExecutionGroup {
     const traits = getDocumentTraits(args.schema, args.document);
     const variables = traits.variables.map((name) => args.variableValues?.[name] ?? null);
-    const key = JSON.stringify([traits.viewerDependent && viewerId, publicUrl, args.operationName ?? null, variables, source]);
+    const key = JSON.stringify([
+      traits.viewerDependent && [viewerId, hasServerKey],
+      publicUrl,
+      args.operationName ?? null,
+      variables,
+      source,
+    ]);
     let group = this.#groups.get(key);
     if (group === undefined) {
       const createContext = traits.viewerDependent ? newContext : () => this.#createAnonymousContext(publicUrl);

@@ -82,7 +82,7 @@ export class Operations {
       for (const other of client.starting) if (other.id === id) other.replaced = true;
       const starting = { client, id, source: query, replaced: false };
       client.starting.add(starting);
-      const contextValue = createContext(this.#services, client.session, client.clientInfo);
+      const contextValue = createContext(this.#services, client.session, client.clientInfo, client.hasServerKey);
       return {
         schema: this.#schema,
         document,
@@ -134,14 +134,15 @@ export class Operations {
 
   #connect(args: OperationArgs, stream: LiveStream<LiveItem>): PendingOperation {
     const { client, id, source } = args.starting;
-    const { session, clientInfo } = client;
+    const { session, clientInfo, hasServerKey } = client;
     const operation = new PendingOperation(() => stream.end());
     const group = this.#executions.join({
       args,
       source,
       viewerId: session?.userId ?? null,
+      hasServerKey,
       publicUrl: clientInfo.publicUrl,
-      newContext: () => createContext(this.#services, session, clientInfo),
+      newContext: () => createContext(this.#services, session, clientInfo, hasServerKey),
     });
     const field = rootFieldOf(args);
     const onDelivered = () => this.#services.pushCounts.add(field);

@@ -5,10 +5,10 @@ import { limits } from '../../config/limits.ts';
 import { createConnectionLimit } from '../connection-limit.ts';
 import type { GatewayServices } from '../context.ts';
 import { hasCode } from '../errors.ts';
-import { findSession } from '../sessions/find-session.ts';
 import { tryAgainCode } from './client.ts';
 import type { Client } from './client.ts';
 import type { OperationArgs, Operations } from './operations.ts';
+import { findCredentials } from '../sessions/credentials.ts';
 
 // The graphql-transport-ws protocol, implemented by `graphql-ws`. Subscription events bypass the library and go directly to the socket.
 //
@@ -120,7 +120,8 @@ async function authenticate(services: GatewayServices, client: Client, params: C
   if (authorization === undefined || authorization === null) return true;
   if (typeof authorization !== 'string') return false;
   try {
-    const session = await findSession(services.sessions, authorization);
+    const { session, hasServerKey } = await findCredentials(services, { authorization });
+    client.hasServerKey = hasServerKey;
     // The client may have disconnected during the lookup.
     if (session === null || !client.isOpen) return session === null;
     client.session = session;

@@ -21,7 +21,7 @@ export const accountEndpoints: readonly Endpoint[] = [
     description: 'Logs in and returns a token. Send it with other requests in the header "Authorization: Bearer TOKEN".',
     ignoresIdempotencyKey: true,
     requiresLogin: false,
-    ignoresInvalidToken: true,
+    createsSession: true,
     input: { name, password },
     example: { token: 'st_…', expires_at: '2027-01-17T17:05:00.000Z', ...userExample },
     async run(context, { input }) {
@@ -64,7 +64,7 @@ export const accountEndpoints: readonly Endpoint[] = [
     path: '/user',
     description: 'Creates an account. To get a token, log in with POST /rest/session.',
     requiresLogin: false,
-    ignoresInvalidToken: true,
+    createsSession: true,
     input: {
       name,
       password,

@@ -60,10 +60,7 @@ function parseLanguage(input: string): string {
  * Passes null and undefined through. Only the product's server may write data, so that readers can trust it.
  * @throws FORBIDDEN, BAD_USER_INPUT
  */
-export function parsePostData(
-  { hasServerKey }: Context & { readonly hasServerKey?: boolean },
-  input: unknown,
-): DataJson | null | undefined {
+export function parsePostData({ hasServerKey }: Context, input: unknown): DataJson | null | undefined {
   if (input === undefined) return undefined;
   if (!hasServerKey)
     throw apiError('FORBIDDEN', 'Writing "data" requires a server key. Send this request from your server, or omit "data".');
