@@ -82,6 +82,9 @@ export interface Draft {
   readonly userId: string;
   readonly text: string;
   readonly contentWarning: string | null;
+  readonly pollOptions: readonly string[];
+  /** One for each image. It is empty if the image has none. */
+  readonly altTexts: readonly string[];
   readonly data: Data | null;
   /** The id of the post that this one replies to. */
   readonly inReplyTo: string | null;
@@ -119,8 +122,8 @@ export interface ReadContext {
   /** Runs one read-only statement on your tables. Refer to `values` as `$1`, `$2` and so on. */
   readonly sql: <Result = any>(text: string, values?: readonly unknown[]) => Promise<Result[]>;
   /**
-   * Combines the lookups of a request, so that a page of posts needs one statement. Calls with the same `name` share one call of `load`,
-   * which returns the values by key. Resolves to the value for `key`, if there is one.
+   * Combines the lookups of a request, so that a page of posts needs one statement. Calls with the same `name` and field arguments share
+   * one call of `load`, which returns the values by key. Resolves to the value for `key`, if there is one.
    */
   readonly batch: <Key extends string | number, Value>(
     name: string,

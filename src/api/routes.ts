@@ -18,7 +18,10 @@ import { mediaRoutes } from './media/routes.ts';
 export function networkRoutes(services: NetworkServices, site?: string, mediaUrl?: string): Routes {
   return async (app, gateway) => {
     const { clientInfoOf } = gateway;
-    app.get('/graphql/schema.graphql', (_, reply) => reply.type('text/plain; charset=utf-8').send(readSchemaText()));
+    let schemaText: string | undefined;
+    app.get('/graphql/schema.graphql', (_, reply) =>
+      reply.type('text/plain; charset=utf-8').send((schemaText ??= readSchemaText(services.extension))),
+    );
     addGraphiqlRoutes(app);
     await app.register(exportRoutes(services, clientInfoOf));
     addManifestRoute(app, services.about);

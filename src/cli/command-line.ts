@@ -38,6 +38,7 @@ export const commands: Readonly<Record<string, { readonly summary: string; load(
     load: async () => (await import('./commands/invitation.ts')).group,
   },
   webhook: { summary: 'resend or skip webhook events', load: async () => (await import('./commands/webhook.ts')).group },
+  extension: { summary: "remove an extension's rule and tables", load: async () => (await import('./commands/extension.ts')).group },
   unlock: { summary: 'clear all login lockouts', load: () => import('./commands/unlock.ts') },
   load: { summary: 'run a load test against a running server', load: () => import('./commands/load.ts') },
   track: { summary: 'print live posts that match keywords', load: () => import('./commands/track.ts') },

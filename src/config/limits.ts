@@ -520,6 +520,10 @@ export const limits = {
   extensionUnusedTablesMs: 600_000,
   /** Timeout for importing an extension module. */
   extensionImportTimeoutMs: 20_000,
+  /** Timeout for one call of an extension's resolver or `beforePost` rule. It includes the wait for the extension's tables. */
+  extensionCallTimeoutMs: 10_000,
+  /** Items in a list that an extension's resolver returns. */
+  extensionListLengthMax: 10_000,
   /** Users whose home timelines `verify` checks by default. */
   verifyUsersDefault: 500,
   /** Entries that `verify` checks per home timeline. Some users have tens of thousands. */

@@ -60,7 +60,7 @@ function maskCause(cause: unknown, { logger, random, reportOutage }: MaskPorts, 
     const message = serverMessage(dependency === 'read models' ? 'error.databaseUnavailable' : 'error.logUnavailable');
     return apiError('OVERLOADED', message, { retryAfterMs });
   }
-  const errorId = Buffer.from(random.bytes(9)).toString('base64url');
+  const errorId = newErrorId(random);
   logger.error({ error: toLogFields(cause), errorId, path }, 'operation failed with an unexpected error');
   return apiError('INTERNAL', undefined, { errorId });
 }
@@ -71,8 +71,10 @@ function findUnavailableDependency(cause: unknown): 'read models' | 'event log' 
   return cause instanceof LogUnavailable ? 'event log' : undefined;
 }
 
+export const newErrorId = (random: Random): string => Buffer.from(random.bytes(9)).toString('base64url');
+
 /** Picks the fields that are safe to log. Database errors can contain row data. */
-function toLogFields(cause: unknown): object {
+export function toLogFields(cause: unknown): object {
   if (!(cause instanceof Error)) return { name: typeof cause };
   return { name: cause.name, code: (cause as { code?: unknown }).code, stack: cause.stack };
 }

@@ -63,6 +63,10 @@ export function isErrorCode(code: unknown): code is ErrorCode {
   return typeof code === 'string' && Object.hasOwn(errors, code);
 }
 
+export function isApiError(error: unknown): error is GraphQLError {
+  return error instanceof GraphQLError && isErrorCode(error.extensions['code']);
+}
+
 export function hasCode(error: unknown, code: ErrorCode): boolean {
   return error instanceof GraphQLError && error.extensions['code'] === code;
 }

@@ -56,3 +56,5 @@ export { exportFeature } from './reporting/export/feature.ts';
 export { statisticsFeature } from './reporting/statistics/feature.ts';
 export { trackersFeature } from './reporting/trackers/feature.ts';
 export { webhooksFeature } from './reporting/webhooks/feature.ts';
+
+export { extensionFeature } from './extension/feature.ts';

@@ -27,6 +27,8 @@ export interface Application {
   readonly decider: Decider;
   /** The application's read models. Nodes advertise the version of the first one in their heartbeats. */
   readonly projections: NonEmpty<Projection>;
+  /** The name of the extension module that the application includes. Nodes advertise it in their heartbeats. */
+  readonly extension?: string;
   readonly stateMigrations?: readonly StateTableSql[];
   /** Starts background tasks on the nodes that have the `projections` role. */
   startBackgroundTasks?(ports: BackgroundTaskPorts, config: Config, stack: ShutdownStack): Promise<void>;

@@ -9,6 +9,10 @@ import { subscribeActivity } from '../meters/activity-reports.ts';
 import { decider } from '../network/commands.ts';
 import { startPollExpiry } from '../network/content/polls/expiry.ts';
 import { ThreadWatchers } from '../network/content/threads/watchers.ts';
+import type { LoadedExtension } from '../network/extension/module/load.ts';
+import { createPostRule } from '../network/extension/rule/post-rule.ts';
+import { registerRule } from '../network/extension/rule/register.ts';
+import { RequirementWatcher } from '../network/extension/rule/watcher.ts';
 import { createReadMarkers } from '../network/feeds/notifications/read-markers.ts';
 import { PopularityCache } from '../network/feeds/search/popular.ts';
 import { createTimelineReads } from '../network/feeds/timelines/reads.ts';
@@ -47,11 +51,17 @@ import type { ShutdownStack } from './shutdown-stack.ts';
 /** The build output of the web client. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
 
-export async function loadNetworkApiModule(): Promise<ApiModule> {
-  return { api: await loadNetworkApi(), isSessionEnded: isRevoked, start };
+export async function loadNetworkApiModule(extension?: LoadedExtension): Promise<ApiModule> {
+  return { api: await loadNetworkApi(extension), isSessionEnded: isRevoked, start: (...args) => start(...args, extension) };
 }
 
-async function start(engineServices: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedApi> {
+async function start(
+  engineServices: GatewayServices,
+  ports: GatewayPorts,
+  config: Config,
+  stack: ShutdownStack,
+  extension: LoadedExtension | undefined,
+): Promise<StartedApi> {
   const { database, logId, metrics, sessions, throughput, siblings = noSiblings } = engineServices;
   const readModel = createReadModel(database, logId);
   const about = createAbout(ports);
@@ -65,6 +75,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
   stack.push('rates', () => rateLimiter.stop());
   const messageWatchers = new MessageWatchers(ports);
   stack.push('watchers of messages', () => messageWatchers.close());
+  const requirement = new RequirementWatcher(ports, extension?.name);
   const bytesPerGateway = (megabytes: number) => Math.floor((megabytes * 1024 ** 2) / siblings.count);
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
@@ -75,6 +86,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
     throughput,
     sessions,
     posts: dashboard.posts,
+    follower: requirement,
   });
   stack.push('timelines', close);
   const mail = startMail({ ...ports, about, health, findAddresses }, config);
@@ -103,6 +115,9 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
     timelinePages,
     mutedWords,
     gate: rateLimiter.gate,
+    extension,
+    extensionTables: extension && (await import('../network/extension/tables/reader.ts')).openTables(extension, ports),
+    postRule: await createPostRule(extension, requirement),
     limitUpload: rateLimiter.limitUpload,
     suggested: config.suggested,
     popular: new PopularityCache(database, ports.clock),
@@ -130,6 +145,7 @@ async function start(engineServices: GatewayServices, ports: GatewayPorts, confi
     stack.push('sweeper of pictures', () => sweeper.stop());
     if (images.storage) stack.push('rebuild of uploads', startRebuildingUploads(ports, images.storage.store));
     stack.push('registration mode', await startRegistrationSync(services.registrationMode, ports));
+    if (extension) stack.push('required extension', await registerRule(extension, { ...ports, projections }));
     stack.push('migration of default visibilities', startVisibilityMigration(services));
     stack.push('ends of mutes', startMuteExpiry(services));
     stack.push('ends of polls', startPollExpiry(services));

@@ -131,7 +131,7 @@ export async function startNode(application: Application, config: Config, option
   const membership = await joinCluster(
     application,
     {
-      node: { id, name: config.name, pid: process.pid, roles, startedAt },
+      node: { id, name: config.name, pid: process.pid, extension: application.extension, roles, startedAt },
       transport,
       space,
       clock,

@@ -21,6 +21,8 @@ export interface Heartbeat {
   /** A human-readable name. Older nodes omit `name` and `pid`. */
   readonly name?: string;
   readonly pid?: number;
+  /** The name of the extension module that the node has loaded. */
+  readonly extension?: string;
   readonly roles: readonly string[];
   /** Milliseconds since the epoch, by the node's own clock. */
   readonly startedAt: number;
@@ -68,11 +70,12 @@ export function parseHeartbeat(message: Message): Heartbeat | undefined {
   if (!isRecord(understands)) return undefined;
   const { events, messages, tables } = understands;
   if (!isGeneration(events) || !isGeneration(messages)) return undefined;
-  const { name, pid } = body;
+  const { name, pid, extension } = body;
   return {
     id,
     ...(typeof name === 'string' && /^[\w.-]{1,64}$/.test(name) && { name }),
     ...(isNumber(pid) && { pid }),
+    ...(typeof extension === 'string' && /^\w{1,64}$/.test(extension) && { extension }),
     roles,
     startedAt,
     seq,

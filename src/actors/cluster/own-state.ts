@@ -11,6 +11,7 @@ export interface OwnStatePorts {
     readonly id: string;
     readonly name?: string;
     readonly pid?: number;
+    readonly extension?: string;
     readonly roles: readonly string[];
     readonly startedAt: number;
   };

@@ -1,5 +1,6 @@
 import type { Api } from '../../gateway/graphql/schema.ts';
 import { describeUserError, messageOf } from '../../network/errors.ts';
+import type { LoadedExtension } from '../../network/extension/module/load.ts';
 import { features } from '../../network/registry.ts';
 import { node, resolveNodeType } from './node.ts';
 import { readExecutableSchemaText } from './schema-text.ts';
@@ -13,12 +14,13 @@ const userError = {
   },
 } satisfies Resolvers;
 
-/** Assembles the GraphQL API from all features. */
-export async function loadNetworkApi(): Promise<Api> {
+/** Assembles the GraphQL API from all features and the extension module. */
+export async function loadNetworkApi(extension?: LoadedExtension): Promise<Api> {
   const modules = await Promise.all(features.flatMap((feature) => (feature.resolvers ? [feature.resolvers()] : [])));
+  const added = extension ? (await import('./extension/resolvers.ts')).extensionResolvers(extension) : [];
   return {
-    typeDefs: readExecutableSchemaText(),
-    resolvers: [node, userError, ...modules.flatMap(({ resolvers }) => resolvers)],
+    typeDefs: readExecutableSchemaText(extension),
+    resolvers: [node, userError, ...modules.flatMap(({ resolvers }) => resolvers), ...added],
     typeResolvers: Object.assign({ Node: resolveNodeType }, ...modules.map(({ typeResolvers }) => typeResolvers)),
   };
 }

@@ -1,17 +1,21 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { Kind, parse, print } from 'graphql';
+import type { LoadedExtension } from '../../network/extension/module/load.ts';
+import { extensionDefinitions } from './extension/definitions.ts';
 
 /**
- * Builds the published schema from every feature's `schema.graphql`. Type extensions are merged, because some tools do not support
- * `extend`.
+ * Builds the published schema from every feature's `schema.graphql` and the extension module. Type extensions are merged, because some
+ * tools do not support `extend`.
+ * @throws {InvalidExtension}
  */
-export function readSchemaText(): string {
+export function readSchemaText(extension?: LoadedExtension): string {
   const folder = new URL('../../network/', import.meta.url);
   const featurePaths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('/schema.graphql'));
   const texts = [...new Set(['model/schema.graphql', ...featurePaths.toSorted()])].map((path) =>
     readFileSync(new URL(path, folder), 'utf8'),
   );
-  const all = parse(texts.join('\n'), { noLocation: true }).definitions;
+  const core = parse(texts.join('\n'), { noLocation: true }).definitions;
+  const all = extension ? [...core, ...extensionDefinitions(extension, core)] : core;
   const extensions = all.filter((definition) => definition.kind === Kind.OBJECT_TYPE_EXTENSION);
   const definitions = all
     .filter((definition) => definition.kind !== Kind.OBJECT_TYPE_EXTENSION)
@@ -24,6 +28,6 @@ export function readSchemaText(): string {
 }
 
 /** The schema that the gateway executes. Relay requires the published `node` to have one argument, but other clients may pass `atLeast` too. */
-export function readExecutableSchemaText(): string {
-  return readSchemaText().replace('node(id: ID!)', 'node(id: ID!, atLeast: Position)');
+export function readExecutableSchemaText(extension?: LoadedExtension): string {
+  return readSchemaText(extension).replace('node(id: ID!)', 'node(id: ID!, atLeast: Position)');
 }

@@ -18,6 +18,7 @@ export const jobNames = [
   'export-user',
   'unlock',
   'seek-webhook',
+  'remove-extension',
   'list-users',
   'create-user',
   'password',

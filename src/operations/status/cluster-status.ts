@@ -2,6 +2,7 @@ import { watchMembers } from '../../actors/cluster/watch-members.ts';
 import type { Clock } from '../../platform/clock.ts';
 import type { Config } from '../../config/config.ts';
 import type { Logger } from '../../platform/logger.ts';
+import { missingExtensionWarnings } from '../../network/extension/rule/requirement.ts';
 import { stateLossWarnings } from '../../network/state-loss.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { readProjectionStatuses } from '../../projections/runner/statuses.ts';
@@ -78,6 +79,7 @@ export async function readClusterStatus(
       healthy: problems.length === 0,
       problems,
       warnings: [
+        ...(await missingExtensionWarnings(log, members)),
         ...findReplicaWarnings(logStatus),
         ...findExtensionTableWarnings(extensionTables),
         ...dependencyFailures.map(describeFailure),

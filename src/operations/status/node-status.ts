@@ -6,6 +6,7 @@ import { describeFailure } from '../../network/instance/health/describe.ts';
 import { readDependencyFailures } from '../../network/instance/health/table.ts';
 import type { DependencyFailure } from '../../network/instance/health/table.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
+import { missingExtensionWarnings } from '../../network/extension/rule/requirement.ts';
 import { stateLossWarnings } from '../../network/state-loss.ts';
 import type { Node } from '../../node/node.ts';
 import { readStatuses, withoutOptional } from '../../node/read-side.ts';
@@ -121,6 +122,7 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
     healthy: problems.length === 0,
     problems,
     warnings: [
+      ...(await missingExtensionWarnings(node.log, node.membership.members())),
       ...findReplicaWarnings(log),
       ...findExtensionTableWarnings(extensionTables),
       ...dependencyFailures.map(describeFailure),

@@ -1,5 +1,6 @@
 import { runsStream, userIdOf, streamOwner, userStreamOf } from '../../events/ids.ts';
 import { siteStream } from '../../network/instance/about/events.ts';
+import { extensionStream } from '../../network/extension/rule/events.ts';
 import { registrationStream } from '../../network/identity/registration/events.ts';
 import { webhookStream } from '../../network/reporting/webhooks/events.ts';
 import type { Handle } from '../../platform/handle.ts';
@@ -43,6 +44,7 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
     if (event.type === 'WebhookCheckpointed') return stream !== webhookStream && 'is outside the webhook stream';
     if (event.type === 'SiteDescribed') return stream !== siteStream && 'is outside the site stream';
     if (event.type === 'RegistrationModeChanged') return stream !== registrationStream && 'is outside the registration stream';
+    if (event.type === 'RequiredExtensionChanged') return stream !== extensionStream && 'is outside the extension stream';
     const id = streamOwner(stream);
     if (id === undefined) return 'is outside a user stream';
     const subject = subjectOf(event);

@@ -32,6 +32,7 @@ export function createNetworkModel(namespace: string, findings: Findings): Netwo
       const id = streamOwner(commit.stream);
       for (const [index, event] of commit.events.entries()) {
         if (event.type === 'WebhookCheckpointed' || event.type === 'SiteDescribed' || event.type === 'RegistrationModeChanged') continue;
+        if (event.type === 'RequiredExtensionChanged') continue;
         // The statistics model checks these.
         if (event.type === 'RunStarted' || event.type === 'RunEnded') continue;
         const place = packPosition({ logId: '' as never, commit: commit.commit, index }).toString();

@@ -4,6 +4,7 @@ import { decodeCommit, encodeCommit } from '../../../src/events/codec.ts';
 import { LogCorrupt } from '../../../src/events/event-log.ts';
 import type { ListId } from '../../../src/network/feeds/lists/events.ts';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
+import { extensionStream } from '../../../src/network/extension/rule/events.ts';
 import { registrationStream } from '../../../src/network/identity/registration/events.ts';
 import { webhookStream } from '../../../src/network/reporting/webhooks/events.ts';
 import { eventTypes } from '../../../src/network/events.ts';
@@ -109,6 +110,10 @@ const version1: Record<
   WebhookCheckpointed: [
     `[1,"webhook",3,8,1763700000123,null,[["WebhookCheckpointed",1,"01a1b2c3000000000000000700000badcafe"]]]`,
     { ...recordedOf({ type: 'WebhookCheckpointed', cursor: '01a1b2c3000000000000000700000badcafe' }), stream: webhookStream },
+  ],
+  RequiredExtensionChanged: [
+    `[1,"extension",3,8,1763700000123,null,[["RequiredExtensionChanged",1,"running"]]]`,
+    { ...recordedOf({ type: 'RequiredExtensionChanged', name: 'running' }), stream: extensionStream },
   ],
   RegistrationModeChanged: [
     `[1,"registration",3,8,1763700000123,null,[["RegistrationModeChanged",1,"APPROVAL"]]]`,
@@ -606,6 +611,7 @@ describe('the codec', () => {
       DefaultVisibilityChosen: [],
       WebhookCheckpointed: [],
       RegistrationModeChanged: [],
+      RequiredExtensionChanged: [],
       PrivacyChosen: [],
       PostCreated: ['text', 'details'],
       PostDeleted: [],

@@ -145,6 +145,22 @@ export const postErrorTexts = {
     ja: '非表示にできるのは自分の投稿への返信のみ、再表示できるのは自分が非表示にした返信のみです。',
     ar: 'يمكنك إخفاء الردود على منشوراتك فقط، وإظهار ما أخفيته أنت فقط.',
   },
+  'error.postCheckFailed': {
+    en: 'The server could not check your post, so it was not saved. Try again later.',
+    de: 'Der Server konnte deinen Beitrag nicht prüfen und hat ihn deshalb nicht gespeichert. Versuche es später noch einmal.',
+    es: 'El servidor no pudo comprobar tu publicación, así que no se guardó. Inténtalo de nuevo más tarde.',
+    fr: 'Le serveur n’a pas pu vérifier votre publication, elle n’a donc pas été enregistrée. Réessayez plus tard.',
+    ja: 'サーバーが投稿を確認できなかったため、保存されませんでした。しばらくしてからもう一度お試しください。',
+    ar: 'تعذّر على الخادم فحص منشورك، لذلك لم يُحفظ. حاول مرة أخرى لاحقًا.',
+  },
+  'error.extensionMissing': {
+    en: 'Posting is unavailable, because the server was started without the extension “{name}”. An operator must load it, or run “{command}”.',
+    de: 'Beiträge sind nicht möglich, weil der Server ohne die Erweiterung „{name}“ gestartet wurde. Ein Betreiber muss sie laden oder „{command}“ ausführen.',
+    es: 'No se puede publicar porque el servidor se inició sin la extensión «{name}». Un operador debe cargarla o ejecutar «{command}».',
+    fr: 'Il est impossible de publier, car le serveur a démarré sans l’extension « {name} ». Un opérateur doit la charger ou exécuter « {command} ».',
+    ja: 'サーバーが拡張機能「{name}」なしで起動されたため、投稿できません。運営者が拡張機能を読み込むか、「{command}」を実行する必要があります。',
+    ar: 'النشر غير متاح لأن الخادم بدأ من دون الإضافة «{name}». يجب أن يحمّلها المشغّل أو ينفّذ «{command}».',
+  },
   'error.searchTooLong': {
     en: 'A search can have at most {max} characters. This one has {length}.',
     de: 'Eine Suche darf höchstens {max} Zeichen lang sein. Diese hat {length}.',

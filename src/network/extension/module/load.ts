@@ -15,7 +15,7 @@ export interface LoadedExtension extends Extension {
 }
 
 /**
- * Imports and validates an extension module. Its GraphQL schema is validated later, because only gateways load GraphQL.
+ * Imports and validates an extension module. Its `typeDefs` are validated when they are combined with the core schema.
  * @throws {InvalidExtension}
  */
 export async function loadExtension(path: string, clock: Clock = systemClock): Promise<LoadedExtension> {

@@ -1,5 +1,5 @@
 import type { Clock } from '../../../../platform/clock.ts';
-import type { EventLog } from '../../../../events/event-log.ts';
+import type { EventLog, RecordedCommit } from '../../../../events/event-log.ts';
 import type { Throughput } from '../../../../gateway/live/throughput.ts';
 import type { Sessions } from '../../../../gateway/sessions/sessions.ts';
 import type { Logger } from '../../../../platform/logger.ts';
@@ -17,10 +17,18 @@ export interface TimelinePorts {
   readonly throughput?: Pick<Throughput, 'countCommits' | 'fail'>;
   readonly sessions?: Pick<Sessions, 'revalidate'>;
   readonly mutedWords?: MutedWords;
+  readonly follower?: LogFollower;
   /** The memory limit for the index. 0 disables it. */
   readonly indexBytesMax: number;
   /** How much of that limit entries may use. */
   readonly postsBytesMax?: number;
   readonly clock: Clock;
   readonly logger: Logger;
+}
+
+/** State of another feature that shares the gateway's subscription to the log. */
+export interface LogFollower {
+  /** Reads the current state. It is called once the subscription's starting position is fixed, and concurrently with `apply`. */
+  load(): Promise<void>;
+  apply(commits: readonly RecordedCommit[]): void;
 }

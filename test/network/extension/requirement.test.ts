@@ -1,0 +1,51 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { startStarling } from '../../../src/cli/embed.ts';
+import { createFreshData } from '../../support/fresh-data.ts';
+import { gql } from '../../support/graphql-client.ts';
+import { tempDir } from '../../support/temp-dir.ts';
+import { signUp } from '../../support/user-client.ts';
+
+const rule = 'beforePost: () => "No."';
+const newData = async (): Promise<string> => createFreshData(join(await tempDir(), 'data'));
+
+async function saveModule(name: string, properties = ''): Promise<string> {
+  const path = join(await tempDir(), `${name}.mjs`);
+  await writeFile(path, `export default { apiVersion: 1, name: '${name}', version: 1, ${properties} };`);
+  return path;
+}
+
+async function tryPosting(url: string, handle: string): Promise<string> {
+  const [user] = await signUp(url, handle);
+  return user.post('Hello').then(() => 'accepted', String);
+}
+
+test('an extension is required only while it has a rule, and another extension cannot replace it', async () => {
+  const data = await newData();
+  const invalid = await saveModule('invalid', `${rule}, typeDefs: 'type A'`);
+  await expect(startStarling({ data, extension: invalid })).rejects.toMatchObject({ code: 'CONFIG_INVALID' });
+  const starts = [
+    [await saveModule('shop', rule), 'post-rejected'],
+    [await saveModule('other', rule), 'without the extension “shop”'],
+    [await saveModule('shop'), 'accepted'],
+    [undefined, 'accepted'],
+  ] as const;
+  for (const [index, [extension, outcome]] of starts.entries()) {
+    const starling = await startStarling({ data, extension, logLevel: 'silent' });
+    expect(await tryPosting(starling.url, `user${index}`).finally(() => starling.stop())).toContain(outcome);
+  }
+});
+
+test('two instances in one process can have different extensions', async () => {
+  async function start(name: string, field: string, more = ''): Promise<string> {
+    const api = `typeDefs: 'extend type Query { ${field}: String }', resolvers: { Query: { ${field}: () => '${name}' } }`;
+    const starling = await startStarling({ data: await newData(), extension: await saveModule(name, `${api}, ${more}`) });
+    onTestFinished(() => starling.stop());
+    return starling.url;
+  }
+  const [shop, club] = [await start('shop', 'extShop', rule), await start('club', 'extClub')];
+  expect([await gql(shop, '{ extShop }'), await gql(club, '{ extClub }')]).toEqual([{ extShop: 'shop' }, { extClub: 'club' }]);
+  await expect(gql(club, '{ extShop }')).rejects.toThrow('Cannot query field');
+  expect([await tryPosting(shop, 'ada'), await tryPosting(club, 'ada')]).toEqual(['Error: post-rejected', 'accepted']);
+});
