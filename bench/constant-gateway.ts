@@ -1,6 +1,7 @@
 import type { NetworkServices } from '../src/network/model/context.ts';
 import type { LiveFeed } from '../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import type { Dashboard } from '../src/network/reporting/dashboard/dashboard.ts';
+import type { EventFeed } from '../src/network/reporting/event-feed/feed.ts';
 import type { Page } from '../src/projections/pages.ts';
 import type { PostRow } from '../src/network/model/post-row.ts';
 import type { ReadModel } from '../src/network/model/read-model.ts';
@@ -65,6 +66,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     throughput: {} as Throughput,
     pushCounts: {} as PushCounts,
     dashboard: {} as Dashboard,
+    eventFeed: {} as EventFeed,
     evidenceLog: log,
     operators: new Operators([], log.namespace),
     sessions,

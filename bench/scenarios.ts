@@ -2,6 +2,7 @@ import type { Result } from './harness.ts';
 import { measureBusyDay } from './scenarios/busy-day.ts';
 import { measureCluster } from './scenarios/cluster.ts';
 import { measureCores } from './scenarios/cores.ts';
+import { measureEvents } from './scenarios/events.ts';
 import { measureFanOut } from './scenarios/fan-out.ts';
 import { measureApps } from './scenarios/apps.ts';
 import { measureHome } from './scenarios/home.ts';
@@ -22,6 +23,7 @@ import type { Testbed } from './testbed.ts';
 const scenarios = {
   import: measureImport,
   replay: measureReplay,
+  events: measureEvents,
   home: measureHome,
   apps: measureApps,
   search: measureSearch,

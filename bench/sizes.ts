@@ -24,6 +24,8 @@ export interface Sizes {
   readonly latencyMs: number;
   /** The size of the generated population, if there is no real data. */
   readonly generatedUsers: number;
+  /** Users in the smaller log of the events scenario. */
+  readonly feedUsers: number;
   readonly subscribers: number;
   readonly peers: PeerSizes;
   readonly photo: { readonly width: number; readonly height: number };
@@ -62,6 +64,7 @@ export const fullSizes: Sizes = {
   commandsInFlight: 64,
   latencyMs: 10_000,
   generatedUsers: 13_688,
+  feedUsers: 4_000,
   subscribers: 3_469,
   peers: { few: 50, many: 5_000, readers: 5, cpuMs: 1_000 },
   photo: { width: 4_000, height: 3_000 },
@@ -83,6 +86,7 @@ export const quickSizes: Sizes = {
   commandsInFlight: 64,
   latencyMs: 1_000,
   generatedUsers: 300,
+  feedUsers: 300,
   subscribers: 100,
   peers: { few: 5, many: 200, readers: 2, cpuMs: 400 },
   photo: { width: 800, height: 600 },

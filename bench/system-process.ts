@@ -2,6 +2,7 @@ import type { LocalNode } from '../src/operations/run-node.ts';
 import type { Page } from '../src/projections/pages.ts';
 import type { PostRow } from '../src/network/model/post-row.ts';
 import type { UserId } from '../src/events/ids.ts';
+import { memoryAfterCollection } from '../test/support/heap.ts';
 import { built } from './built.ts';
 import { serveCalls, reportProgress } from './calls.ts';
 import { startConstantGateway } from './constant-gateway.ts';
@@ -106,6 +107,23 @@ const handlers = {
       if (commits.length >= (await commitCount())) reading.abort();
     }
     return { perSecond: await measureLogBaseline({ folder, commits, inFlight }) };
+  },
+
+  /** Reads and decodes the whole log. Returns events per second. */
+  async readLog(): Promise<number> {
+    const last = await commitCount();
+    const startedAt = performance.now();
+    let events = 0;
+    for await (const batch of running().node.log.subscribe('start', new AbortController().signal)) {
+      for (const commit of batch) events += commit.events.length;
+      if (batch.at(-1)!.commit >= last) break;
+    }
+    return (events * 1_000) / (performance.now() - startedAt);
+  },
+
+  async liveBytes(): Promise<number> {
+    const { heapUsed, arrayBuffers } = memoryAfterCollection();
+    return heapUsed + arrayBuffers;
   },
 
   async eventCount(): Promise<number> {

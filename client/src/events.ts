@@ -38,7 +38,7 @@ interface EventData {
     /** The user who was blocked. */
     readonly blockedId: string;
   };
-  /** The user followed someone. If the followee's account is private at this point (`user.locked`), the follow is only a request until `follower.accepted` or `user.unlocked`. It has no effect if either user blocks the other, or if the followee is deleted. */
+  /** The user followed someone. If the followee's account is private at this point (`user.privacy_changed`), the follow is only a request until `follower.accepted`, or until the account becomes public. It has no effect if either user blocks the other, or if the followee is deleted. */
   'follow.created': {
     /** The user who is followed. */
     readonly followeeId: string;
@@ -78,6 +78,8 @@ interface EventData {
     readonly postId: string;
     /** The text, which can be empty. */
     readonly text: string;
+    /** The post's structured data. */
+    readonly data: Record<string, unknown> | null;
     /** Who can read the post. It never changes. Treat an unknown value as private. */
     readonly visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
     /** The content warning. */
@@ -97,7 +99,7 @@ interface EventData {
     /** Null unless the post was edited before it was imported. */
     readonly editedAt: string | null;
   };
-  /** One of the user's posts was deleted permanently. This also deletes its likes, reposts and records. Replies and quotes remain. */
+  /** One of the user's posts was deleted permanently. This also deletes its likes and reposts. The replies, quotes and records that refer to it remain. */
   'post.deleted': {
     /** The id of the post. */
     readonly postId: string;
@@ -110,6 +112,8 @@ interface EventData {
     readonly postId: string;
     /** The text, which can be empty. */
     readonly text: string;
+    /** The post's structured data. */
+    readonly data: Record<string, unknown> | null;
     /** Who can read the post. It never changes. Treat an unknown value as private. */
     readonly visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
     /** The content warning. */
@@ -127,6 +131,28 @@ interface EventData {
   'quote.revoked': {
     /** The quoting post. */
     readonly postId: string;
+  };
+  /** An extension created a record for the user. */
+  'record.created': {
+    /** The id of the record. A key that is deleted and used again gets a new id. */
+    readonly recordId: string;
+    /** The collection. */
+    readonly collection: string;
+    /** The key, which is unique among the user's records in the collection. */
+    readonly key: string;
+    /** The post that it refers to, which may be deleted or followers-only. */
+    readonly postId: string | null;
+    /** The record's structured data. */
+    readonly data: Record<string, unknown> | null;
+  };
+  /** One of the user's records was deleted. Find it by `recordId`, because erasure empties the key. */
+  'record.deleted': {
+    /** The id of the record. A key that is deleted and used again gets a new id. */
+    readonly recordId: string;
+    /** The collection. */
+    readonly collection: string;
+    /** The key, which is unique among the user's records in the collection. */
+    readonly key: string;
   };
   /** An operator closed a report that the user had made, without a decision. */
   'report.closed': {
@@ -175,18 +201,19 @@ interface EventData {
     /** Whether an operator deleted it, rather than the user. */
     readonly byModerator: boolean;
   };
+  /** The user is no longer limited. */
+  'user.limit_removed': Record<never, never>;
   /** A moderator limited the user. Leave their posts out of feeds for anyone who does not follow them. */
   'user.limited': Record<never, never>;
-  /** The account became private. Its followers remain, and later follows are requests. */
-  'user.locked': Record<never, never>;
+  /** The account became private or public. Its followers remain. Becoming public also accepts all pending requests to follow it. */
+  'user.privacy_changed': {
+    /** True if the account is private, as in `User.locked`. New follows are then requests. */
+    readonly locked: boolean;
+  };
   /** The suspension ended. Everything that it hid is visible again. */
   'user.restored': Record<never, never>;
   /** A moderator suspended the user. Hide the user and their posts, follows, likes, reposts and records, but keep them for `user.restored`. */
   'user.suspended': Record<never, never>;
-  /** The user is no longer limited. */
-  'user.unlimited': Record<never, never>;
-  /** The account became public. This also accepts all pending requests to follow it. */
-  'user.unlocked': Record<never, never>;
   /** The user's profile changed. Absent fields are unchanged. */
   'user.updated': {
     /** The display name. */

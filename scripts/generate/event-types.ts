@@ -10,7 +10,10 @@ export const envelopeFields: PublicFields = {
   externalId: ['string | null', "That user's id in your product, if `ensureUser` created them."],
 };
 
-export const sortedPublicEvents = publicEvents.toSorted((a, b) => (a.type < b.type ? -1 : 1));
+/** Several stored events can share one public type. */
+export const sortedPublicEvents = [...new Map(publicEvents.map((event) => [event.type, event])).values()].toSorted((a, b) =>
+  a.type < b.type ? -1 : 1,
+);
 
 export function describeFields(fields: PublicFields): { name: string; type: string; description: string }[] {
   return Object.entries(fields).map(([name, [type, description]]) => ({

@@ -14,7 +14,7 @@ export const areas = [
   { folder: 'messaging', page: 'direct-messages.md', title: 'Direct messages' },
   { folder: 'moderation', page: 'moderation.md', title: 'Reports and moderation' },
   { folder: 'instance', page: 'site.md', title: 'Site information and media' },
-  { folder: 'reporting', page: 'monitoring.md', title: 'Monitoring and trackers' },
+  { folder: 'reporting', page: 'monitoring.md', title: 'Events, monitoring and trackers' },
   { folder: 'model', page: 'common.md', title: 'Common types' },
 ] as const;
 export type Area = (typeof areas)[number];

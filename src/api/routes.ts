@@ -1,5 +1,6 @@
 import type { Routes } from '../gateway/http/server.ts';
 import type { NetworkServices } from '../network/model/context.ts';
+import { eventRoutes } from './events/routes.ts';
 import { exportRoutes } from './export/routes.ts';
 import { oauthRoutes } from './oauth/routes.ts';
 import { addRestRoutes } from './rest/routes.ts';
@@ -24,6 +25,7 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
     );
     addGraphiqlRoutes(app);
     await app.register(exportRoutes(services, clientInfoOf));
+    await app.register(eventRoutes(services, clientInfoOf));
     addManifestRoute(app, services.about);
     await addRestRoutes(app, services, gateway);
     await app.register(mediaRoutes(services, clientInfoOf));

@@ -43,18 +43,26 @@ const checkedBytes = 27;
 const formattedBytes = 31;
 const formattedPattern = /^[A-Za-z0-9_-]{42}$/;
 
+// The buffer is reused, because the event feed formats a position for every event.
+const formatted = Buffer.alloc(formattedBytes);
+const formattedWithoutChecksum = formatted.subarray(0, checkedBytes);
+let formattedLogId: LogId | undefined;
+
 /**
  * Encodes a position for clients as an opaque, 42-character base64url string. A checksum prevents a corrupted string from parsing as
  * another position.
  */
-export function formatPosition(position: Position): string {
-  const bytes = Buffer.allocUnsafe(formattedBytes);
-  bytes[0] = formatVersion;
-  bytes.write(position.logId.replaceAll('-', ''), 1, 'hex');
-  bytes.writeBigUInt64BE(BigInt(position.commit), 17);
-  bytes.writeUInt16BE(position.index, 25);
-  bytes.writeUInt32BE(crc32(bytes.subarray(0, checkedBytes)), checkedBytes);
-  return bytes.toString('base64url');
+export function formatPosition({ logId, commit, index }: Position): string {
+  if (logId !== formattedLogId) {
+    formatted[0] = formatVersion;
+    formatted.write(logId.replaceAll('-', ''), 1, 'hex');
+    formattedLogId = logId;
+  }
+  formatted.writeUInt32BE(Math.floor(commit / 2 ** 32), 17);
+  formatted.writeUInt32BE(commit >>> 0, 21);
+  formatted.writeUInt16BE(index, 25);
+  formatted.writeUInt32BE(crc32(formattedWithoutChecksum), checkedBytes);
+  return formatted.toString('base64url');
 }
 
 /** The inverse of `formatPosition`. Returns undefined for invalid input. The caller must check that the position belongs to this log. */

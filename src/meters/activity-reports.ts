@@ -27,14 +27,14 @@ export interface Activity {
   /** Keyed by command type, projection name and subscription field, respectively. */
   readonly counts: { readonly [kind in ActivityKind]: Readonly<Record<string, number>> };
   readonly times: { readonly [stage in Stage]: StageSums };
-  /** The total duration of client requests across all APIs, excluding probes. Older nodes omit it. */
+  /** The total duration of client requests across all APIs, excluding `backgroundRoutes`. Older nodes omit it. */
   readonly servedSeconds?: number;
   /** The progress of a replay in this process, in events, or null if none is running. */
   readonly replay: { readonly done: number; readonly total: number } | null;
 }
 
-/** Monitoring endpoints, which do not count as user traffic. */
-const probes: ReadonlySet<unknown> = new Set(['/healthz', '/readyz', '/metrics']);
+/** These do not count as user traffic. A waiting request to the event feed would otherwise throttle background jobs. */
+const backgroundRoutes: ReadonlySet<unknown> = new Set(['/healthz', '/readyz', '/metrics', '/events']);
 
 const reportIntervalMs = 1_000;
 const type = 'ActivityReport';
@@ -71,7 +71,7 @@ export async function readActivity(metrics: Metrics, nodeId: string): Promise<Ac
     nodeId,
     counts: { commands: commandCounts, projected: projectedCounts, pushes: pushCounts },
     times: { gateway, transport, actor, log, projection, push },
-    servedSeconds: (await readHistogram(metrics.httpSeconds, ({ route }) => !probes.has(route))).seconds,
+    servedSeconds: (await readHistogram(metrics.httpSeconds, ({ route }) => !backgroundRoutes.has(route))).seconds,
     replay: total === 0 ? null : { done, total },
   };
 }

@@ -1,3 +1,6 @@
+import type { EventType } from '../events/event-types.ts';
+import { directMessagesFeature } from './features.ts';
+import { emptyPublicEvent } from './model/public-event.ts';
 import type { PublicEvent } from './model/public-event.ts';
 import { features } from './registry.ts';
 import { EventFeed } from './reporting/event-feed/feed.ts';
@@ -6,6 +9,16 @@ import type { FeedPorts } from './reporting/event-feed/feed.ts';
 /** Every event that other programs can read. */
 export const publicEvents: readonly PublicEvent[] = features.flatMap((feature) => feature.publicEvents ?? []);
 
-export function openEventFeed(ports: FeedPorts): EventFeed {
-  return new EventFeed(ports, publicEvents);
+/** Only the command line sets `internal`, because its user can read the log anyway. */
+export function openEventFeed(ports: FeedPorts, { internal = false } = {}): EventFeed {
+  return new EventFeed(ports, internal ? [...publicEvents, ...internalEvents()] : publicEvents);
+}
+
+/** Names the private events. Even without data, a direct message would reveal when someone wrote one. */
+function internalEvents(): PublicEvent[] {
+  return features
+    .filter((feature) => feature !== directMessagesFeature)
+    .flatMap(({ events = {} }) => Object.keys(events) as EventType[])
+    .filter((type) => !publicEvents.some(({ from }) => from === type))
+    .map((type) => emptyPublicEvent(`internal.${type}`, type, ''));
 }

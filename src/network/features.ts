@@ -52,6 +52,7 @@ export { timelinesFeature } from './feeds/timelines/feature.ts';
 export { webPushFeature } from './feeds/web-push/feature.ts';
 
 export { dashboardFeature } from './reporting/dashboard/feature.ts';
+export { eventFeedFeature } from './reporting/event-feed/feature.ts';
 export { exportFeature } from './reporting/export/feature.ts';
 export { statisticsFeature } from './reporting/statistics/feature.ts';
 export { trackersFeature } from './reporting/trackers/feature.ts';

@@ -13,6 +13,7 @@ import type { LoadedExtension } from '../network/extension/module/load.ts';
 import { createPostRule } from '../network/extension/rule/post-rule.ts';
 import { registerRule } from '../network/extension/rule/register.ts';
 import { RequirementWatcher } from '../network/extension/rule/watcher.ts';
+import { openEventFeed } from '../network/event-feed.ts';
 import { createReadMarkers } from '../network/feeds/notifications/read-markers.ts';
 import { PopularityCache } from '../network/feeds/search/popular.ts';
 import { createTimelineReads } from '../network/feeds/timelines/reads.ts';
@@ -96,6 +97,8 @@ async function start(
   stack.push('Web Push', () => webPush.close());
   const images = await startImages({ ...ports, health }, config);
   stack.push('pictures', () => images.close());
+  const eventFeed = openEventFeed(ports);
+  stack.push('event feed', () => eventFeed.close());
   const services: NetworkServices = {
     ...engineServices,
     about,
@@ -122,6 +125,7 @@ async function start(
     suggested: config.suggested,
     popular: new PopularityCache(database, ports.clock),
     dashboard,
+    eventFeed,
     evidenceLog: ports.log,
     readMarkers,
     siteKey,

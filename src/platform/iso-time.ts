@@ -1,12 +1,15 @@
-let cachedSecond = Number.NaN;
+const minuteMs = 60_000;
+
+let cachedMinute = Number.NaN;
 let cachedPrefix = '';
 
-/** Like `Date.toISOString` for whole milliseconds, but cheaper for consecutive times within one second. */
+/** Like `Date.toISOString` for whole milliseconds, but cheaper for consecutive times within one minute. */
 export function toIsoTime(ms: number): string {
-  const second = Math.floor(ms / 1_000);
-  if (second !== cachedSecond) {
-    cachedPrefix = new Date(ms).toISOString().slice(0, -'000Z'.length);
-    cachedSecond = second;
+  const minute = Math.floor(ms / minuteMs);
+  if (minute !== cachedMinute) {
+    cachedPrefix = new Date(ms).toISOString().slice(0, -'00.000Z'.length);
+    cachedMinute = minute;
   }
-  return `${cachedPrefix}${String(ms - second * 1_000).padStart(3, '0')}Z`;
+  const digits = String(ms - minute * minuteMs).padStart(5, '0');
+  return cachedPrefix + `${digits.slice(0, 2)}.${digits.slice(2)}Z`;
 }

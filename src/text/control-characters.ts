@@ -16,8 +16,10 @@ export function sanitizeLines(text: string): string {
 
 /** Serializes JSON that is also safe to print to a terminal. Pass an `indent` of 0 for a single line. */
 export function jsonDocument(value: unknown, indent = 2): string {
-  return JSON.stringify(value, null, indent).replaceAll(
-    unescapedInJson,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
+  return escapeJsonControls(JSON.stringify(value, null, indent));
+}
+
+/** Like `jsonDocument`, for a value that is already serialized. */
+export function escapeJsonControls(json: string): string {
+  return json.replaceAll(unescapedInJson, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }

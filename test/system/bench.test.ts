@@ -15,6 +15,7 @@ test.runIf(soakMinutes > 0)(
     expectFigures(
       'import',
       'replay',
+      'events',
       'home',
       'apps',
       'search',
@@ -31,5 +32,5 @@ test.runIf(soakMinutes > 0)(
 
 test('rejects an unknown scenario and lists the valid names', async () => {
   const failed = await bench('hoem').catch((cause: unknown) => cause as { code: number; stderr: string });
-  expect(failed).toMatchObject({ code: 2, stderr: expect.stringContaining('choose from import, replay, home') });
+  expect(failed).toMatchObject({ code: 2, stderr: expect.stringContaining('choose from import, replay, events') });
 });

@@ -1,10 +1,5 @@
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { readConfig } from '../../config/config.ts';
-import type { Config } from '../../config/config.ts';
-import { DataDirectoryError } from '../../platform/disk/data-directory-error.ts';
-import { logFolder, requireDataDirectory } from '../../platform/disk/data-directory.ts';
-import { exists } from '../../platform/disk/exists.ts';
+import { resolve } from 'node:path';
 import type { EventLog } from '../../events/event-log.ts';
 import { limits } from '../../config/limits.ts';
 import { createLogger } from '../../platform/logger.ts';
@@ -15,8 +10,8 @@ import { serverSettings } from '../../config/settings.ts';
 import { section } from '../terminal/arguments.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
-import { localClusterSettings } from '../../operations/cluster/local-cluster.ts';
 import type { CommandContext } from '../command.ts';
+import { readSystemConfig } from '../system-config.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import type { Report, Section } from '../../operations/verify/findings.ts';
@@ -106,19 +101,6 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
     display.finish();
     await stack.stop();
   }
-}
-
-/** @throws {DataDirectoryError} listing the required settings, if --data belongs to a cluster node whose servers are not known. */
-async function readSystemConfig({ flags }: Arguments): Promise<Config> {
-  const config = readConfig(flags);
-  const { logEngine, dataDirectory } = config;
-  if (logEngine !== 'lmdb' || (await exists(join(dataDirectory, logFolder)))) return config;
-  await requireDataDirectory(dataDirectory);
-  const cluster = await localClusterSettings(dataDirectory);
-  if (cluster) return readConfig({ ...cluster, ...flags });
-  throw new DataDirectoryError(
-    `there is no event log in ${dataDirectory}: for a cluster node, use the same --log, --space, NATS_URL and DATABASE_URL as that node`,
-  );
 }
 
 async function readRecords({ text }: Arguments, log: EventLog): Promise<Pick<VerifyOptions, 'responses' | 'subscribers'>> {

@@ -54,6 +54,7 @@ export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
   /** The item that has been dequeued but not yet delivered. Cleared if it is dropped. */
   #next: Item | undefined;
   #ended = false;
+  #onDrained: (() => void) | undefined;
   /** Saved for a sink that attaches after the stream has failed. */
   #failure: Error | undefined;
 
@@ -105,6 +106,16 @@ export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
     this.#startPump();
   }
 
+  /** For a source that can wait for the subscriber. Resolves once the items have been delivered, or the stream has ended. */
+  async pushAndDrain(items: readonly Item[]): Promise<void> {
+    if (this.#ended || items.length === 0) return;
+    await new Promise<void>((resolve) => {
+      this.#onDrained = resolve;
+      this.#queue.push(...items);
+      this.#startPump();
+    });
+  }
+
   end(): void {
     this.#finish();
   }
@@ -124,6 +135,7 @@ export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
     this.#failure = error;
     this.#queue = [];
     this.#onEnd();
+    this.#onDrained?.();
     this.#sink?.ended(error);
   }
 
@@ -163,6 +175,7 @@ export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
     } finally {
       this.#next = undefined;
       this.#pumping = false;
+      this.#onDrained?.();
     }
   }
 

@@ -13,6 +13,7 @@ import { createErrorMask } from '../../../src/gateway/error-mask.ts';
 import type { LiveFeed } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import { Dashboard } from '../../../src/network/reporting/dashboard/dashboard.ts';
+import { openEventFeed } from '../../../src/network/event-feed.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
 import { createRegistrationModeStore } from '../../../src/network/identity/registration/mode-store.ts';
 import { createAbout } from '../../../src/network/instance/about/about.ts';
@@ -143,6 +144,7 @@ export async function startSystem(
     passwords: createPasswords(),
     cluster,
     dashboard: new Dashboard({ ...ports, cluster }),
+    eventFeed: openEventFeed({ log, clock: systemClock }),
     evidenceLog: log,
     operators: new Operators([operator], log.namespace),
     attempts: createPostgresAttemptLimits({ clock: systemClock, database: counted, namespace: log.namespace }),

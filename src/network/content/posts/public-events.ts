@@ -1,5 +1,6 @@
 import { publicEvent } from '../../model/public-event.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
+import { decodeData } from '../../model/data.ts';
 import { postTime } from '../../model/post-id.ts';
 import { isPublic, isPublicOrUnlisted } from './details.ts';
 import type { PostContent } from './events.ts';
@@ -9,6 +10,7 @@ import { createdAtOf } from './history.ts';
 export const contentFields = {
   postId: ['string', 'The id of the post.'],
   text: ['string', 'The text, which can be empty.'],
+  data: ['Record<string, unknown> | null', "The post's structured data."],
   visibility: ["'PUBLIC' | 'UNLISTED' | 'FOLLOWERS'", 'Who can read the post. It never changes. Treat an unknown value as private.'],
   contentWarning: ['string | null', 'The content warning.'],
   sensitive: ['boolean', 'Whether the images are marked as sensitive.'],
@@ -20,6 +22,7 @@ export function toContentData({ postId, text, details }: PostContent) {
   return {
     postId,
     text,
+    data: decodeData(details?.data),
     visibility: isPublic(details) ? 'PUBLIC' : isPublicOrUnlisted(details) ? 'UNLISTED' : 'FOLLOWERS',
     contentWarning: details?.contentWarning ?? null,
     sensitive: details?.sensitive ?? false,
@@ -54,7 +57,7 @@ export const postPublicEvents = [
     type: 'post.deleted',
     from: 'PostDeleted',
     description:
-      "One of the user's posts was deleted permanently. This also deletes its likes, reposts and records. Replies and quotes remain.",
+      "One of the user's posts was deleted permanently. This also deletes its likes and reposts. The replies, quotes and records that refer to it remain.",
     fields: {
       postId: contentFields.postId,
       byModerator: ['boolean', 'Whether a moderator or an operator deleted it, rather than the user.'],

@@ -1,8 +1,16 @@
-import { emptyPublicEvent, publicEvent } from '../../model/public-event.ts';
+import { publicEvent } from '../../model/public-event.ts';
 
 export const followRequestPublicEvents = [
-  emptyPublicEvent('user.locked', 'AccountLocked', 'The account became private. Its followers remain, and later follows are requests.'),
-  emptyPublicEvent('user.unlocked', 'AccountUnlocked', 'The account became public. This also accepts all pending requests to follow it.'),
+  ...(['AccountLocked', 'AccountUnlocked'] as const).map((from) =>
+    publicEvent({
+      type: 'user.privacy_changed',
+      from,
+      description:
+        'The account became private or public. Its followers remain. Becoming public also accepts all pending requests to follow it.',
+      fields: { locked: ['boolean', 'True if the account is private, as in `User.locked`. New follows are then requests.'] },
+      toData: ({ type }) => ({ locked: type === 'AccountLocked' }),
+    }),
+  ),
   publicEvent({
     type: 'follower.accepted',
     from: 'FollowerAccepted',

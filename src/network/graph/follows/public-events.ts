@@ -5,7 +5,7 @@ export const followPublicEvents = [
     type: 'follow.created',
     from: 'UserFollowed',
     description:
-      "The user followed someone. If the followee's account is private at this point (`user.locked`), the follow is only a request until `follower.accepted` or `user.unlocked`. It has no effect if either user blocks the other, or if the followee is deleted.",
+      "The user followed someone. If the followee's account is private at this point (`user.privacy_changed`), the follow is only a request until `follower.accepted`, or until the account becomes public. It has no effect if either user blocks the other, or if the followee is deleted.",
     fields: { followeeId: ['string', 'The user who is followed.'] },
     toData: ({ followeeId }) => ({ followeeId }),
   }),

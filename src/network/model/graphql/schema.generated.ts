@@ -661,6 +661,15 @@ export interface ObjectTypes {
     readonly description?: string | null;
     readonly url: string;
   };
+  FeedEvent: {
+    readonly data: unknown;
+    readonly externalId?: string | null;
+    readonly id: string;
+    readonly position: Position;
+    readonly time: number;
+    readonly type: string;
+    readonly userId: string;
+  };
   Filter: {
     readonly action: FilterAction;
     readonly contexts: ReadonlyArray<FilterContext>;
@@ -1385,6 +1394,7 @@ export interface ObjectTypes {
     readonly count: number;
   };
   Subscription: {
+    readonly events: Source<'FeedEvent'>;
     readonly hashtagTimeline: Source<'PostEdge'>;
     readonly homeTimeline: Source<'PostEdge'>;
     readonly homeTimelineChanges: TimelineChange;
@@ -2112,6 +2122,11 @@ export interface FieldArguments {
   'Statistics.runs': {
     readonly first?: number | null;
     readonly after?: string | null;
+  };
+  'Subscription.events': {
+    readonly after?: string | null;
+    readonly types?: ReadonlyArray<string> | null;
+    readonly user?: string | null;
   };
   'Subscription.hashtagTimeline': {
     readonly tag: string;

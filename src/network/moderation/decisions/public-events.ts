@@ -19,5 +19,5 @@ export const decisionPublicEvents = [
     'AccountLimited',
     'A moderator limited the user. Leave their posts out of feeds for anyone who does not follow them.',
   ),
-  emptyPublicEvent('user.unlimited', 'AccountUnlimited', 'The user is no longer limited.'),
+  emptyPublicEvent('user.limit_removed', 'AccountUnlimited', 'The user is no longer limited.'),
 ];

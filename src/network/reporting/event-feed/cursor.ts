@@ -58,7 +58,7 @@ export class Cursors {
     bytes.writeUInt16BE(index, 12);
     bytes.writeDoubleBE(commit?.time ?? 0, 14);
     bytes.writeDoubleBE(commit?.firstVersion ?? 0, 22);
-    bytes.writeUInt32BE(crc32(bytes, crc32(commit?.stream ?? '')), 14);
+    bytes.writeInt32BE(checksum(bytes, commit?.stream ?? ''), 14);
     return bytes.toString('hex', 0, 18);
   }
 
@@ -101,4 +101,13 @@ export class Cursors {
     if (retried === undefined && log.dense) throw new LogUnavailable(`commit ${commit} has not been replicated yet`);
     return retried;
   }
+}
+
+/** FNV-1a. For so few bytes, it is cheaper than a call into zlib. */
+function checksum(bytes: Buffer, stream: string): number {
+  const prime = 0x01_00_01_93;
+  let hash = 0x81_1c_9d_c5 | 0;
+  for (let at = 0; at < bytes.length; at += 1) hash = Math.imul(hash ^ bytes[at]!, prime);
+  for (let at = 0; at < stream.length; at += 1) hash = Math.imul(hash ^ stream.charCodeAt(at), prime);
+  return hash;
 }

@@ -44,6 +44,7 @@ export class EventFeed {
   readonly #ports: PagePorts;
   readonly #readers: LogReaders;
   readonly #scans = new Semaphore(concurrentScans);
+  #consumers = 0;
 
   constructor(ports: FeedPorts, declarations: readonly PublicEvent[]) {
     this.#log = ports.log;
@@ -70,6 +71,8 @@ export class EventFeed {
     const declarations = new Map(this.#declarations.filter(({ type }) => types?.includes(type) ?? true).map((each) => [each.from, each]));
     const stream = userId && userStreamOf(userId);
     const after = await cursors.resolve(query.after);
+    if (stream && after.commit?.stream !== stream && (await this.#log.head(stream)) === 'no-stream')
+      throw new FeedError('BAD_USER_INPUT', 'No user has this id. If it is an external id, look up the user with user(externalId:) first.');
     const page = new PageBuilder(this.#ports, { declarations, stream, limit, bytesMax }, after);
     if (after.commit) await page.add([after.commit]);
     const end = (await this.#log.tail())?.position.commit ?? 0;
@@ -84,11 +87,20 @@ export class EventFeed {
   /** @throws {FeedError} if a type does not exist, because a consumer would wait for it forever. */
   checkTypes(types: readonly string[] | undefined): void {
     if (types?.length === 0) throw new FeedError('BAD_USER_INPUT', 'The list of types is empty. Omit it to receive all types.');
-    const known: string[] = this.#declarations.map(({ type }) => type);
+    const known: string[] = [...new Set(this.#declarations.map(({ type }) => type))];
     const unknown = types?.find((type) => !known.includes(type))?.slice(0, 50);
     if (unknown === undefined) return;
     const advice = hint(unknown, known) || `. The types are ${known.toSorted().join(', ')}.`;
     throw new FeedError('BAD_USER_INPUT', `Unknown event type ${JSON.stringify(unknown)}${advice}`);
+  }
+
+  /** Counts a remote consumer until the signal aborts. Returns false if there are too many. */
+  admitUntil(signal: AbortSignal): boolean {
+    if (this.#consumers >= limits.feedConsumersMax) return false;
+    if (signal.aborted) return true;
+    this.#consumers += 1;
+    signal.addEventListener('abort', () => (this.#consumers -= 1), { once: true });
+    return true;
   }
 
   /** Ends the idle log subscriptions. Reads in progress end with their own signals. */
@@ -119,6 +131,7 @@ export class EventFeed {
       const batch = await reader.peek(timeoutMs, signal);
       await page.add(batch);
       reader.skipTo(commitNumberOf(page.reached));
+      if (page.isFull) reader.readAhead();
       return batch.length > 0;
     } finally {
       this.#readers.release(reader);

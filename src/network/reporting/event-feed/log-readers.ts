@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { commitsPerBatchMax } from '../../../events/batches.ts';
+import { commitsPerBatchMax, commitsPerReadMax } from '../../../events/batches.ts';
 import { LogUnavailable } from '../../../events/event-log.ts';
 import type { EventLog, RecordedCommit } from '../../../events/event-log.ts';
 import type { Clock } from '../../../platform/clock.ts';
@@ -49,7 +49,7 @@ export class LogReaders {
   }
 }
 
-/** A log subscription that holds at most one batch, and that a caller can stop waiting for without losing commits. */
+/** A log subscription that holds at most a few batches, and that a caller can stop waiting for without losing commits. */
 export class LogReader {
   readonly #clock: Clock;
   readonly #closing = new AbortController();
@@ -89,11 +89,16 @@ export class LogReader {
         const cancel = this.#clock.after(timeoutMs, wake);
         signal.addEventListener('abort', wake);
         this.#wake = wake;
-        if (!this.#isFetching) void this.#fetch();
+        if (!this.#isFetching) void this.#fetch(1);
       });
     }
-    if (this.#failure) throw this.#failure;
+    if (this.#failure && this.#unread.length === 0) throw this.#failure;
     return this.#unread;
+  }
+
+  /** Reads on while the consumer processes its page. */
+  readAhead(): void {
+    if (!this.#isFetching && !this.hasFailed && this.#unread.length < commitsPerReadMax) void this.#fetch(2);
   }
 
   /** Consumes the commits up to and including this one. */
@@ -107,14 +112,15 @@ export class LogReader {
     this.#batches.return?.().catch(() => undefined);
   }
 
-  async #fetch(): Promise<void> {
+  async #fetch(batches: number): Promise<void> {
     this.#isFetching = true;
     try {
-      while (this.#unread.length === 0) {
+      for (let count = 0; count < batches || this.#unread.length === 0; count += 1) {
         const next = await this.#batches.next();
         if (next.done) throw new LogUnavailable('the event log is closed');
-        this.#unread = next.value;
+        this.#unread = this.#unread.concat(next.value);
         this.skipTo(this.#after);
+        if (this.#unread.length > 0) this.#wake?.();
       }
     } catch (error) {
       this.#failure = error as Error;

@@ -66,12 +66,13 @@ export class PageBuilder {
     for (const match of matches) {
       const { commit, index, declaration, userId } = match;
       const data = declaration.toData(commit.events[index]!, { time: commit.time, isPostOf });
-      const json = this.#serialize(match, externalIds.get(userId) ?? null, data instanceof Promise ? await data : data);
-      this.#bytes += Buffer.byteLength(json) + 1;
+      const head = this.#serializeHead(match);
+      const rest = JSON.stringify({ externalId: externalIds.get(userId) ?? null, data: data instanceof Promise ? await data : data });
+      this.#bytes += head.length + Buffer.byteLength(rest);
       // The first event is always included, so that no event can block the feed.
       this.isFull = this.#bytes > this.#options.bytesMax && this.events.length > 0;
       if (this.isFull) return;
-      this.events.push(json);
+      this.events.push(head + rest.slice(1));
       this.reached = match;
     }
     this.isFull = this.events.length === this.#options.limit;
@@ -99,12 +100,12 @@ export class PageBuilder {
     return matches;
   }
 
-  /** Only `externalId` and `data` can contain characters that need escaping. */
-  #serialize(match: Match, externalId: string | null, data: object): string {
+  /** These fields are ASCII and need no escaping, so concatenation can replace the slower `JSON.stringify`. */
+  #serializeHead(match: Match): string {
     const { cursors, logId } = this.#ports;
     const { commit, index, declaration, userId } = match;
     const position = formatPosition({ logId, commit: commit.commit, index });
     const envelope = `"id":"${cursors.format(match)}","type":"${declaration.type}","time":"${toIsoTime(commit.time)}","position":"${position}"`;
-    return `{${envelope},"userId":"${userId}","externalId":${JSON.stringify(externalId)},"data":${JSON.stringify(data)}}`;
+    return `{${envelope},"userId":"${userId}",`;
   }
 }

@@ -1,0 +1,29 @@
+import { limits } from '../../config/limits.ts';
+import { badUserInput } from '../../gateway/errors.ts';
+import type { EventsInput } from '../../network/reporting/event-feed/service.ts';
+
+export type QueryString = Readonly<Record<string, string | string[]>>;
+
+const names = ['after', 'types', 'user', 'limit', 'wait'];
+
+/** @throws BAD_USER_INPUT for an unknown parameter too, because ignoring a mistyped `after` would return the whole log again. */
+export function parseParameters(query: QueryString): EventsInput & { readonly limit: number; readonly waitMs: number } {
+  for (const [name, value] of Object.entries(query)) {
+    if (!names.includes(name)) throw badUserInput(`Unknown parameter "${name.slice(0, 50)}". The parameters are ${names.join(', ')}.`);
+    if (Array.isArray(value))
+      throw badUserInput(`Specify "${name}" only once.${name === 'types' ? ' Separate the types with commas.' : ''}`);
+  }
+  const { after, types, user, limit, wait } = query as Readonly<Record<string, string>>;
+  return {
+    after,
+    types: types?.split(',').map((type) => type.trim()),
+    user,
+    limit: limit === undefined ? limits.feedPageSizeDefault : parseCount('limit', limit, 'events', 1, limits.feedPageSizeMax),
+    waitMs: wait === undefined ? 0 : parseCount('wait', wait, 'seconds', 0, limits.feedWaitSecondsMax) * 1_000,
+  };
+}
+
+function parseCount(name: string, text: string, unit: string, min: number, max: number): number {
+  if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
+  throw badUserInput(`"${name}" must be a whole number of ${unit} from ${min} to ${max}.`);
+}

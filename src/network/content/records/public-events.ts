@@ -1,0 +1,29 @@
+import { decodeData } from '../../model/data.ts';
+import { publicEvent } from '../../model/public-event.ts';
+
+const keyFields = {
+  recordId: ['string', 'The id of the record. A key that is deleted and used again gets a new id.'],
+  collection: ['string', 'The collection.'],
+  key: ['string', "The key, which is unique among the user's records in the collection."],
+} as const;
+
+export const recordPublicEvents = [
+  publicEvent({
+    type: 'record.created',
+    from: 'RecordCreated',
+    description: 'An extension created a record for the user.',
+    fields: {
+      ...keyFields,
+      postId: ['string | null', 'The post that it refers to, which may be deleted or followers-only.'],
+      data: ['Record<string, unknown> | null', "The record's structured data."],
+    },
+    toData: ({ recordId, collection, key, postId = null, data }) => ({ recordId, collection, key, postId, data: decodeData(data) }),
+  }),
+  publicEvent({
+    type: 'record.deleted',
+    from: 'RecordDeleted',
+    description: "One of the user's records was deleted. Find it by `recordId`, because erasure empties the key.",
+    fields: keyFields,
+    toData: ({ recordId, collection, key }) => ({ recordId, collection, key }),
+  }),
+];

@@ -1,0 +1,66 @@
+import { limits } from '../../../config/limits.ts';
+import { parseUserId } from '../../../events/ids.ts';
+import { requireServerKey } from '../../../gateway/context.ts';
+import { apiError, badUserInput, retryAfterMs } from '../../../gateway/errors.ts';
+import { LiveStream } from '../../../gateway/live/live-stream.ts';
+import type { LiveItem } from '../../../gateway/live/live-stream.ts';
+import type { Context } from '../../model/context.ts';
+import { FeedError } from './feed-error.ts';
+import type { FeedQuery } from './feed.ts';
+import type { FeedPage } from './page.ts';
+
+export interface EventsInput {
+  readonly after?: string | null | undefined;
+  readonly types?: readonly string[] | null | undefined;
+  readonly user?: string | null | undefined;
+}
+
+export interface FeedEvent {
+  readonly id: string;
+  readonly type: string;
+  readonly time: string;
+  readonly position: string;
+  readonly userId: string;
+  readonly externalId: string | null;
+  readonly data: Record<string, unknown>;
+}
+
+type EventItem = LiveItem & { readonly events: FeedEvent };
+type PageInput = EventsInput & Pick<FeedQuery, 'limit' | 'waitMs' | 'signal'>;
+
+/** The request counts as a consumer until `signal` aborts. Abort it once the client has received the page, or has disconnected. */
+export async function listEvents(context: Context, input: PageInput): Promise<FeedPage> {
+  requireServerKey(context);
+  if (!context.services.eventFeed.admitUntil(input.signal)) {
+    const message = `The event feed already has ${limits.feedConsumersMax} open requests and subscriptions. Share one consumer among your users.`;
+    throw apiError('RATE_LIMITED', message, { retryAfterMs });
+  }
+  return readPage(context, input);
+}
+
+/** Reads a page only after the previous one was sent, so a slow subscriber holds one page and misses nothing. */
+export function watchEvents(context: Context, input: EventsInput): LiveStream<EventItem> {
+  const ending = new AbortController();
+  const { signal } = ending;
+  const stream = new LiveStream<EventItem>({ onEnd: () => ending.abort() });
+  async function deliver(): Promise<void> {
+    let page = await listEvents(context, { ...input, signal });
+    for (;;) {
+      await stream.pushAndDrain(page.events.map((json) => ({ loaded: true, isRemoved: false, events: JSON.parse(json) as FeedEvent })));
+      if (signal.aborted) return;
+      page = await readPage(context, { ...input, after: page.next, waitMs: limits.feedWaitSecondsMax * 1_000, signal });
+    }
+  }
+  deliver().catch((error: Error) => stream.fail(error));
+  return stream;
+}
+
+async function readPage({ services }: Context, { after, types, user, ...options }: PageInput): Promise<FeedPage> {
+  const userId = user == null ? undefined : parseUserId(user);
+  if (user != null && userId === undefined) throw badUserInput('"user" must be the id of a user, not a handle or an external id.');
+  try {
+    return await services.eventFeed.read({ ...options, after: after ?? undefined, types: types ?? undefined, userId });
+  } catch (error) {
+    throw error instanceof FeedError ? apiError(error.code, error.message) : error;
+  }
+}

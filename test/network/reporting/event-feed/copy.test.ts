@@ -1,0 +1,80 @@
+import { expect, it } from 'vitest';
+import { publicEvents } from '../../../../src/network/event-feed.ts';
+import { live } from '../../../../src/network/model/live-schema.ts';
+import { feedKey, getEvents } from '../../../support/event-feed.ts';
+import { gql } from '../../../support/graphql-client.ts';
+import { useModeratedSite } from '../../../support/moderated-site.ts';
+import { seed } from '../../../support/seeds.ts';
+import { Copy } from './copy.ts';
+import { askAs, createRandomActions } from './random-actions.ts';
+import type { User } from './random-actions.ts';
+
+const fixture = useModeratedSite({ serverKeys: feedKey, rates: 'off' });
+const { site } = fixture;
+const copy = new Copy();
+
+const page = '(first: 50) { edges { node { id } } }';
+const idsOf = ({ edges }: { edges: { node: { id: string } }[] }): Set<string> => new Set(edges.map(({ node }) => node.id));
+const isActive = (id: string): boolean => copy.users.get(id)?.suspended === false;
+
+it(`a consumer's copy agrees with the API (seed ${seed})`, { timeout: 240_000 }, async () => {
+  const { users, posts, runRound } = createRandomActions(fixture, seed);
+  const seenTypes = new Set<string>();
+  let after: string | undefined;
+  for (let round = 0; round < 10; round += 1) {
+    await runRound();
+    for (const event of await getEvents(site.system.urls[round % 2]!, { limit: '7', ...(after && { after }) })) {
+      expect(Object.keys(publicEvents.find(({ type }) => type === event.type)!.fields)).toEqual(
+        expect.arrayContaining(Object.keys(event.data)),
+      );
+      copy.apply(event);
+      seenTypes.add(event.type);
+      after = event.id;
+    }
+    for (const user of users) await compareUser(user);
+    await Promise.all(posts.map(({ id, author }) => comparePost(id, author)));
+    await compareRecords();
+  }
+  // Other seeds may miss a rare type.
+  if (seed === 1) expect(seenTypes).toEqual(new Set(publicEvents.map(({ type }) => type)));
+});
+
+async function compareUser(user: User): Promise<void> {
+  const [url] = site.system.urls;
+  const found = (await gql(url, `{ user(handle: "${user.handle}") { handle name bio locked } }`)).user;
+  if (!isActive(user.id)) return expect(found).toBeNull();
+  const query = `{ viewer { followers${page} } followRequests${page} blockedUsers${page} standing { limited reports { id outcome } } }`;
+  const { viewer, followRequests, blockedUsers, standing } = await askAs(url, user, query);
+  expect(copy.users.get(user.id)).toMatchObject({ ...found, limited: standing.limited });
+  expect(new Set(copy.follows.sourcesOf(user.id).filter(isActive)), 'followers').toEqual(idsOf(viewer.followers));
+  expect(new Set(copy.requests.sourcesOf(user.id).filter(isActive)), 'requests').toEqual(idsOf(followRequests));
+  const blocked = [...copy.users.keys()].filter((id) => isActive(id) && copy.blocks.has(`${user.id} ${id}`));
+  expect(new Set(blocked), 'blocks').toEqual(idsOf(blockedUsers));
+  const reports = [...copy.reports.values()].filter(({ userId }) => userId === user.id);
+  expect(new Set(reports.map(({ reportId: id, outcome }) => ({ id, outcome })))).toEqual(new Set(standing.reports));
+}
+
+async function comparePost(id: string, author: User): Promise<void> {
+  const [url] = site.system.urls;
+  const query = `{ post(id: "${id}") { text data visibility contentWarning sensitive language createdAt editedAt
+    isReply inReplyTo { id } quote { post { id } } likedBy${page} repostedBy${page} } }`;
+  const { post } = await (isActive(author.id) ? askAs(url, author, query) : gql(url, query));
+  const copied = copy.posts.get(id);
+  if (!copied || !isActive(author.id)) return expect(post).toBeNull();
+  const { isReply, inReplyTo, quote, likedBy, repostedBy, ...fields } = post;
+  const isVisible = (userId: string): boolean => isActive(userId) && !copy.isBlocked(userId, author.id);
+  expect(copied).toMatchObject({ ...fields, userId: author.id, ...(inReplyTo && { inReplyToId: inReplyTo.id }) });
+  expect(copied.inReplyToId !== null).toBe(isReply);
+  const quoted = copy.posts.get(copied.quotedPostId ?? '');
+  expect(quoted && isVisible(quoted.userId) ? quoted.postId : undefined, 'quote').toBe(quote?.post?.id);
+  expect(new Set(copy.likes.sourcesOf(id).filter(isVisible)), 'likes').toEqual(idsOf(likedBy));
+  expect(new Set(copy.reposts.sourcesOf(id).filter(isVisible)), 'reposts').toEqual(idsOf(repostedBy));
+}
+
+/** The core API has no query for records. */
+async function compareRecords(): Promise<void> {
+  const rows = await site.system.node.readSide!.database.query({
+    text: `select id as "recordId", user_id as "userId", collection, key, post_id as "postId", data::json from ${live}.records order by place`,
+  });
+  expect([...copy.records.values()]).toEqual(rows);
+}
