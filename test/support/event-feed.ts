@@ -1,13 +1,12 @@
 import type { FeedEvent, FeedPage } from '../../client/src/events.ts';
 import { subscribeLive } from './live-entries.ts';
 import type { LiveEntries } from './live-entries.ts';
-
-export const feedKey = 'event-feed-server-key-0123456789abcdef';
+import { serverKey } from './server-api.ts';
 
 type Parameters = Record<string, string>;
 
 export function requestEvents(url: string, query: Parameters | string = {}, options: RequestInit = {}): Promise<Response> {
-  return fetch(`${url}/events?${new URLSearchParams(query).toString()}`, { headers: { authorization: `Bearer ${feedKey}` }, ...options });
+  return fetch(`${url}/events?${new URLSearchParams(query).toString()}`, { headers: { authorization: `Bearer ${serverKey}` }, ...options });
 }
 
 export async function getPage(url: string, query: Parameters = {}): Promise<FeedPage> {
@@ -26,7 +25,7 @@ export const eventsSubscription = `subscription ($after: String, $types: [String
   events(after: $after, types: $types, user: $user) { id type time position userId externalId data }
 }`;
 
-export function subscribeToEvents(url: string, variables: Record<string, unknown> = {}, token = feedKey): LiveEntries<FeedEvent> {
+export function subscribeToEvents(url: string, variables: Record<string, unknown> = {}, token = serverKey): LiveEntries<FeedEvent> {
   return subscribeLive(`${url.replace('http', 'ws')}/graphql`, 'events', { query: eventsSubscription, variables }, token);
 }
 

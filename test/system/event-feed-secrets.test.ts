@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { feedKey, getEvents, parseLines, subscribeToEvents } from '../support/event-feed.ts';
+import { getEvents, parseLines, subscribeToEvents } from '../support/event-feed.ts';
+import { serverKey } from '../support/server-api.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password as operatorPassword } from '../support/lived-in/people.ts';
@@ -15,7 +16,7 @@ import { startWholeSystem } from '../support/whole-system.ts';
 it('never publishes secrets or direct messages, over HTTP, GraphQL or the command line', async () => {
   const [data, smtp] = [await freshData('secrets'), await startSmtpServer()];
   onTestFinished(() => smtp.stop());
-  const system = await startWholeSystem({ data, serverKeys: feedKey, operators: 'root', ...smtp.settings });
+  const system = await startWholeSystem({ data, serverKeys: serverKey, operators: 'root', ...smtp.settings });
   onTestFinished(() => system.stop());
   const [url] = system.urls;
   await system.runJob({ job: 'create-user', arguments: { handle: 'root', password: operatorPassword } }, quietJob);

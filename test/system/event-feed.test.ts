@@ -3,7 +3,8 @@ import { connect } from 'nats';
 import { expect, it, onTestFinished } from 'vitest';
 import { limits } from '../../src/config/limits.ts';
 import { natsStreamOf } from '../../src/events/jetstream/message.ts';
-import { feedKey, getEvents, getPage, parseLines, requestEvents, subscribeToEvents } from '../support/event-feed.ts';
+import { getEvents, getPage, parseLines, requestEvents, subscribeToEvents } from '../support/event-feed.ts';
+import { serverKey } from '../support/server-api.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { gql } from '../support/graphql-client.ts';
 import { writeGrowingLog } from '../support/growing-log.ts';
@@ -14,7 +15,7 @@ import { signUp } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
 
 async function start(dataDirectory: string, args: readonly string[], env: Record<string, string> = {}) {
-  const server = await startStarling({ dataDirectory, args, env: { STARLING_SERVER_KEYS: feedKey, ...env } });
+  const server = await startStarling({ dataDirectory, args, env: { STARLING_SERVER_KEYS: serverKey, ...env } });
   onTestFinished(async () => void (await server.stop()));
   return server;
 }
@@ -26,7 +27,7 @@ it('serves the same events from four cores and from the command line, running or
   const live = subscribeToEvents(server.url);
   const following = launchStarling(['events', '--data', data, '--follow']);
   await eventually(() => following.output(), 'the first line', 60_000);
-  await gql(server.url, 'mutation { ensureUser(input: { externalId: "42", handle: "bob" }) { created } }', {}, feedKey);
+  await gql(server.url, 'mutation { ensureUser(input: { externalId: "42", handle: "bob" }) { created } }', {}, serverKey);
   await Promise.all(['one', 'two', 'three'].map((text) => ann.post(text)));
   const events = await getEvents(server.url, { limit: '1' });
   expect(events.map(({ externalId }) => externalId)).toEqual([null, '42', null, null, null]);

@@ -2,8 +2,8 @@ import type { IncomingMessage } from 'node:http';
 import type { FastifyPluginAsync } from 'fastify';
 import type { ClientInfo } from '../../gateway/context.ts';
 import { httpStatusOf, retryAfterMs } from '../../gateway/errors.ts';
+import { findCredentials } from '../../gateway/sessions/credentials.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
-import { pageJson } from '../../network/reporting/event-feed/page.ts';
 import { listEvents } from '../../network/reporting/event-feed/service.ts';
 import { createNetworkContext } from '../context.ts';
 import { parseParameters } from './parameters.ts';
@@ -21,7 +21,8 @@ export function eventRoutes(services: NetworkServices, clientInfoOf: (request: I
     });
 
     app.get<{ Querystring: QueryString }>('/events', { exposeHeadRoute: false }, async ({ raw, query }, reply) => {
-      const context = createNetworkContext(services, null, clientInfoOf(raw));
+      const { session, hasServerKey } = await findCredentials(services, raw.headers);
+      const context = createNetworkContext(services, session, clientInfoOf(raw), hasServerKey);
       const { socket } = raw;
       const ending = new AbortController();
       const end = (): void => {
@@ -35,10 +36,7 @@ export function eventRoutes(services: NetworkServices, clientInfoOf: (request: I
       socket.once('close', end);
       if (isClosing || socket.destroyed) end();
       const page = await listEvents(context, { ...parseParameters(query), signal: ending.signal });
-      return reply
-        .header('cache-control', 'no-store')
-        .type('application/json; charset=utf-8')
-        .send(Buffer.from(pageJson(page)));
+      return reply.header('cache-control', 'no-store').type('application/json; charset=utf-8').send(page.body);
     });
 
     app.setErrorHandler((error: Error, _, reply) => {

@@ -12,8 +12,9 @@ import { FeedError } from './feed-error.ts';
 import { LogReaders } from './log-readers.ts';
 import { isPostOf } from './lookups.ts';
 import type { LookupPorts } from './lookups.ts';
-import { PageBuilder } from './page.ts';
-import type { FeedPage, PagePorts } from './page.ts';
+import { PageBuilder } from './page-builder.ts';
+import type { PagePorts } from './page-builder.ts';
+import type { EncodedPage } from './page.ts';
 import { readStreamAfter } from './user-commits.ts';
 
 /** Each scan takes one batch per event loop turn, so this bounds how long consumers of history can delay other requests. */
@@ -63,7 +64,7 @@ export class EventFeed {
    * @throws {FeedError}
    * @throws {LogUnavailable}
    */
-  async read(query: FeedQuery): Promise<FeedPage> {
+  async read(query: FeedQuery): Promise<EncodedPage> {
     const { types, userId, limit = limits.feedPageSizeMax, bytesMax = limits.feedPageBytesMax, waitMs = 0, signal } = query;
     const { cursors } = this.#ports;
     const deadline = this.#clock.monotonicMs() + waitMs;
@@ -79,9 +80,9 @@ export class EventFeed {
     if (!page.isFull && commitNumberOf(page.reached) < end)
       await this.#scans.run(() => (stream ? this.#scanStream(page, stream, end, signal) : this.#scanLog(page, end, signal)));
     const remainingMs = (): number => deadline - this.#clock.monotonicMs();
-    while (page.events.length === 0 && !page.isFull && remainingMs() > 0 && !signal.aborted)
+    while (page.writer.events.length === 0 && !page.isFull && remainingMs() > 0 && !signal.aborted)
       await this.#addBatch(page, remainingMs(), signal);
-    return { events: page.events, next: cursors.format(page.reached), hasMore: page.isFull || commitNumberOf(page.reached) < end };
+    return page.writer.finish(cursors.format(page.reached), page.isFull || commitNumberOf(page.reached) < end);
   }
 
   /** @throws {FeedError} if a type does not exist, because a consumer would wait for it forever. */

@@ -1,13 +1,3 @@
-import { limits } from '../../../config/limits.ts';
-import type { RecordedCommit } from '../../../events/event-log.ts';
-import type { EventType } from '../../../events/event-types.ts';
-import { streamOwner } from '../../../events/ids.ts';
-import type { LogId, StreamName, UserId } from '../../../events/ids.ts';
-import { formatPosition } from '../../../events/position.ts';
-import { toIsoTime } from '../../../platform/iso-time.ts';
-import type { PublicEvent, PublicEventContext } from '../../model/public-event.ts';
-import type { Cursors, Point } from './cursor.ts';
-
 export interface FeedPage {
   /** The JSON text of each event. */
   readonly events: readonly string[];
@@ -17,95 +7,48 @@ export interface FeedPage {
   readonly hasMore: boolean;
 }
 
+export interface EncodedPage extends FeedPage {
+  /** `pageJson` in UTF-8. */
+  readonly body: Buffer;
+}
+
+const opening = '{"events":[';
+const closing = (next: string, hasMore: boolean): string => `],"next":"${next}","hasMore":${hasMore}}`;
+
 export function pageJson({ events, next, hasMore }: FeedPage): string {
-  return `{"events":[${events.join(',')}],"next":"${next}","hasMore":${hasMore}}`;
+  return opening + events.join(',') + closing(next, hasMore);
 }
 
-export interface PagePorts extends Pick<PublicEventContext, 'isPostOf'> {
-  readonly logId: LogId;
-  readonly cursors: Cursors;
-  findExternalIds(userIds: readonly UserId[]): Promise<ReadonlyMap<UserId, string | null>>;
-}
-
-export interface PageOptions {
-  readonly declarations: ReadonlyMap<EventType, PublicEvent>;
-  readonly stream: StreamName | undefined;
-  readonly limit: number;
-  readonly bytesMax: number;
-}
-
-interface Match extends Point {
-  readonly commit: RecordedCommit;
-  readonly declaration: PublicEvent;
-  readonly userId: UserId;
-}
-
-/** Converts commits to public events until a limit is reached. */
-export class PageBuilder {
+/** Encodes events directly into the response body. Measuring, joining and then encoding them would take three passes. */
+export class PageWriter {
   readonly events: string[] = [];
-  /** Every matching event up to this point has been added. */
-  reached: Point;
-  isFull = false;
-  readonly #ports: PagePorts;
-  readonly #options: PageOptions;
-  #bytes = 0;
-  #scanned = 0;
+  #buffer = Buffer.from(opening);
+  #length = opening.length;
 
-  constructor(ports: PagePorts, options: PageOptions, after: Point) {
-    this.#ports = ports;
-    this.#options = options;
-    this.reached = after;
+  /** Returns false if the event does not fit. The first one always fits, so that no event can block the feed. */
+  add(json: string, bytesMax: number): boolean {
+    const isFirst = this.events.length === 0;
+    const length = this.#write(isFirst ? json : `,${json}`);
+    if (length > bytesMax && !isFirst) return false;
+    this.#length = length;
+    this.events.push(json);
+    return true;
   }
 
-  async add(commits: readonly RecordedCommit[]): Promise<void> {
-    const last = commits.at(-1);
-    if (last === undefined) return;
-    const { isPostOf, findExternalIds } = this.#ports;
-    const matches = this.#match(commits);
-    const externalIds = await findExternalIds(matches.map(({ userId }) => userId));
-    for (const match of matches) {
-      const { commit, index, declaration, userId } = match;
-      const data = declaration.toData(commit.events[index]!, { time: commit.time, isPostOf });
-      const head = this.#serializeHead(match);
-      const rest = JSON.stringify({ externalId: externalIds.get(userId) ?? null, data: data instanceof Promise ? await data : data });
-      this.#bytes += head.length + Buffer.byteLength(rest);
-      // The first event is always included, so that no event can block the feed.
-      this.isFull = this.#bytes > this.#options.bytesMax && this.events.length > 0;
-      if (this.isFull) return;
-      this.events.push(head + rest.slice(1));
-      this.reached = match;
+  finish(next: string, hasMore: boolean): EncodedPage {
+    const length = this.#write(closing(next, hasMore));
+    return { events: this.events, next, hasMore, body: this.#buffer.subarray(0, length) };
+  }
+
+  /** Returns the offset at which the text ends. */
+  #write(text: string): number {
+    // A UTF-16 code unit takes at most three bytes.
+    const needed = this.#length + text.length * 3;
+    if (needed > this.#buffer.length) {
+      const grown = Buffer.allocUnsafe(needed * 2);
+      this.#buffer.copy(grown, 0, 0, this.#length);
+      this.#buffer = grown;
     }
-    this.isFull = this.events.length === this.#options.limit;
-    if (this.isFull) return;
-    this.reached = { commit: last, index: last.events.length - 1 };
-    this.#scanned += commits.length;
-    this.isFull = this.#scanned >= limits.feedScanCommitsMax;
-  }
-
-  #match(commits: readonly RecordedCommit[]): Match[] {
-    const { declarations, stream, limit } = this.#options;
-    const matches: Match[] = [];
-    for (const commit of commits) {
-      if (stream !== undefined && commit.stream !== stream) continue;
-      // The previous page may have ended within a commit.
-      for (let index = commit === this.reached.commit ? this.reached.index + 1 : 0; index < commit.events.length; index += 1) {
-        const event = commit.events[index]!;
-        const declaration = declarations.get(event.type);
-        if (declaration === undefined || declaration.when?.(event) === false) continue;
-        const userId = streamOwner(commit.stream);
-        if (userId !== undefined) matches.push({ commit, index, declaration, userId });
-        if (this.events.length + matches.length === limit) return matches;
-      }
-    }
-    return matches;
-  }
-
-  /** These fields are ASCII and need no escaping, so concatenation can replace the slower `JSON.stringify`. */
-  #serializeHead(match: Match): string {
-    const { cursors, logId } = this.#ports;
-    const { commit, index, declaration, userId } = match;
-    const position = formatPosition({ logId, commit: commit.commit, index });
-    const envelope = `"id":"${cursors.format(match)}","type":"${declaration.type}","time":"${toIsoTime(commit.time)}","position":"${position}"`;
-    return `{${envelope},"userId":"${userId}",`;
+    return this.#length + this.#buffer.write(text, this.#length);
   }
 }

@@ -7,7 +7,7 @@ import type { LiveItem } from '../../../gateway/live/live-stream.ts';
 import type { Context } from '../../model/context.ts';
 import { FeedError } from './feed-error.ts';
 import type { FeedQuery } from './feed.ts';
-import type { FeedPage } from './page.ts';
+import type { EncodedPage } from './page.ts';
 
 export interface EventsInput {
   readonly after?: string | null | undefined;
@@ -29,7 +29,7 @@ type EventItem = LiveItem & { readonly events: FeedEvent };
 type PageInput = EventsInput & Pick<FeedQuery, 'limit' | 'waitMs' | 'signal'>;
 
 /** The request counts as a consumer until `signal` aborts. Abort it once the client has received the page, or has disconnected. */
-export async function listEvents(context: Context, input: PageInput): Promise<FeedPage> {
+export async function listEvents(context: Context, input: PageInput): Promise<EncodedPage> {
   requireServerKey(context);
   if (!context.services.eventFeed.admitUntil(input.signal)) {
     const message = `The event feed already has ${limits.feedConsumersMax} open requests and subscriptions. Share one consumer among your users.`;
@@ -55,7 +55,7 @@ export function watchEvents(context: Context, input: EventsInput): LiveStream<Ev
   return stream;
 }
 
-async function readPage({ services }: Context, { after, types, user, ...options }: PageInput): Promise<FeedPage> {
+async function readPage({ services }: Context, { after, types, user, ...options }: PageInput): Promise<EncodedPage> {
   const userId = user == null ? undefined : parseUserId(user);
   if (user != null && userId === undefined) throw badUserInput('"user" must be the id of a user, not a handle or an external id.');
   try {

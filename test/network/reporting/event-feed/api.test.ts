@@ -7,7 +7,8 @@ import { readActivity } from '../../../../src/meters/activity-reports.ts';
 import { newPostId } from '../../../../src/network/model/post-id.ts';
 import { EventFeed } from '../../../../src/network/reporting/event-feed/feed.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
-import { eventsSubscription, feedKey, getEvents, getPage, requestEvents, subscribeToEvents } from '../../../support/event-feed.ts';
+import { eventsSubscription, getEvents, getPage, requestEvents, subscribeToEvents } from '../../../support/event-feed.ts';
+import { serverKey } from '../../../support/server-api.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { quietJob } from '../../../support/moderated-site.ts';
 import { signUp } from '../../../support/user-client.ts';
@@ -21,7 +22,7 @@ let url: string;
 let ann: UserClient;
 
 beforeAll(async () => {
-  system = await startWholeSystem({ serverKeys: feedKey });
+  system = await startWholeSystem({ serverKeys: serverKey });
   [url] = system.urls;
   [ann] = await signUp(url, 'ann');
 });
@@ -31,8 +32,8 @@ const now = async (): Promise<string> => (await getPage(url, { after: 'now' })).
 
 describe('GET /events', () => {
   it('requires a server key', async () => {
-    expect((await requestEvents(url, {}, { headers: {} })).ok).toBe(false);
-    expect((await requestEvents(url, {}, { headers: { authorization: `Bearer ${feedKey}x` } })).status).toBe(401);
+    expect((await requestEvents(url, {}, { headers: {} })).status).toBe(401);
+    expect((await requestEvents(url, {}, { headers: { authorization: `Bearer ${serverKey}x` } })).status).toBe(401);
     expect((await requestEvents(url, {}, { headers: { authorization: `Bearer ${ann.token}` } })).status).toBe(403);
   });
 
@@ -68,7 +69,12 @@ describe('GET /events', () => {
   it('gives every event its external id, from the creation of the account to its deletion', async () => {
     const [after, externalId] = [await now(), 'auth0|"é"'];
     const waiting = getPage(url, { after, wait: '50' });
-    await gql(url, `mutation { ensureUser(input: { externalId: ${JSON.stringify(externalId)}, handle: "eve" }) { created } }`, {}, feedKey);
+    await gql(
+      url,
+      `mutation { ensureUser(input: { externalId: ${JSON.stringify(externalId)}, handle: "eve" }) { created } }`,
+      {},
+      serverKey,
+    );
     expect((await waiting).events).toMatchObject([{ externalId }]);
     await system.runJob({ job: 'delete-user', arguments: { handle: 'eve' } }, quietJob);
     await system.caughtUp();
@@ -139,7 +145,7 @@ describe('the subscription', () => {
       await log.append(stream, await log.head(stream), { time: clock.now(), events: [post(), ...Array.from({ length: 49 }, post)] });
     const reads = vi.spyOn(EventFeed.prototype, 'read');
     onTestFinished(() => reads.mockRestore());
-    const connectionParams = { authorization: `Bearer ${feedKey}` };
+    const connectionParams = { authorization: `Bearer ${serverKey}` };
     const client = createClient({ url: `${url.replace('http', 'ws')}/graphql`, webSocketImpl: WebSocket, connectionParams });
     onTestFinished(() => client.dispose());
     const connected = new Promise((resolve) => client.on('connected', resolve));

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { publicEvents } from '../../../../src/network/event-feed.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
-import { feedKey, getEvents } from '../../../support/event-feed.ts';
+import { getEvents } from '../../../support/event-feed.ts';
+import { serverKey } from '../../../support/server-api.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { useModeratedSite } from '../../../support/moderated-site.ts';
 import { seed } from '../../../support/seeds.ts';
@@ -9,7 +10,7 @@ import { Copy } from './copy.ts';
 import { askAs, createRandomActions } from './random-actions.ts';
 import type { User } from './random-actions.ts';
 
-const fixture = useModeratedSite({ serverKeys: feedKey, rates: 'off' });
+const fixture = useModeratedSite({ serverKeys: serverKey, rates: 'off' });
 const { site } = fixture;
 const copy = new Copy();
 

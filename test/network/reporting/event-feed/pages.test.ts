@@ -61,7 +61,7 @@ describe('the format', () => {
   it('never changes the id of an event', async () => {
     const { append, read } = setUp();
     await append(ann, privateEvent, post('one'));
-    expect((await read()).events[0]!.id).toMatchInlineSnapshot();
+    expect((await read()).events[0]!.id).toMatchInlineSnapshot(`"01e0061700000000000000010001b6935ac3"`);
   });
 
   it('formats times as the API does', () => {

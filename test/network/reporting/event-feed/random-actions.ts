@@ -4,7 +4,7 @@ import type { UserId } from '../../../../src/events/ids.ts';
 import type { RecordId } from '../../../../src/network/content/records/keys.ts';
 import type { PostId } from '../../../../src/network/model/post-id.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
-import { feedKey } from '../../../support/event-feed.ts';
+import { serverKey } from '../../../support/server-api.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { importerFor } from '../../../support/imported-history.ts';
 import { quietJob } from '../../../support/moderated-site.ts';
@@ -17,7 +17,7 @@ export interface User {
 }
 
 export async function askAs(url: string, { handle }: User, query: string): ReturnType<Member['ask']> {
-  const headers = { authorization: `Bearer ${feedKey}`, 'starling-user': handle, 'content-type': 'application/json' };
+  const headers = { authorization: `Bearer ${serverKey}`, 'starling-user': handle, 'content-type': 'application/json' };
   const response = await fetch(`${url}/graphql`, { method: 'POST', headers, body: JSON.stringify({ query }) });
   const { data, errors } = (await response.json()) as { data: unknown; errors?: unknown };
   if (errors) throw new Error(`${query}: ${JSON.stringify(errors)}`);
@@ -55,7 +55,7 @@ export function createRandomActions({ site, decide }: ReturnType<typeof useModer
       url,
       `mutation { ensureUser(input: { externalId: "${handle}", handle: "${handle}" }) { user { id } } }`,
       {},
-      feedKey,
+      serverKey,
     );
     const user = { id: ensureUser.user.id, handle };
     users.push(user);

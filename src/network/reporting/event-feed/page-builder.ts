@@ -1,0 +1,94 @@
+import { limits } from '../../../config/limits.ts';
+import type { RecordedCommit } from '../../../events/event-log.ts';
+import type { EventType } from '../../../events/event-types.ts';
+import { streamOwner } from '../../../events/ids.ts';
+import type { LogId, StreamName, UserId } from '../../../events/ids.ts';
+import { formatPosition } from '../../../events/position.ts';
+import { toIsoTime } from '../../../platform/iso-time.ts';
+import type { PublicEvent, PublicEventContext } from '../../model/public-event.ts';
+import type { Cursors, Point } from './cursor.ts';
+import { PageWriter } from './page.ts';
+
+export interface PagePorts extends Pick<PublicEventContext, 'isPostOf'> {
+  readonly logId: LogId;
+  readonly cursors: Cursors;
+  findExternalIds(userIds: readonly UserId[]): Promise<ReadonlyMap<UserId, string | null>>;
+}
+
+export interface PageOptions {
+  readonly declarations: ReadonlyMap<EventType, PublicEvent>;
+  readonly stream: StreamName | undefined;
+  readonly limit: number;
+  readonly bytesMax: number;
+}
+
+interface Match extends Point {
+  readonly commit: RecordedCommit;
+  readonly declaration: PublicEvent;
+  readonly userId: UserId;
+}
+
+/** Converts commits to public events until a limit is reached. */
+export class PageBuilder {
+  readonly writer = new PageWriter();
+  /** Every matching event up to this point has been added. */
+  reached: Point;
+  isFull = false;
+  readonly #ports: PagePorts;
+  readonly #options: PageOptions;
+  #scanned = 0;
+
+  constructor(ports: PagePorts, options: PageOptions, after: Point) {
+    this.#ports = ports;
+    this.#options = options;
+    this.reached = after;
+  }
+
+  async add(commits: readonly RecordedCommit[]): Promise<void> {
+    const last = commits.at(-1);
+    if (last === undefined) return;
+    const { isPostOf, findExternalIds } = this.#ports;
+    const matches = this.#match(commits);
+    const externalIds = await findExternalIds(matches.map(({ userId }) => userId));
+    for (const match of matches) {
+      const { commit, index, declaration, userId } = match;
+      const data = declaration.toData(commit.events[index]!, { time: commit.time, isPostOf });
+      const json = this.#serialize(match, externalIds.get(userId), data instanceof Promise ? await data : data);
+      this.isFull = !this.writer.add(json, this.#options.bytesMax);
+      if (this.isFull) return;
+      this.reached = match;
+    }
+    this.isFull = this.writer.events.length === this.#options.limit;
+    if (this.isFull) return;
+    this.reached = { commit: last, index: last.events.length - 1 };
+    this.#scanned += commits.length;
+    this.isFull = this.#scanned >= limits.feedScanCommitsMax;
+  }
+
+  #match(commits: readonly RecordedCommit[]): Match[] {
+    const { declarations, stream, limit } = this.#options;
+    const matches: Match[] = [];
+    for (const commit of commits) {
+      if (stream !== undefined && commit.stream !== stream) continue;
+      // The previous page may have ended within a commit.
+      for (let index = commit === this.reached.commit ? this.reached.index + 1 : 0; index < commit.events.length; index += 1) {
+        const event = commit.events[index]!;
+        const declaration = declarations.get(event.type);
+        if (declaration === undefined || declaration.when?.(event) === false) continue;
+        const userId = streamOwner(commit.stream);
+        if (userId !== undefined) matches.push({ commit, index, declaration, userId });
+        if (this.writer.events.length + matches.length === limit) return matches;
+      }
+    }
+    return matches;
+  }
+
+  /** Only `externalId` and `data` can need escaping, so the other fields skip the slower `JSON.stringify`. */
+  #serialize(match: Match, externalId: string | null | undefined, data: object): string {
+    const { cursors, logId } = this.#ports;
+    const { commit, index, declaration, userId } = match;
+    const position = formatPosition({ logId, commit: commit.commit, index });
+    const head = `{"id":"${cursors.format(match)}","type":"${declaration.type}","time":"${toIsoTime(commit.time)}","position":"${position}`;
+    return `${head}","userId":"${userId}","externalId":${externalId ? JSON.stringify(externalId) : 'null'},"data":${JSON.stringify(data)}}`;
+  }
+}
