@@ -181,7 +181,8 @@ describe('a projection', () => {
     expect(await stoppedBy()).toBeNull();
     await database.query({ text: 'alter table network5.posts rename to elsewhere' });
     await writer.post(1, 1);
-    await eventually(async () => (await stoppedBy()) === 'relation "network5.posts" does not exist', 'the error names the table');
+    const reason = 'relation "network5.posts" does not exist: run "npx starling replay network"';
+    await eventually(async () => (await stoppedBy()) === reason, 'the error names the table');
     await database.query({ text: 'alter table network5.elsewhere rename to posts' });
     await eventually(async () => (await running.status()).position?.commit === 2, 'the projection resumes again');
   });

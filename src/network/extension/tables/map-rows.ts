@@ -65,7 +65,7 @@ function encodeRow(table: Table, source: Source, row: unknown): string {
   if (!isPlainObject(row)) throw new InvalidRow('map must return a plain object or null');
 
   const values = Object.fromEntries(Object.entries(row).map(([column, value]) => [column, encodeValue(table, column, value)]));
-  const textBytes = (column: string) => (table.columns[column] === 'text' ? Buffer.byteLength(String(values[column] ?? '')) : 0);
+  const textBytes = (column: string) => (table.columns[column] === 'text' ? Buffer.byteLength((values[column] ?? '') as string) : 0);
   for (const index of table.indexes ?? [])
     if (index.reduce((sum, column) => sum + textBytes(column), 0) > limits.extensionIndexedBytesMax)
       throw new InvalidRow(`the text in the index on ${index.join(', ')} must be at most ${limits.extensionIndexedBytesMax} bytes`);

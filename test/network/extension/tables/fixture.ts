@@ -7,7 +7,6 @@ import type { RecordId } from '../../../../src/network/content/records/keys.ts';
 import type { Tables } from '../../../../src/network/extension/tables/layout.ts';
 import { createExtensionProjection } from '../../../../src/network/extension/tables/projection.ts';
 import { runQuery } from '../../../../src/network/extension/tables/query.ts';
-import type { DataJson } from '../../../../src/network/model/data.ts';
 import { readCommits } from '../../../../src/operations/log-copy/read-commits.ts';
 import type { Logger } from '../../../../src/platform/logger.ts';
 import type { Database } from '../../../../src/projections/postgres/database.ts';
@@ -22,7 +21,7 @@ export const running: Tables = { runs, kudos, all_runs: { ...runs, includeNonPub
 
 export const job = { signal: new AbortController().signal, report: () => undefined };
 export const recordIdOf = (number: number) => postIdOf(1_000_000 + number) as string as RecordId;
-const dataOf = (meters: number | null) => meters !== null && { data: JSON.stringify({ meters }) as DataJson };
+const dataOf = (meters: number | null) => meters !== null && { data: JSON.stringify({ meters }) };
 
 /** Writes events directly to a log. Users, posts and records are identified by numbers. */
 export function createHistory() {
@@ -54,12 +53,12 @@ export async function createTables(database: Database, log: EventLog, tables: Ta
   const writer: SchemaWriter = { schema: projection.schema, epoch: '0', place: null };
   await ensureLive(database, projection, log.id);
   let applied = 0;
-  const sql = (text: string, values: unknown[] = []) => runQuery(database, projection.schema, text, values) as Promise<any[]>;
+  const sql = (text: string, values: unknown[] = []) => runQuery(database, projection.schema, text, values) as Promise<Record<string, unknown>[]>;
   return {
     extension,
     projection,
     sql,
-    meters: async (table: string): Promise<number[]> => (await sql(`select meters from ${table} order by 1`)).map((row) => row.meters),
+    meters: async (table: string) => (await sql(`select meters from ${table} order by 1`)).map((row) => row['meters']),
     /** Applies the next commits as one batch. Returns false if there were none. */
     async apply(count = Infinity): Promise<boolean> {
       const all: RecordedCommit[] = [];
