@@ -27,7 +27,7 @@ export function sourceFiles(...folders: string[]): SourceFile[] {
 
 /** Includes type-only and dynamic imports. */
 export function importsOf({ path, text }: SourceFile): Import[] {
-  return [...text.matchAll(/(?:\bfrom|^import|\bimport\()\s*'([^']+)'/gm)].map(({ 1: specifier = '', index }) => ({
+  return [...text.matchAll(/(?:(?<!')\bfrom|^import|\bimport\()\s*'([^']+)'/gm)].map(({ 1: specifier = '', index }) => ({
     specifier,
     line: lineAt(text, index),
     target: specifier.startsWith('.') ? posix.join(posix.dirname(path), specifier) : undefined,

@@ -100,8 +100,8 @@ test('a forced replay without the module drops tables that contain commits that 
   const { database, url } = await createDatabase();
   const [env, folder] = [{ DATABASE_URL: url }, await tempDir('extension')];
   const [data, snapshot] = [join(folder, 'data'), join(folder, 'snapshot')];
- await (await start(data, [], env)).stop();
- await cp(data, snapshot, { recursive: true });
+  await (await start(data, [], env)).stop();
+  await cp(data, snapshot, { recursive: true });
   const node = await start(data, ['--extension', await writeRunsExtension()], env);
   const { token } = await register(node.url, 'ada');
   await readTotal(node.url, await postRun(node.url, token, 5));
@@ -139,4 +139,12 @@ test('a cluster serves two versions during a rolling upgrade, and their tables f
   await killHolder();
   expect(await readTotal(upgraded.url, await postRun(upgraded.url, token, 20))).toBe(70);
   expect((await runStarling(['status'], { env })).output).toMatch(/running v2 +up to date[\s\S]*\(version 1\): they will be dropped/);
+});
+
+test('a node with workers reports a missing module without stack traces', async () => {
+  const args = ['start', '--port', '0', '--cores', '4', '--data', await freshData('extension'), '--extension', 'missing.mjs'];
+  const { exitCode, output } = await runStarling(args);
+  expect(output).toContain('missing.mjs: the file does not exist');
+  expect(output).not.toMatch(/^ +at /m);
+  expect(exitCode).toBe(2);
 });

@@ -45,6 +45,8 @@ export function forkWorker(program: URL, role: WorkerRole, clock: Clock): Forked
   const worker = channel.remote<WorkerService>('worker');
   const kill = () => void child.kill('SIGKILL');
   let isHung = false;
+  let isOnline = false;
+  forked.once('online', () => (isOnline = true));
 
   const ended = new Promise<string>((resolve) => {
     child.once('exit', (code, signal) =>
@@ -77,7 +79,9 @@ export function forkWorker(program: URL, role: WorkerRole, clock: Clock): Forked
     loaded,
     ended,
     async end() {
-      if (child.connected) child.disconnect();
+      // Node.js prints a stack trace if a worker is disconnected while it boots, which would hide the reason why the start failed.
+      if (!isOnline) kill();
+      else if (child.connected) child.disconnect();
       if (!(await settlesWithin(exitMs, ended, clock))) kill();
       await ended;
     },
