@@ -280,6 +280,12 @@ export const limits = {
   connectionSilentMs: 120_000,
 
   // ---- Authentication and apps
+  /** Shortest server key, in characters. Wrong keys are not rate limited, so a key must be too long to guess. */
+  serverKeyLengthMin: 32,
+  /** Size of a user's id in a product that uses the server API. OpenID Connect has the same limit for subjects. */
+  externalIdBytesMax: 255,
+  /** Longest lifetime of a token from `createUserToken`. */
+  userTokenMsMax: 24 * 3_600_000,
   /** Lifetime of a session. */
   sessionMs: 30 * 24 * 3_600_000,
   /** Concurrent password hashes per gateway. Each takes 19 MiB and one core. */

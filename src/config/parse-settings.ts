@@ -153,7 +153,9 @@ export function parseCount(text: string): number {
 /** The message never quotes a key, because it is logged. */
 export function parseServerKeys(text: string): string[] {
   const keys = text.split(',').map((key) => key.trim());
-  const invalid = keys.findIndex((key) => !/^[\x21-\x7e]{32,200}$/.test(key));
+  const invalid = keys.findIndex((key) => key.length < limits.serverKeyLengthMin || !/^[\x21-\x7e]{1,200}$/.test(key));
   if (invalid < 0) return keys;
-  throw new Error(`key ${invalid + 1} must have 32 to 200 ASCII characters without spaces: generate one with "openssl rand -hex 32"`);
+  throw new Error(
+    `key ${invalid + 1} must have ${limits.serverKeyLengthMin} to 200 ASCII characters without spaces: generate one with "openssl rand -hex 32"`,
+  );
 }

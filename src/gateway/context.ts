@@ -38,6 +38,11 @@ export interface GatewayServices {
   readonly pushCounts: PushCounts;
   readonly sessions: Sessions;
   readonly serverKeys?: ServerKeys | undefined;
+  /**
+   * Returns the session in which a server key acts for a user. It is not stored, and has an empty id.
+   * @throws if there is no such user.
+   */
+  actAs?(externalId: string): Promise<Session>;
   readonly passwords: Passwords;
   readonly attempts: AttemptLimits;
   readonly cluster: ClusterView;

@@ -48,6 +48,7 @@ import { readSiteKey } from '../platform/disk/site-key-file.ts';
 import { createSiteKey } from '../platform/site-key.ts';
 import type { ApiModule, GatewayPorts, StartedApi } from './application.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
+import { actAs } from '../network/identity/external-users/service/sessions.ts';
 
 /** The build output of the web client. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
@@ -102,6 +103,7 @@ async function start(
   const services: NetworkServices = {
     ...engineServices,
     about,
+    actAs: (externalId) => actAs(services, externalId),
     backendOnly: config.backendOnly,
     registrationMode: createRegistrationModeStore({ ...ports, projections }),
     Loaders,

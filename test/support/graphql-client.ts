@@ -16,7 +16,7 @@ export interface GraphqlResponse<Data> {
 }
 
 // oxlint-disable-next-line typescript/no-explicit-any -- the shape of the response depends on the query
-type AnyData = any;
+export type AnyData = any;
 
 /** Sends an operation and returns the whole response, including errors. `url` may omit `/graphql`. */
 export async function gqlResponse<Data = AnyData>(

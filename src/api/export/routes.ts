@@ -1,7 +1,6 @@
 import { finished } from 'node:stream';
 import type { FastifyPluginAsync } from 'fastify';
 import { apiError, httpStatusOf, serverMessageOf } from '../../gateway/errors.ts';
-import { findSession } from '../../gateway/sessions/find-session.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { languageOfTag } from '../../i18n/text.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
@@ -11,17 +10,18 @@ import type { ClientInfo } from '../../gateway/context.ts';
 import { serverMessage } from '../../i18n/server-message.ts';
 import { features } from '../../network/registry.ts';
 import { createOwnExport } from '../../network/reporting/export/service.ts';
+import { findCredentials } from '../../gateway/sessions/credentials.ts';
 
 /** `GET /export` returns the authenticated user's data as a ZIP. `?language=de` sets the language of its HTML pages. */
 export function exportRoutes(services: NetworkServices, clientInfoOf: (request: IncomingMessage) => ClientInfo): FastifyPluginAsync {
-  const { sessions, maskError } = services;
+  const { maskError } = services;
   const exportOwnAccount = createOwnExport(services, features);
   return async (app) => {
     app.get<{ Querystring: { language?: string | string[] } }>(
       '/export',
       { exposeHeadRoute: false },
       async ({ raw, headers, query }, reply) => {
-        const session = await findSession(sessions, headers.authorization);
+        const { session } = await findCredentials(services, headers);
         const context = createNetworkContext(services, session, clientInfoOf(raw));
         const ended = new Promise((resolve) => finished(reply.raw, resolve));
         const { fileName, open } = await exportOwnAccount(context, { language: languageOfTag(String(query.language)), ended });

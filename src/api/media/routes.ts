@@ -4,7 +4,6 @@ import { createNetworkContext } from '../context.ts';
 import type { Routes } from '../../gateway/http/server.ts';
 import { apiError, httpStatusOf, serverMessageOf } from '../../gateway/errors.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
-import { findSession } from '../../gateway/sessions/find-session.ts';
 import { MediaError } from '../../media/image.ts';
 import type { Variant } from '../../media/image.ts';
 import { receiveForm } from '../../media/receive.ts';
@@ -17,6 +16,7 @@ import type { Purpose } from '../../network/model/image.ts';
 import { uploadImage } from '../../network/instance/media/service/uploads.ts';
 import { createDownloadAuthorizer } from '../../network/instance/media/service/download.ts';
 import type { ServerMessage } from '../../i18n/server-message.ts';
+import { findCredentials } from '../../gateway/sessions/credentials.ts';
 
 type ClientInfoOf = Parameters<Routes>[1]['clientInfoOf'];
 
@@ -35,9 +35,9 @@ export function mediaRoutes(services: NetworkServices, clientInfoOf: ClientInfoO
 }
 
 function addUpload(app: FastifyInstance, services: NetworkServices, clientInfoOf: ClientInfoOf): void {
-  const { sessions, images, publicUrl } = services;
+  const { images, publicUrl } = services;
   app.post('/media', { config: { slowBody: true } }, async ({ raw, headers }, reply) => {
-    const session = await findSession(sessions, headers.authorization);
+    const { session } = await findCredentials(services, headers);
     if (session === null) throw apiError('UNAUTHENTICATED');
     const image = await uploadImage(createNetworkContext(services, session, clientInfoOf(raw)), {
       send: async (path) => parseFields(await receiveForm(raw, path)),

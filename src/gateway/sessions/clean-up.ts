@@ -3,6 +3,7 @@ import type { Logger } from '../../platform/logger.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { deleteOldAttempts } from '../attempts/attempt-limits-postgres.ts';
 import { createSessionTable } from './session-table.ts';
+import { limits } from '../../config/limits.ts';
 
 /** How often expired sessions and old login attempts are deleted. */
 const cleanUpIntervalMs = 10 * 60_000;
@@ -25,6 +26,8 @@ export function startCleanUp({ database, clock, logger }: { database: Database; 
       try {
         await sessions.backfillPositions(clock.now() - backfillDelayMs);
         await sessions.deleteExpired(clock.now() - expiredSessionRetentionMs);
+        // Delegated sessions are not retained. There are many of them, and clients replace them automatically.
+        await sessions.deleteShortLived(clock.now(), limits.userTokenMsMax);
         await deleteOldAttempts(database, clock.now());
       } catch (cause) {
         logger.warn(

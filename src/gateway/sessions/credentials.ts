@@ -1,6 +1,8 @@
 import type { GatewayServices } from '../context.ts';
 import { bearerTokenOf, findSession } from './find-session.ts';
 import type { Session } from './sessions.ts';
+import { apiError, badUserInput } from '../errors.ts';
+import { limits } from '../../config/limits.ts';
 
 export interface Credentials {
   readonly session: Session | null;
@@ -10,15 +12,43 @@ export interface Credentials {
 /** The headers of a request, or the connection parameters of a WebSocket. */
 export interface CredentialHeaders {
   readonly authorization?: string | undefined;
+  readonly 'starling-user'?: unknown;
 }
 
 export const anonymous: Credentials = { session: null, hasServerKey: false };
 
-/** @throws as `findSession` does. */
-export async function findCredentials(
-  { serverKeys, sessions }: GatewayServices,
-  { authorization }: CredentialHeaders,
-): Promise<Credentials> {
-  if (serverKeys?.includes(bearerTokenOf(authorization ?? '') ?? '')) return { session: null, hasServerKey: true };
-  return { session: await findSession(sessions, authorization), hasServerKey: false };
+/**
+ * @throws UNAUTHENTICATED for an invalid token, key or external id.
+ * @throws FORBIDDEN for an app token or a suspended user.
+ */
+export async function findCredentials(services: GatewayServices, headers: CredentialHeaders): Promise<Credentials> {
+  const { authorization, 'starling-user': user } = headers;
+  if (hasServerKey(services, authorization)) {
+    const session = user === undefined ? undefined : await services.actAs?.(decodeExternalId(user));
+    return { session: session ?? null, hasServerKey: true };
+  }
+  if (user !== undefined) throw apiError('UNAUTHENTICATED', 'Starling-User requires a server key. Send it as "Authorization: Bearer KEY".');
+  return { session: await findSession(services.sessions, authorization), hasServerKey: false };
+}
+
+/** @throws UNAUTHENTICATED for a wrong key, which should not be reported as an expired session. */
+function hasServerKey({ serverKeys }: GatewayServices, authorization = ''): boolean {
+  const token = bearerTokenOf(authorization);
+  if (token === undefined) return false;
+  if (serverKeys?.includes(token)) return true;
+  if (/^s[a-z]_[\w-]{43}$/.test(token)) return false;
+  if (serverKeys)
+    throw apiError('UNAUTHENTICATED', 'This is neither a user token nor one of STARLING_SERVER_KEYS. The key may have been retired.');
+  if (token.length < limits.serverKeyLengthMin) return false;
+  throw apiError('UNAUTHENTICATED', 'This is not a user token, and this gateway accepts no server keys: STARLING_SERVER_KEYS is not set.');
+}
+
+function decodeExternalId(header: unknown): string {
+  try {
+    // Node reads headers as Latin-1, so unencoded UTF-8 would silently become another id.
+    if (typeof header === 'string' && /^[ -~]+$/.test(header)) return decodeURIComponent(header);
+  } catch {
+    // Reported below.
+  }
+  throw badUserInput('Starling-User must be an external id, percent-encoded as by encodeURIComponent.');
 }

@@ -110,6 +110,14 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
       await database.query({ text: 'delete from starling.sessions where expires_at <= $1', values: [before] });
     },
 
+    /** Deletes expired sessions that had at most the given lifetime. */
+    async deleteShortLived(now: number, lifetimeMs: number): Promise<void> {
+      await database.query({
+        text: 'delete from starling.sessions where expires_at <= $1 and expires_at - created_at <= $2',
+        values: [now, lifetimeMs],
+      });
+    },
+
     /**
      * Assigns the current log position to sessions created by the first release, which recorded none. Only later events can then revoke
      * them.

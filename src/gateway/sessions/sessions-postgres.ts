@@ -21,8 +21,11 @@ const cacheIdleMs = 60_000;
 /** The precision of a session's last-used time. Higher precision would need more writes. */
 const lastUsedResolutionMs = 3_600_000;
 
-/** App tokens start with `sa_`, so older gateways, which do not enforce scopes, reject them. */
-const tokenPattern = /^s[ta]_[A-Za-z0-9_-]{43}$/;
+/**
+ * App tokens start with `sa_` and delegated ones with `su_`, so that older gateways, which do not enforce their restrictions, reject them. The
+ * stored hash covers the prefix, so a client cannot change it.
+ */
+const tokenPattern = /^s[tau]_[A-Za-z0-9_-]{43}$/;
 
 const never = Number.MAX_SAFE_INTEGER;
 
@@ -92,10 +95,10 @@ export function createPostgresSessions(ports: {
 
   return {
     async open(userId, options = {}) {
-      const { app } = options;
-      const token = `${app ? 'sa' : 'st'}_${Buffer.from(random.bytes(32)).toString('base64url')}`;
+      const { app, delegatedForMs } = options;
+      const token = `${app ? 'sa' : delegatedForMs ? 'su' : 'st'}_${Buffer.from(random.bytes(32)).toString('base64url')}`;
       const now = clock.now();
-      const session = { userId, sessionId: sessionIdOf(token), expiresAt: app ? never : now + limits.sessionMs, app };
+      const session = { userId, sessionId: sessionIdOf(token), expiresAt: app ? never : now + (delegatedForMs ?? limits.sessionMs), app };
       await table.insert(session, now, options);
       return { token, session };
     },
@@ -112,7 +115,7 @@ export function createPostgresSessions(ports: {
       const now = clock.now();
       if (session === null || session.expiresAt <= now) return null;
       if (now - session.usedAt > lastUsedResolutionMs) recordUse(session, now);
-      return session;
+      return token.startsWith('su_') ? { ...session, isDelegated: true } : session;
     },
 
     list: (userId) => table.list(userId, clock.now()),

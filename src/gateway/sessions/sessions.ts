@@ -10,6 +10,8 @@ export interface Session {
   /** The log position at which the session was created, if known. */
   readonly place?: string | undefined;
   readonly app?: AppGrant | undefined;
+  /** A server key granted the session, without a login. */
+  readonly isDelegated?: boolean;
 }
 
 /** The OAuth app that holds a session, and the scopes that the user granted. */
@@ -24,6 +26,8 @@ export interface SessionOptions {
   readonly place?: string;
   /** A short description, such as "Firefox on Windows". */
   readonly device?: string | null;
+  /** Creates a delegated session with this lifetime. */
+  readonly delegatedForMs?: number;
   /** App sessions never expire, because apps do not refresh their tokens. */
   readonly app?: AppGrant | undefined;
 }

@@ -4,11 +4,10 @@ import { DatabaseUnavailable } from '../../projections/postgres/database.ts';
 import { limits } from '../../config/limits.ts';
 import { createConnectionLimit } from '../connection-limit.ts';
 import type { GatewayServices } from '../context.ts';
-import { hasCode } from '../errors.ts';
 import { tryAgainCode } from './client.ts';
 import type { Client } from './client.ts';
 import type { OperationArgs, Operations } from './operations.ts';
-import { findCredentials } from '../sessions/credentials.ts';
+import { authenticate } from './authenticate.ts';
 
 // The graphql-transport-ws protocol, implemented by `graphql-ws`. Subscription events bypass the library and go directly to the socket.
 //
@@ -109,28 +108,6 @@ function serverOptions({
     onNext: (_ctx, _id, _payload, _args, result) => operations.formatResult(result),
     onError: (_ctx, _id, _payload, errors) => operations.formatErrors(errors),
   };
-}
-
-/**
- * Returning false closes the socket with 4403. A client without a token is anonymous. An invalid token is rejected, so that the client
- * notices.
- */
-async function authenticate(services: GatewayServices, client: Client, params: ConnectionParams | undefined): Promise<boolean> {
-  const authorization = params?.['authorization'] ?? params?.['Authorization'];
-  if (authorization === undefined || authorization === null) return true;
-  if (typeof authorization !== 'string') return false;
-  try {
-    const { session, hasServerKey } = await findCredentials(services, { authorization });
-    client.hasServerKey = hasServerKey;
-    // The client may have disconnected during the lookup.
-    if (session === null || !client.isOpen) return session === null;
-    client.session = session;
-    client.unwatchSession = services.sessions.onEnd(session, () => client.socket.close(CloseCode.Forbidden, 'Forbidden'));
-    return true;
-  } catch (error) {
-    if (hasCode(error, 'UNAUTHENTICATED') || hasCode(error, 'FORBIDDEN')) return false;
-    throw error;
-  }
 }
 
 function rejectMessage(client: Client): void {

@@ -16,6 +16,7 @@ const allowedRoles: Readonly<Record<string, readonly Role[]>> = {
   'logged-in users': ['member', 'moderator', 'operator'],
   'moderators and operators': ['moderator', 'operator'],
   operators: ['operator'],
+  'server keys': [],
   'suspended users': [],
 };
 

@@ -347,6 +347,10 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["IdentityLinked",1,"hash"]]]`,
     recordedOf({ type: 'IdentityLinked', identity: 'hash' }),
   ],
+  ExternalIdLinked: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ExternalIdLinked",1,"u_aB1"]]]`,
+    recordedOf({ type: 'ExternalIdLinked', externalId: 'u_aB1' }),
+  ],
   IdentityUnlinked: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["IdentityUnlinked",1]]]`,
     recordedOf({ type: 'IdentityUnlinked' }),

@@ -52,6 +52,7 @@ export function replaceSealedToken(context: Context, sealedToken: string): Promi
 
 function sessionIdOf(context: Context): string {
   viewerOf(context);
+  if (context.hasServerKey) throw badUserInput('A Web Push subscription belongs to a session. Use a user token instead of a server key.');
   return context.session!.sessionId;
 }
 

@@ -6,6 +6,7 @@ import type { EventHandlers, CommandDefinition } from '../../../actors/decider.t
 import { operatorFlagFormat, parseOperatorFlag } from '../../model/operator-flag.ts';
 import { areProfileImages } from './events.ts';
 import type { ProfileImages } from './events.ts';
+import { parseExternalId } from '../external-users/external-id.ts';
 
 /** Wire limits in UTF-16 code units. They cover everything that the gateway accepts, and leave room for longer argon2id hashes. */
 const nameLengthMax = 4_096;
@@ -25,6 +26,8 @@ export type RegisterUser = {
   readonly passwordHash: string;
   /** The user's identity at the identity provider. It is linked in the same commit, because it may be the only login method. */
   readonly identity?: string;
+  /** It is linked in the same commit, so that a crash cannot leave an account that the product cannot find. */
+  readonly externalId?: string;
 };
 
 /** Omitted fields are unchanged. */
@@ -59,23 +62,26 @@ const registerUser: AccountCommandDefinition<RegisterUser> = {
   type: 'RegisterUser',
   rateLimit: 'unlimited',
   format: 3,
-  requiredFormat: ({ identity }) => (identity === undefined ? undefined : 6),
+  requiredFormat: ({ identity, externalId }) => (externalId ? 7 : identity ? 6 : undefined),
   parse(body) {
     const handle = parseString(body['handle'], parseHandle);
     const name = parseString(body['name'], storableText);
     const passwordHash = parseString(body['passwordHash'], parsePasswordHash);
     const identity = parseString(body['identity'], parseDigest);
+    const externalId = parseString(body['externalId'], parseExternalId);
+    if (typeof externalId !== typeof body['externalId']) return undefined;
     if (!handle || name === undefined || !passwordHash) return undefined;
     if (name.length > nameLengthMax || typeof identity !== typeof body['identity']) return undefined;
-    return { type: 'RegisterUser', handle, name, passwordHash, ...(identity && { identity }) };
+    return { type: 'RegisterUser', handle, name, passwordHash, ...(identity && { identity }), ...(externalId && { externalId }) };
   },
   // Handles are unique only if each is registered in the stream derived from it.
   ownerOf: ({ handle }, namespace) => userIdOf(handle, namespace),
   fingerprintFields: ({ handle, name }) => [handle, name],
   conflictKey: () => undefined,
-  decide({ handle, name, passwordHash, identity }, state) {
+  decide({ handle, name, passwordHash, identity, externalId }, state) {
     if (state.registered) return reject('handle-taken');
     const registered = { type: 'UserRegistered', handle, name, passwordHash } as const;
+    if (externalId !== undefined) return accept(registered, { type: 'ExternalIdLinked', externalId });
     return identity === undefined ? accept(registered) : accept(registered, { type: 'IdentityLinked', identity });
   },
 };

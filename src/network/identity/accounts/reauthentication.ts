@@ -6,12 +6,14 @@ import type { Context } from '../../model/context.ts';
 import { fail } from '../../model/result.ts';
 import type { Failure, Result } from '../../model/result.ts';
 import { confirmPassword } from './check-password.ts';
+import { apiError } from '../../../gateway/errors.ts';
 
 // A stolen token must not be enough to take over an account, so changing login methods requires reauthentication.
 
 /**
  * Returns a failure unless the password is right or, without one, the user has authenticated recently. `field` names the password in the input.
  * @throws UNAUTHENTICATED
+ * @throws FORBIDDEN for a delegated session, which must not be able to outlast its lifetime.
  * @throws RATE_LIMITED
  */
 export async function requireReauthentication(
@@ -19,6 +21,11 @@ export async function requireReauthentication(
   password?: string | null,
   field = 'password',
 ): Promise<Failure | undefined> {
+  if (context.session?.isDelegated)
+    throw apiError(
+      'FORBIDDEN',
+      'Only a user who has logged in to Starling can do this. To delete an account, use a server key with Starling-User.',
+    );
   if (context.session?.app) return fail('proof-needed');
   if (typeof password === 'string')
     return (await confirmPassword(context, password))

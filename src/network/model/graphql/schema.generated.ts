@@ -151,6 +151,11 @@ export interface CreatePostInput {
   readonly data?: unknown | null;
 }
 
+export interface CreateUserTokenInput {
+  readonly externalId: string;
+  readonly expiresInSeconds: number;
+}
+
 export interface DecideInput {
   readonly handle: string;
   readonly postId?: string | null;
@@ -218,6 +223,12 @@ export interface EmailLanguageInput {
   readonly language: string;
 }
 
+export interface EnsureUserInput {
+  readonly externalId: string;
+  readonly handle?: string | null;
+  readonly name?: string | null;
+}
+
 export interface FilterKeywordInput {
   readonly id?: string | null;
   readonly keyword: string;
@@ -267,6 +278,11 @@ export interface LikeInput {
 export interface LikeMessageInput {
   readonly id: string;
   readonly commandId?: string | null;
+}
+
+export interface LinkUserInput {
+  readonly externalId: string;
+  readonly handle: string;
 }
 
 export interface ListMemberInput {
@@ -661,6 +677,12 @@ export interface ObjectTypes {
     readonly description?: string | null;
     readonly url: string;
   };
+  ExternalUserPayload: {
+    readonly created: boolean;
+    readonly position?: Position | null;
+    readonly user?: Source<'User'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
   FeedEvent: {
     readonly data: unknown;
     readonly externalId?: string | null;
@@ -916,6 +938,7 @@ export interface ObjectTypes {
     readonly createInvitation: Source<'InvitationPayload'>;
     readonly createList: Source<'ListPayload'>;
     readonly createPost: Source<'PostPayload'>;
+    readonly createUserToken: Source<'UserTokenPayload'>;
     readonly decide: Source<'ModerationPayload'>;
     readonly deleteAccount: Source<'DeleteAccountPayload'>;
     readonly deleteFilter: Source<'FilterPayload'>;
@@ -927,6 +950,7 @@ export interface ObjectTypes {
     readonly editPost: Source<'PostPayload'>;
     readonly endInvitation: Source<'JoiningPayload'>;
     readonly endSession: Source<'LogoutPayload'>;
+    readonly ensureUser: Source<'ExternalUserPayload'>;
     readonly follow: Source<'FollowPayload'>;
     readonly followTag: Source<'FollowTagPayload'>;
     readonly giveResetLink: Source<'GiveResetLinkPayload'>;
@@ -938,6 +962,7 @@ export interface ObjectTypes {
     readonly like: Source<'LikePayload'>;
     readonly likeMessage: Source<'MessagePayload'>;
     readonly linkProvider: Source<'WaysInPayload'>;
+    readonly linkUser: Source<'ExternalUserPayload'>;
     readonly lockAccount: Source<'LockPayload'>;
     readonly login: Source<'SessionPayload'>;
     readonly loginByLink: Source<'SessionPayload'>;
@@ -1251,6 +1276,7 @@ export interface ObjectTypes {
     readonly unreadNotifications: number;
     readonly unreadStanding: number;
     readonly user?: Source<'User'> | null;
+    readonly userByExternalId?: Source<'User'> | null;
     readonly viewer?: Source<'User'> | null;
     readonly viewerRole?: Role | null;
     readonly waysIn: Source<'WaysIn'>;
@@ -1502,6 +1528,7 @@ export interface ObjectTypes {
     readonly avatar?: Source<'Media'> | null;
     readonly bio: string;
     readonly createdAt: number;
+    readonly externalId?: string | null;
     readonly followerCount: number;
     readonly followers: Source<'UserConnection'>;
     readonly following: Source<'UserConnection'>;
@@ -1544,6 +1571,11 @@ export interface ObjectTypes {
     readonly commandId?: string | null;
     readonly position?: Position | null;
     readonly user?: Source<'User'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  UserTokenPayload: {
+    readonly expiresAt?: number | null;
+    readonly token?: string | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
   WaysIn: {
@@ -1652,6 +1684,9 @@ export interface FieldArguments {
   'Mutation.createPost': {
     readonly input: CreatePostInput;
   };
+  'Mutation.createUserToken': {
+    readonly input: CreateUserTokenInput;
+  };
   'Mutation.decide': {
     readonly input: DecideInput;
   };
@@ -1685,6 +1720,9 @@ export interface FieldArguments {
   'Mutation.endSession': {
     readonly id: string;
   };
+  'Mutation.ensureUser': {
+    readonly input: EnsureUserInput;
+  };
   'Mutation.follow': {
     readonly input: FollowInput;
   };
@@ -1717,6 +1755,9 @@ export interface FieldArguments {
   };
   'Mutation.linkProvider': {
     readonly input: ProviderAnswerInput;
+  };
+  'Mutation.linkUser': {
+    readonly input: LinkUserInput;
   };
   'Mutation.lockAccount': {
     readonly input?: LockInput | null;
@@ -2115,6 +2156,9 @@ export interface FieldArguments {
   'Query.user': {
     readonly handle: string;
     readonly atLeast?: Position | null;
+  };
+  'Query.userByExternalId': {
+    readonly externalId: string;
   };
   'Query.viewer': {
     readonly atLeast?: Position | null;

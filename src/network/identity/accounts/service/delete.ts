@@ -12,7 +12,7 @@ interface DeleteAccountInput {
 
 export async function deleteAccount(context: Context, input: DeleteAccountInput): Promise<Result> {
   const viewerId = viewerOf(context);
-  const failure = await requireReauthentication(context, input.password);
+  const failure = context.hasServerKey ? undefined : await requireReauthentication(context, input.password);
   if (failure) return failure;
   const result = await sendCommand(context, { type: 'DeleteAccount' }, input.commandId);
   if (result.accepted) await context.services.sessions.endAll(viewerId, result.position);

@@ -1,0 +1,35 @@
+import { toPayload } from '../../model/graphql/payload.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
+import type { Resolvers } from '../../model/graphql/resolvers.ts';
+import { loadUserAt } from '../../model/read-your-writes.ts';
+import { ensureUser, linkUser } from './service/assign.ts';
+import type { AssignedUser } from './service/assign.ts';
+import { getExternalId, getUserByExternalId } from './service/read.ts';
+import { createUserToken } from './service/sessions.ts';
+
+declare module '../../model/graphql/sources.ts' {
+  interface Sources {
+    ExternalUserPayload: Payload & Partial<AssignedUser>;
+  }
+}
+
+export const resolvers = {
+  Query: {
+    userByExternalId: (_, { externalId }, context) => getUserByExternalId(context, externalId),
+  },
+
+  Mutation: {
+    ensureUser: (_, { input }, context) => toPayload(ensureUser(context, input)),
+    linkUser: (_, { input }, context) => toPayload(linkUser(context, input)),
+    createUserToken: (_, { input }, context) => toPayload(createUserToken(context, input)),
+  },
+
+  ExternalUserPayload: {
+    user: ({ userId, position }, _, context) => userId && loadUserAt(context, userId, position),
+    created: ({ created = false }) => created,
+  },
+
+  User: {
+    externalId: ({ id }, _, context) => getExternalId(context, id),
+  },
+} satisfies Resolvers;
