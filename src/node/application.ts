@@ -60,6 +60,8 @@ export interface ApiModule {
 
 export interface StartedApi {
   readonly services: GatewayServices;
+  /** Replaces `ApiModule.api`, if the settings change it. */
+  readonly api?: Api;
   readonly routes?: Routes;
   readonly socketRoute?: SocketRoute;
   /** Overrides the node's default readiness check. */

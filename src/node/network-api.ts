@@ -49,12 +49,21 @@ import { createSiteKey } from '../platform/site-key.ts';
 import type { ApiModule, GatewayPorts, StartedApi } from './application.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import { actAs } from '../network/identity/external-users/service/sessions.ts';
+import { withoutAnonymousAccess } from '../api/backend-only.ts';
 
 /** The build output of the web client. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
 
 export async function loadNetworkApiModule(extension?: LoadedExtension): Promise<ApiModule> {
-  return { api: await loadNetworkApi(extension), isSessionEnded: isRevoked, start: (...args) => start(...args, extension) };
+  const api = await loadNetworkApi(extension);
+  return {
+    api,
+    isSessionEnded: isRevoked,
+    start: async (services, ports, config, stack) => ({
+      ...(await start(services, ports, config, stack, extension)),
+      ...(config.backendOnly && { api: withoutAnonymousAccess(api) }),
+    }),
+  };
 }
 
 async function start(

@@ -45,11 +45,12 @@ export async function startGateway(
   };
   const {
     services = engineServices,
+    api = apiModule.api,
     routes,
     socketRoute,
     ready = ports.ready,
   } = (await apiModule.start?.(engineServices, ports, config, stack)) ?? {};
-  const schema = createSchema(apiModule.api);
+  const schema = createSchema(api);
   const trustedProxies = parseTrustedProxies(config.trustedProxies);
   const origins = new Origins(config);
   const gateway = await createGateway(services, {

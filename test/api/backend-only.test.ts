@@ -1,0 +1,83 @@
+import { once } from 'node:events';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { WebSocket } from 'ws';
+import { operations } from '../../scripts/reference/schema.ts';
+import { endpoints } from '../../src/api/rest/endpoints/all.ts';
+import { gql, gqlResponse } from '../support/graphql-client.ts';
+import { subscribeLive } from '../support/live-entries.ts';
+import { createUserToken, ensureUser, serverKey } from '../support/server-api.ts';
+import { userClient } from '../support/user-client.ts';
+import type { CreatedPost } from '../support/user-client.ts';
+import { eventually } from '../support/wait-for.ts';
+import { startWholeSystem } from '../support/whole-system.ts';
+import type { WholeSystem } from '../support/whole-system.ts';
+import { codesIn, documentFor } from './graphql/minimal-operation.ts';
+
+let system: WholeSystem;
+let url: string;
+let token: string;
+let post: CreatedPost;
+
+beforeAll(async () => {
+  system = await startWholeSystem({ backendOnly: 'true', serverKeys: serverKey });
+  [url] = system.urls;
+  await ensureUser(url, '1', { handle: 'other', name: 'Canary' });
+  ({ token } = await createUserToken(url, '1'));
+  post = await userClient(url, 'other', token).post('Canary');
+});
+afterAll(() => system?.stop());
+
+const operationsOf = (type: string) => operations.filter(({ root }) => root.name === type);
+
+test('anonymous clients can run only the queries that logging in needs', async () => {
+  const allowed: string[] = [];
+  for (const operation of operationsOf('Query'))
+    if (!codesIn(await gqlResponse(url, documentFor(operation, post.id))).includes('UNAUTHENTICATED')) allowed.push(operation.field.name);
+  expect(allowed.sort()).toEqual(['about', 'accountLink', 'identityProvider', 'registrationOpen', 'sendsMail', 'viewer', 'viewerRole']);
+});
+
+test('anonymous clients cannot subscribe to anything', async () => {
+  for (const operation of operationsOf('Subscription')) {
+    const live = subscribeLive(`${url.replace('http', 'ws')}/graphql`, 'result', { query: documentFor(operation, post.id) });
+    expect(await eventually(() => live.failure, operation.name)).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
+  }
+});
+
+test('a user token or a server key can read and subscribe, and a compiled query stays closed', async () => {
+  const query = '{ publicTimeline { edges { node { text } } pageInfo { position } } }';
+  for (let round = 0; round < 20; round++)
+    for (const credential of [token, serverKey]) expect(JSON.stringify(await gql(url, query, {}, credential))).toContain('Canary');
+  expect(await gqlResponse(url, query)).toMatchObject({ data: null, errors: [{ message: expect.stringContaining('anonymous access') }] });
+  const { position } = (await gql(url, query, {}, token)).publicTimeline.pageInfo;
+  const user = userClient(url, 'other', token);
+  const live = user.listen(`publicTimeline(since: "${position}") { node { text } }`);
+  await user.post('Live');
+  expect(await eventually(() => live.entries[0], 'the post arrives')).toEqual({ node: { text: 'Live' } });
+});
+
+test('REST reads need credentials', async () => {
+  for (const { path, input = {} } of endpoints.filter(({ method }) => method === 'GET')) {
+    const query = new URLSearchParams(Object.entries(input).map(([name, { example }]) => [name, String(example)]));
+    const response = await fetch(`${url}/rest${path.replaceAll(/:\w+/g, post.id)}?${query.toString()}`);
+    expect(response.status, path).toBe(401);
+  }
+  const response = await fetch(`${url}/rest/user?user_id=other`, { headers: { authorization: `Bearer ${serverKey}` } });
+  expect(await response.json()).toMatchObject({ display_name: 'Canary' });
+});
+
+test('nobody can sign up, or learn which handles exist by trying', async () => {
+  for (const handle of ['newcomer', 'other'])
+    expect(await userClient(url, handle).act('register', `handle: "${handle}", password: "correct horse"`)).toBe('registration-closed');
+  expect(await gql(url, '{ registrationOpen about { joining } }')).toEqual({ registrationOpen: false, about: { joining: 'CLOSED' } });
+});
+
+test('public pages, the Mastodon API and discovery are not found', async () => {
+  const webfinger = `/.well-known/webfinger?resource=acct:other@${new URL(url).host}`;
+  for (const path of ['/@other', new URL(post.url).pathname, '/api/v1/timelines/public', '/api/v2/instance', webfinger]) {
+    const response = await fetch(url + path);
+    expect(response.status, path).toBe(404);
+    expect(await response.text()).not.toContain('Canary');
+  }
+  const socket = new WebSocket(`${url.replace('http', 'ws')}/api/v1/streaming?stream=public&access_token=${token}`);
+  await expect(once(socket, 'open')).rejects.toThrow('404');
+});

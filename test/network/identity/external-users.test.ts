@@ -1,0 +1,203 @@
+import { createClient } from 'graphql-ws';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { WebSocket } from 'ws';
+import { readConfig } from '../../../src/config/config.ts';
+import { findExternalIds, readExternalId } from '../../../src/network/identity/external-users/lookup.ts';
+import { redactDeleted } from '../../../src/operations/log-copy/forget.ts';
+import { gql, gqlResponse } from '../../support/graphql-client.ts';
+import { actingHeaders, createUserToken, ensureUser, gqlAs, serverKey } from '../../support/server-api.ts';
+import { signUp, userClient } from '../../support/user-client.ts';
+import { eventually } from '../../support/wait-for.ts';
+import { startWholeSystem } from '../../support/whole-system.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+
+const newKey = 'the-key-that-replaces-the-other-one';
+const jobContext = { signal: new AbortController().signal, report: () => undefined };
+const viewer = '{ viewer { handle } }';
+const deleteAccount = 'mutation { deleteAccount(input: {}) { userErrors { code } } }';
+const error = (code: string, text = '') => ({ errors: [{ message: expect.stringContaining(text), extensions: { code } }] });
+const rejection = (code: string) => ({ userErrors: [{ code }] });
+
+let system: WholeSystem;
+let url: string;
+let otherUrl: string;
+let operator: ReturnType<typeof userClient>;
+
+beforeAll(async () => {
+  system = await startWholeSystem({ serverKeys: `${newKey}, ${serverKey}`, operators: 'boss,reserved' });
+  [url, otherUrl] = system.urls;
+  await system.runJob({ job: 'create-user', arguments: { handle: 'boss', password: 'correct horse' } }, jobContext);
+  const { login } = await gql(url, 'mutation { login(input: { handle: "boss", password: "correct horse" }) { token } }');
+  operator = userClient(url, 'boss', login.token);
+});
+afterAll(() => system?.stop());
+
+function connect(connectionParams: Record<string, string>) {
+  const options = { webSocketImpl: WebSocket, connectionParams, retryAttempts: 0, lazy: false, onNonLazyError: () => undefined };
+  const client = createClient({ url: `${otherUrl.replace('http', 'ws')}/graphql`, ...options });
+  onTestFinished(async () => void (await Promise.resolve(client.dispose()).catch(() => undefined)));
+  return {
+    closed: new Promise((resolve) => client.on('closed', resolve)),
+    query: async (query: string) => (await client.iterate({ query }).next()).value.data,
+  };
+}
+
+describe('server keys', () => {
+  test('every configured key works, and a retired one gets an error that says so', async () => {
+    const query = '{ userByExternalId(externalId: "nobody") { id } viewer { id } }';
+    for (const key of [newKey, serverKey]) expect(await gql(url, query, {}, key)).toEqual({ userByExternalId: null, viewer: null });
+    expect(await gqlResponse(url, query, {}, `${serverKey}x`)).toMatchObject({ status: 401, ...error('UNAUTHENTICATED', 'retired') });
+    expect(await connect({ authorization: `Bearer ${serverKey}x` }).closed).toMatchObject({
+      code: 4403,
+      reason: expect.stringContaining('retired'),
+    });
+  });
+
+  test('a short key is refused without being quoted', () => {
+    expect(() => readConfig({ serverKeys: `${serverKey},hunter2` }, {})).toThrow(/^STARLING_SERVER_KEYS: key 2 (?!.*hunter2).*openssl/);
+  });
+
+  test('only a key reads external ids, also in compiled queries and shared subscriptions', async () => {
+    const { position } = await ensureUser(url, 'secret id', { handle: 'discreet' });
+    const callers = [
+      [serverKey, 'secret id'],
+      [undefined, null],
+      [(await createUserToken(url, 'secret id')).token, null],
+    ] as const;
+    for (let round = 0; round < 10; round++)
+      for (const [token, externalId] of callers)
+        expect(await gql(url, '{ user(handle: "discreet") { externalId } }', {}, token)).toEqual({ user: { externalId } });
+    const field = `publicTimeline(since: "${position}") { node { author { externalId } } }`;
+    const subscriptions = callers.map(([token]) => userClient(url, '', token).listen(field));
+    for (const count of [1, 2]) {
+      await gqlAs(url, 'secret id', 'mutation { createPost(input: { text: "Hello" }) { position } }');
+      await eventually(() => subscriptions.every(({ entries }) => entries.length === count), 'the post arrives');
+    }
+    expect(subscriptions.map(({ entries }) => entries[1])).toEqual(callers.map(([, externalId]) => ({ node: { author: { externalId } } })));
+  });
+});
+
+describe('ensureUser', () => {
+  test('twenty concurrent calls on two gateways create one account', async () => {
+    const results = await Promise.all(
+      Array.from({ length: 20 }, (_, index) => ensureUser(system.urls[index % 2]!, 'racer', { handle: `racer${index}` })),
+    );
+    expect(new Set(results.map(({ user }) => user.id)).size).toBe(1);
+    expect(results.filter(({ created }) => created)).toHaveLength(1);
+  });
+
+  test('a call whose outcome was unknown can be repeated at once', async () => {
+    const { commands } = system.node;
+    const send = commands.send.bind(commands);
+    const spy = vi
+      .spyOn(commands, 'send')
+      .mockImplementationOnce(async (...args) => ({ ...(await send(...args)), reply: { outcome: 'unknown' } }) as never);
+    onTestFinished(() => spy.mockRestore());
+    await expect(ensureUser(otherUrl, 'lost reply')).rejects.toThrow();
+    expect(await ensureUser(url, 'lost reply')).toMatchObject({ created: false, user: { externalId: 'lost reply' } });
+  });
+
+  test('ids are opaque, registration can be closed, and an existing account is not changed', async () => {
+    await system.setRegistration('CLOSED');
+    onTestFinished(async () => void (await system.setRegistration('OPEN')));
+    for (const externalId of ['u_aB1', 'u_Ab1', ' u_Ab1', 'auth0|100%/ゆき', 'NULL', '{"a",\\}', 'x'.repeat(255)]) {
+      const { user, created } = await ensureUser(url, externalId);
+      expect({ ...user, created }).toMatchObject({ externalId, created: true, handle: expect.stringMatching(/^user_[\da-f]{16}$/) });
+      expect((await gqlAs(otherUrl, externalId, viewer)).data).toEqual({ viewer: { handle: user.handle } });
+      expect(await ensureUser(otherUrl, externalId, { name: 'New' })).toMatchObject({ user, created: false });
+    }
+    for (const invalid of ['', 'a\0', '\ud800', 'é'.repeat(128)]) await expect(ensureUser(url, invalid)).rejects.toThrow('1 to 255 bytes');
+  });
+
+  test('it takes neither an existing nor a reserved handle', async () => {
+    for (const handle of ['boss', 'reserved'])
+      expect(await ensureUser(url, 'pretender', { handle })).toMatchObject(rejection('handle-taken'));
+    expect(await ensureUser(url, 'pretender', { handle: 'a-b' })).toMatchObject(rejection('handle-invalid'));
+    expect(await createUserToken(url, 'pretender')).toMatchObject(rejection('external-id-unknown'));
+  });
+
+  test('a deleted user returns as a new account, and the old link can be read until it is erased', async () => {
+    const { user } = await ensureUser(url, 'returning', { handle: 'phoenix' });
+    expect((await gqlAs(url, 'returning', deleteAccount)).data).toEqual({ deleteAccount: { userErrors: [] } });
+    expect(await ensureUser(otherUrl, 'returning', { handle: 'phoenix' })).toMatchObject({
+      created: true,
+      user: { handle: expect.stringMatching(/^phoenix_\w{6}$/) },
+    });
+    const { log, readSide } = system.node;
+    const lookUp = async (source: typeof log) => (await findExternalIds({ ...readSide!, log: source }, [user.id])).get(user.id);
+    expect([await lookUp(log), await readExternalId(log, user.id)]).toEqual(['returning', 'returning']);
+    expect(await lookUp(await redactDeleted(log, jobContext))).toBeNull();
+  });
+});
+
+test('linkUser adopts an existing account once, unless it is staff', async () => {
+  await signUp(url, 'veteran', 'rival');
+  const link = (handle: string, id: string) => userClient(url, '', serverKey).act('linkUser', `handle: "${handle}", externalId: "${id}"`);
+  expect([await link('veteran', 'v'), await link('veteran', 'v')]).toEqual([undefined, undefined]);
+  expect([await link('veteran', 'w'), await link('rival', 'v')]).toEqual(['already-linked', 'external-id-taken']);
+  await expect(link('boss', 'b')).rejects.toThrow('cannot be linked');
+  expect((await gqlAs(otherUrl, 'v', viewer)).data).toEqual({ viewer: { handle: 'veteran' } });
+});
+
+describe('acting for a user', () => {
+  test('works in REST and exports, and needs both a key and a known user', async () => {
+    await ensureUser(url, 'rest');
+    const headers = actingHeaders('rest');
+    expect((await fetch(`${url}/export`, { headers }).then((response) => response.blob())).type).toBe('application/zip');
+    expect((await fetch(`${url}/rest/session`, { method: 'DELETE', headers })).status).toBe(200);
+    const ask = async (changed: object) => (await fetch(`${url}/graphql?query=${viewer}`, { headers: { ...headers, ...changed } })).json();
+    expect(await ask({ authorization: `Bearer ${operator.token}` })).toMatchObject(error('UNAUTHENTICATED', 'requires a server key'));
+    expect(await ask({ 'starling-user': 'stranger' })).toMatchObject(error('UNAUTHENTICATED', 'ensureUser'));
+    for (const id of ['', '100%', 'é'])
+      expect(await ask({ 'starling-user': id })).toMatchObject(error('BAD_USER_INPUT', 'percent-encoded'));
+  });
+
+  test('ends with a suspension, as do tokens, and works again after it', async () => {
+    await ensureUser(url, 'troll', { handle: 'troll' });
+    const { token } = await createUserToken(url, 'troll');
+    const socket = connect(actingHeaders('troll'));
+    expect(await socket.query(viewer)).toEqual({ viewer: { handle: 'troll' } });
+    await operator.act('suspendAccount', 'handle: "troll"');
+    expect(await ensureUser(url, 'troll')).toMatchObject(rejection('account-suspended'));
+    expect(await createUserToken(url, 'troll')).toMatchObject(rejection('account-suspended'));
+    expect(await gqlAs(url, 'troll', viewer)).toMatchObject(error('FORBIDDEN', 'suspended'));
+    expect(await socket.closed).toMatchObject({ code: 4403 });
+    await operator.act('restoreAccount', 'handle: "troll"');
+    expect((await gqlAs(url, 'troll', viewer)).data).toEqual({ viewer: { handle: 'troll' } });
+    expect(await gqlResponse(url, viewer, {}, token)).toMatchObject(error('UNAUTHENTICATED'));
+  });
+});
+
+describe('user tokens', () => {
+  beforeAll(() => ensureUser(url, 'holder', { handle: 'holder' }));
+
+  test('expire, also on an open socket', async () => {
+    const { token } = await createUserToken(url, 'holder', 2);
+    const socket = connect({ authorization: `Bearer ${token}` });
+    expect(await socket.query(viewer)).toEqual({ viewer: { handle: 'holder' } });
+    expect(await socket.closed).toMatchObject({ code: 4403 });
+    expect(await gqlResponse(url, viewer, {}, token)).toMatchObject(error('UNAUTHENTICATED'));
+    for (const seconds of [0, 86_401]) await expect(createUserToken(url, 'holder', seconds)).rejects.toThrow('from 1 to 86400');
+  });
+
+  test('can be revoked together, and a new one works at once', async () => {
+    const old = await createUserToken(url, 'holder');
+    await gqlAs(url, 'holder', 'mutation { logoutEverywhere { __typename } }');
+    const { token } = await createUserToken(otherUrl, 'holder');
+    expect(await gqlResponse(url, viewer, {}, old.token)).toMatchObject(error('UNAUTHENTICATED'));
+    expect(await gql(url, viewer, {}, token)).toEqual({ viewer: { handle: 'holder' } });
+  });
+
+  test('cannot gain lasting access or delete the account', async () => {
+    const { token } = await createUserToken(url, 'holder');
+    const calls = [
+      'changePassword(input: { newPassword: "correct horse" })',
+      'makeRecoveryCode',
+      'makeLoginLink',
+      'deleteAccount(input: {})',
+    ];
+    for (const call of calls)
+      expect(await gqlResponse(url, `mutation { ${call} { __typename } }`, {}, token), call).toMatchObject(error('FORBIDDEN'));
+    expect(await gqlResponse(url, viewer, {}, token.replace('su_', 'st_'))).toMatchObject(error('UNAUTHENTICATED'));
+  });
+});
