@@ -5,12 +5,14 @@ ARG NODE=26.10.0-bookworm-slim
 FROM node:${NODE} AS build
 WORKDIR /app
 COPY package.json package-lock.json .npmrc ./
+COPY client/package.json client/
 RUN npm ci --ignore-scripts
 COPY tsconfig.json tsconfig.build.json ./
 COPY scripts scripts
 COPY bin bin
 COPY src src
 COPY web web
+COPY client client
 # The commit shown by `starling --version` and /metrics. Set it with --build-arg COMMIT="$(git rev-parse --short HEAD)".
 ARG COMMIT
 RUN COMMIT="${COMMIT}" node scripts/build.mjs
@@ -18,6 +20,7 @@ RUN COMMIT="${COMMIT}" node scripts/build.mjs
 FROM node:${NODE} AS packages
 WORKDIR /app
 COPY package.json package-lock.json .npmrc ./
+COPY client/package.json client/
 RUN npm ci --omit=dev --ignore-scripts
 
 FROM node:${NODE}

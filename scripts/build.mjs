@@ -1,5 +1,5 @@
 // Compiles src/ to dist/, copies the SQL, GraphQL and HTML files, and bundles the result for `bin/starling.js`. Also builds the web client
-// from web/ into dist/web/.
+// from web/ into dist/web/, and the package starling-client into client/dist/.
 import { execFileSync } from 'node:child_process';
 import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -22,6 +22,9 @@ rmSync(dist, { recursive: true, force: true });
 // `npm run check` and `npm test` check the types.
 execFileSync(process.execPath, [tsc, '--noCheck', '-p', join(root, 'tsconfig.build.json')], { stdio: 'inherit' });
 cpSync(join(root, 'src'), dist, { recursive: true, filter: (path) => copied.has(extname(path)) });
+
+rmSync(join(root, 'client', 'dist'), { recursive: true, force: true });
+execFileSync(process.execPath, [tsc, '--noCheck', '-p', join(root, 'client')], { stdio: 'inherit' });
 
 writeFileSync(join(dist, 'build.json'), JSON.stringify({ commit: commitOfSource() }));
 

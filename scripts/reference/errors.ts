@@ -28,6 +28,10 @@ const requestErrors: Readonly<Record<ErrorCode, readonly [cause: string, remedy:
     `The read models did not reach the required position within ${limits.caughtUpTimeoutMs / 1000} seconds.`,
     'Retry. If a mutation returned a `position`, it succeeded, so repeat only the read.',
   ],
+  NOT_IDEMPOTENT: [
+    'A request with `extensions.isRetry` contains a mutation that is not safe to repeat, so it was not executed.',
+    'Check whether the earlier attempt took effect.',
+  ],
   OVERLOADED: [
     'The server is overloaded, or a dependency is unavailable. The command was not executed.',
     'Retry after `extensions.retryAfterMs`.',

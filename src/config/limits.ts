@@ -99,6 +99,8 @@ export const limits = {
   searchLengthMax: 200,
   /** Characters in a `commandId`. */
   commandIdLengthMax: 100,
+  /** Characters in a request's `extensions.commandId`, from which the ids of its mutations are derived. */
+  requestCommandIdLengthMax: 90,
   /** Running trackers per user. Each one adds work for every incoming message. */
   trackersPerUserMax: 100,
 

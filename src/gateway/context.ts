@@ -17,6 +17,7 @@ import type { Sessions, Session } from './sessions/sessions.ts';
 import type { Command, ReplyFields, Rejection } from '../actors/decider.ts';
 import { apiError } from './errors.ts';
 import type { Database } from '../projections/postgres/database.ts';
+import type { MutationRecorder } from './graphql/mutation-recorder.ts';
 import type { PushCounts } from './live/push-counts.ts';
 import type { Throughput } from './live/throughput.ts';
 import type { Tracer } from '../platform/tracing/tracer.ts';
@@ -60,6 +61,17 @@ export interface GatewayServices {
   readonly maskError: ErrorMask;
   /** Constructs `context.loaders`: the application's data loaders, which cache reads for one viewer and one operation. */
   readonly Loaders?: new (services: never, viewerId: UserId | null) => unknown;
+  readonly operationHooks?: OperationHooks;
+}
+
+/** The application's part in handling a request's `extensions`. */
+export interface OperationHooks {
+  /** Makes the whole query reflect `position`. */
+  waitFor(context: GatewayContext, position: Position): Promise<void>;
+  /** Returns the public form of an entry in a payload's `userErrors`. */
+  formatUserError(error: unknown): object | undefined;
+  /** Mutations that are safe to repeat although they have no `commandId`. */
+  readonly repeatableMutations: readonly string[];
 }
 
 /** This gateway's view of the cluster. */
@@ -78,6 +90,10 @@ export interface GatewayContext extends Credentials {
   readonly viewerId: UserId | null;
   readonly clientInfo: ClientInfo;
   readonly loaders: unknown;
+  /** Set if the request has `extensions.commandId`. */
+  recorder?: MutationRecorder;
+  /** Set if a subscription has `extensions.resumeToken`. */
+  resumeToken?: string | null;
 }
 
 export interface ClientInfo {

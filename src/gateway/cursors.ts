@@ -76,3 +76,12 @@ export function resumePosition(
     throw apiError('CURSOR_INVALID', 'This position belongs to a different event log. Start again without it.');
   return since ?? undefined;
 }
+
+/**
+ * A log that was rolled back to a disk snapshot keeps its id, so clients can hold positions beyond its end.
+ * @throws CURSOR_INVALID
+ */
+export async function checkPositionExists(services: Pick<GatewayServices, 'logTail'>, position: Position): Promise<void> {
+  if (position.commit > ((await services.logTail())?.commit ?? 0))
+    throw apiError('CURSOR_INVALID', 'This position is not in the event log, which may have been restored. Start again without it.');
+}

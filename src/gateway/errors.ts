@@ -26,6 +26,7 @@ const errors = {
     message: 'The subscriber is reading too slowly, and its buffer is full. Resume from the last cursor that you received.',
   },
   TIMEOUT: { status: 504, message: serverMessage('error.timeout') },
+  NOT_IDEMPOTENT: { status: 409, message: 'This operation is not safe to repeat.' },
   OVERLOADED: { status: 503, message: serverMessage('error.overloaded') },
   RATE_LIMITED: { status: 429, message: serverMessage('error.tooManyAttempts') },
   QUERY_TOO_COMPLEX: { status: 400, message: 'The document is too large.' },

@@ -32,6 +32,7 @@ async function sendToActor(
   const { reply, commandId } = await context.services.commands.send(userId, command, parseClientCommandId(clientCommandId));
   switch (reply.outcome) {
     case 'accepted':
+      context.recorder?.recordWrite(reply.position);
       return { accepted: true, ...reply, commandId };
     case 'rejected':
       // Resolvers have already checked that other users exist, so the missing user is the viewer. This can happen after restoring an older

@@ -1,4 +1,5 @@
 import { fileURLToPath } from 'node:url';
+import { operationHooks } from '../api/graphql/operation-hooks.ts';
 import { loadNetworkApi } from '../api/graphql/api.ts';
 import { streamingSocket } from '../api/mastodon/streaming/socket.ts';
 import { networkRoutes } from '../api/routes.ts';
@@ -116,6 +117,7 @@ async function start(
     backendOnly: config.backendOnly,
     registrationMode: createRegistrationModeStore({ ...ports, projections }),
     Loaders,
+    operationHooks,
     readModel: shareReads(readModel),
     liveFeed,
     liveUpdates: liveFeed,

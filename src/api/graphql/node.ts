@@ -31,7 +31,7 @@ export const node = {
         return (await context.loaders.users.load(userId)) ?? findTracked(context, id);
       }
       const required = requiredProjections(info);
-      await waitForAtLeast(context, required, atLeast);
+      await waitForAtLeast(context, required, atLeast ?? context.loaders.minPosition);
       const post = required.includes('network') ? await context.loaders.posts.load(postId) : null;
       if (post !== null || !required.includes('statistics')) return post;
       const runId = parseRunId(id);

@@ -6,6 +6,7 @@ export interface GraphqlRequest {
   readonly query: string;
   readonly variables?: Record<string, unknown>;
   readonly operationName?: string;
+  readonly extensions?: Record<string, unknown>;
 }
 
 /**
@@ -36,5 +37,10 @@ export function parseRequest(body: unknown): GraphqlRequest {
   if (variables !== undefined && variables !== null && !isRecord(variables)) throw badUserInput('"variables" must be a JSON object.');
   if (operationName !== undefined && operationName !== null && typeof operationName !== 'string')
     throw badUserInput('"operationName" must be a string.');
-  return { query, ...(variables ? { variables } : {}), ...(operationName ? { operationName } : {}) };
+  return {
+    query,
+    ...(variables ? { variables } : {}),
+    ...(operationName ? { operationName } : {}),
+    ...(isRecord(extensions) ? { extensions } : {}),
+  };
 }

@@ -1,5 +1,7 @@
 import { GraphQLObjectType, GraphQLScalarType, assertValidSchema, buildSchema, isAbstractType, isObjectType } from 'graphql';
 import type { GraphQLFieldResolver, GraphQLResolveInfo, GraphQLSchema } from 'graphql';
+import { withRecorder } from './mutation-recorder.ts';
+import { withResumeToken } from './resume-token.ts';
 import { scalars } from './scalars.ts';
 import { safeResolver } from './safe-resolver.ts';
 
@@ -45,9 +47,10 @@ export function attachResolvers(schema: GraphQLSchema, resolversByType: Resolver
       const type = schema.getType(typeName);
       const field = type instanceof GraphQLObjectType ? type.getFields()[name] : undefined;
       if (field === undefined) throw new Error(`the schema has no field ${typeName}.${name}`);
+      const resolve = resolver as GraphQLFieldResolver<unknown, unknown>;
       // Subscription payloads are already keyed by field name, so the default `resolve` works.
-      if (typeName === 'Subscription') field.subscribe = resolver as GraphQLFieldResolver<unknown, unknown>;
-      else field.resolve = safeResolver(field, resolver as GraphQLFieldResolver<unknown, unknown>);
+      if (typeName === 'Subscription') field.subscribe = withResumeToken(resolve);
+      else field.resolve = safeResolver(field, typeName === 'Mutation' ? withRecorder(field, resolve) : resolve);
     }
   }
 }

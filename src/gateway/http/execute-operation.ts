@@ -14,15 +14,18 @@ import type { SerializedResult, Json } from '../graphql/compiled-operations.ts';
 import { HttpClientInfo } from './client-info.ts';
 import { anonymous, findCredentials } from '../sessions/credentials.ts';
 import type { CredentialHeaders, Credentials } from '../sessions/credentials.ts';
+import { applyRequestExtensions } from './request-extensions.ts';
 
 /** The result of one operation. `json` is undefined if its document, its variables or a limit prevented execution. */
 export interface OperationResult extends Pick<SerializedResult, 'json'> {
   readonly errors?: readonly GraphQLFormattedError[];
+  readonly extensions?: object | undefined;
 }
 
-export function serializeResult({ json, errors }: OperationResult): Json {
+export function serializeResult({ json, errors, extensions }: OperationResult): Json {
   if (json === undefined) return toJson({ errors });
-  return errors ? `{"data":${json},"errors":${toJson(errors)}}` : `{"data":${json}}`;
+  const end = extensions ? `,"extensions":${toJson(extensions)}}` : '}';
+  return errors ? `{"data":${json},"errors":${toJson(errors)}${end}` : `{"data":${json}${end}`;
 }
 
 /** `spent` accumulates the complexity of a batch's operations. */
@@ -59,9 +62,14 @@ export function createOperationExecutor(options: {
       spent.complexity = checkComplexity(parsed.analysis, operation.operationName, operation.variables, spent.complexity);
       const { session, hasServerKey } = await authenticate(definition, request.headers);
       const context = createContext(services, session, new HttpClientInfo(request, { trustedProxies, publicUrl }), hasServerKey);
+      const report =
+        operation.extensions &&
+        definition &&
+        (await applyRequestExtensions(context, { schema, document: parsed.document, definition }, operation.extensions));
       const compiled = definition && compiledOperations.execute(definition, operation, context);
       const { json, errors } = await (compiled ?? options.execute(operation, context));
-      return errors ? { json, ...failed(errors) } : { json };
+      const extensions = report?.();
+      return errors ? { json, extensions, ...failed(errors) } : { json, extensions };
     } catch (error) {
       return failed(unwrapErrors(error));
     }

@@ -20,6 +20,8 @@ export interface LiveItem {
 
 /** The destination of a stream, such as a WebSocket. */
 export interface Sink<Item> {
+  /** Called before the first item, with the token that resumes from the stream's start, or null if it cannot be resumed. */
+  started?(resumeToken: string | null): void;
   /**
    * Backpressure: returns undefined if the receiver is writable, or else a promise that resolves when it may be. Checked before each item,
    * because only items still in our queue can be dropped.
@@ -39,6 +41,11 @@ interface DeliveryHooks<Item> {
   load?(items: readonly Item[]): Promise<void>;
   /** Checked for every item just before delivery. */
   hides?(item: Item): boolean | undefined;
+  /**
+   * Returns the position or cursor that resumes after an item. A stream that has this hook must call `begin`. Subscribers share the result,
+   * so it must depend only on the item.
+   */
+  resumeTokenOf?(item: Item): string;
 }
 
 export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
@@ -55,6 +62,8 @@ export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
   #next: Item | undefined;
   #ended = false;
   #onDrained: (() => void) | undefined;
+  /** Undefined until a resumable stream has begun. */
+  #startToken: string | null | undefined;
   /** Saved for a sink that attaches after the stream has failed. */
   #failure: Error | undefined;
 
@@ -62,6 +71,11 @@ export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
   constructor({ onEnd, ...hooks }: { onEnd: () => void } & DeliveryHooks<Item>) {
     this.#onEnd = onEnd;
     this.#hooks = hooks;
+    if (hooks.resumeTokenOf === undefined) this.#startToken = null;
+  }
+
+  get resumeTokenOf(): DeliveryHooks<Item>['resumeTokenOf'] {
+    return this.#hooks.resumeTokenOf;
   }
 
   get ended(): boolean {
@@ -85,12 +99,17 @@ export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
 
   attach(sink: Sink<Item>): void {
     this.#sink = sink;
-    if (this.#ended) sink.ended(this.#failure);
-    else this.#startPump();
+    if (this.#ended) return sink.ended(this.#failure);
+    if (this.#startToken !== undefined) sink.started?.(this.#startToken);
+    this.#startPump();
   }
 
-  /** Called at most once, before the first push. */
-  begin(missed: readonly Item[]): void {
+  /** Called at most once, before the first push. `resumeToken` resumes from before the missed items. */
+  begin(missed: readonly Item[], resumeToken?: string): void {
+    if (resumeToken !== undefined) {
+      this.#startToken = resumeToken;
+      this.#sink?.started?.(resumeToken);
+    }
     this.#queue = [...missed];
     this.#missedInQueue = missed.length;
     this.#startPump();

@@ -17,6 +17,8 @@ export interface Subscriber {
   readonly args: ExecutionArgs;
   /** The document as the client sent it. */
   readonly source: string;
+  /** Set if the client asked for resume tokens. */
+  readonly resumeTokenOf?: ((item: LiveItem) => string | null) | undefined;
   readonly viewerId: UserId | null;
   readonly hasServerKey?: boolean;
   /** The site's base URL for this subscriber. */
@@ -40,7 +42,7 @@ export class Executions {
     return this.#groups.size;
   }
 
-  join({ args, source, viewerId, hasServerKey, publicUrl, newContext }: Subscriber): ExecutionGroup {
+  join({ args, source, resumeTokenOf, viewerId, hasServerKey, publicUrl, newContext }: Subscriber): ExecutionGroup {
     const traits = getDocumentTraits(args.schema, args.document);
     const variables = traits.variables.map((name) => args.variableValues?.[name] ?? null);
     const key = JSON.stringify([
@@ -48,12 +50,15 @@ export class Executions {
       publicUrl,
       args.operationName ?? null,
       variables,
+      !resumeTokenOf,
       source,
     ]);
     let group = this.#groups.get(key);
     if (group === undefined) {
       const createContext = traits.viewerDependent ? newContext : () => this.#createAnonymousContext(publicUrl);
-      group = new Group((item) => this.#execute({ ...args, rootValue: item, contextValue: createContext() }));
+      group = new Group((item) =>
+        this.#execute({ ...args, rootValue: item, contextValue: createContext() }, resumeTokenOf && { resumeToken: resumeTokenOf(item) }),
+      );
       this.#groups.set(key, group);
     }
     return this.#addMember(group, key);
@@ -73,15 +78,15 @@ export class Executions {
     };
   }
 
-  #execute(args: ExecutionArgs): NextMessage | Promise<NextMessage> {
+  #execute(args: ExecutionArgs, extensions: object | undefined): NextMessage | Promise<NextMessage> {
     const result = execute(args);
-    return 'then' in result ? result.then((resolved) => this.#serialize(resolved)) : this.#serialize(result);
+    return 'then' in result ? result.then((resolved) => this.#serialize(resolved, extensions)) : this.#serialize(result, extensions);
   }
 
   /** @throws if an error nulled the whole result. That ends the subscription, so the client can resume from its last cursor. */
-  #serialize({ data, errors }: ExecutionResult): NextMessage {
+  #serialize({ data, errors }: ExecutionResult, extensions: object | undefined): NextMessage {
     if (errors && !data) throw errors[0]!;
-    return new NextMessage(JSON.stringify(errors ? { data, errors: errors.map((error) => this.#maskError(error)) } : { data }));
+    return new NextMessage(JSON.stringify({ data, errors: errors?.map((error) => this.#maskError(error)), extensions }));
   }
 }
 

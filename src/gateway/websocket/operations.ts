@@ -25,7 +25,7 @@ import { Executions } from './executions.ts';
 import { traceOperation } from './trace-operation.ts';
 
 export interface OperationArgs extends ExecutionArgs {
-  readonly starting: StartingOperation & { readonly client: Client; readonly source: string };
+  readonly starting: StartingOperation & { readonly client: Client; readonly source: string; readonly isResumable: boolean };
   readonly traceparent: unknown;
 }
 
@@ -62,15 +62,13 @@ export class Operations {
   }
 
   /** Validates an operation, or returns the errors to send. `running` is the client's operation count, including this one. */
-  prepare(
-    client: Client,
-    id: string,
-    request: GraphqlRequest & { readonly traceparent?: unknown },
-    running: number,
-  ): OperationArgs | readonly GraphQLError[] {
+  prepare(client: Client, id: string, request: GraphqlRequest, running: number): OperationArgs | readonly GraphQLError[] {
     try {
       checkCount(Math.max(running, client.starting.size + 1));
       const { query, operationName, variables } = request;
+      const { resumable, resumeToken } = request.extensions ?? {};
+      if (resumeToken !== undefined && resumeToken !== null && typeof resumeToken !== 'string')
+        throw badUserInput('"extensions.resumeToken" must be a string or null.');
       const prepared = prepareDocument(this.#schema, query);
       if ('errors' in prepared) return prepared.errors;
       const { document, analysis } = prepared;
@@ -80,9 +78,10 @@ export class Operations {
       if (definition.operation === 'subscription') checkSize(client.messageBytes, document);
       checkComplexity(analysis, operationName, variables);
       for (const other of client.starting) if (other.id === id) other.replaced = true;
-      const starting = { client, id, source: query, replaced: false };
+      const starting = { client, id, source: query, isResumable: resumable === true, replaced: false };
       client.starting.add(starting);
       const contextValue = createContext(this.#services, client.session, client.clientInfo, client.hasServerKey);
+      if (resumeToken !== undefined) contextValue.resumeToken = resumeToken;
       return {
         schema: this.#schema,
         document,
@@ -90,7 +89,7 @@ export class Operations {
         operationName,
         contextValue,
         starting,
-        traceparent: request.traceparent,
+        traceparent: request.extensions?.['traceparent'],
       };
     } catch (error) {
       if (error instanceof GraphQLError) return [error];
@@ -133,12 +132,13 @@ export class Operations {
   }
 
   #connect(args: OperationArgs, stream: LiveStream<LiveItem>): PendingOperation {
-    const { client, id, source } = args.starting;
+    const { client, id, source, isResumable } = args.starting;
     const { session, clientInfo, hasServerKey } = client;
     const operation = new PendingOperation(() => stream.end());
     const group = this.#executions.join({
       args,
       source,
+      resumeTokenOf: isResumable ? (stream.resumeTokenOf ?? noResumeToken) : undefined,
       viewerId: session?.userId ?? null,
       hasServerKey,
       publicUrl: clientInfo.publicUrl,
@@ -146,10 +146,12 @@ export class Operations {
     });
     const field = rootFieldOf(args);
     const onDelivered = () => this.#services.pushCounts.add(field);
-    stream.attach(createSocketSink({ client, id, group, operation, onDelivered, maskError: this.#maskError }));
+    stream.attach(createSocketSink({ client, id, isResumable, group, operation, onDelivered, maskError: this.#maskError }));
     return operation;
   }
 }
+
+const noResumeToken = (): null => null;
 
 /** The default message suggests an HTTP header, which browsers cannot set on a WebSocket. */
 function withWebSocketAuthHint(error: GraphQLFormattedError): GraphQLFormattedError {

@@ -100,8 +100,14 @@ function serverOptions({
       const { query, variables, operationName, extensions } = payload;
       // The library would retain these for the life of the operation.
       Reflect.deleteProperty(payload, 'variables');
-      const request = { query, ...(variables ? { variables } : {}), ...(operationName ? { operationName } : {}) };
-      return operations.prepare(extra, id, { ...request, traceparent: extensions?.['traceparent'] }, Object.keys(subscriptions).length);
+      Reflect.deleteProperty(payload, 'extensions');
+      const request = {
+        query,
+        ...(variables ? { variables } : {}),
+        ...(operationName ? { operationName } : {}),
+        ...(extensions ? { extensions } : {}),
+      };
+      return operations.prepare(extra, id, request, Object.keys(subscriptions).length);
     },
     subscribe: (args) => operations.subscribe(args as OperationArgs),
     execute: (args) => operations.execute(args as OperationArgs),

@@ -8,6 +8,8 @@ export interface SocketSinkOptions {
   readonly client: Client;
   /** The operation id chosen by the client. */
   readonly id: string;
+  /** Whether the client asked for resume tokens. */
+  readonly isResumable?: boolean;
   readonly group: ExecutionGroup;
   readonly operation: PendingOperation;
   readonly onDelivered: () => void;
@@ -15,7 +17,7 @@ export interface SocketSinkOptions {
 }
 
 /** Writes graphql-transport-ws `next` messages, each made of the client's operation id and a shared payload. */
-export function createSocketSink({ client, id, group, operation, onDelivered, maskError }: SocketSinkOptions): Sink<LiveItem> {
+export function createSocketSink({ client, id, isResumable, group, operation, onDelivered, maskError }: SocketSinkOptions): Sink<LiveItem> {
   const prefix = Buffer.from(`{"id":${JSON.stringify(id)},"type":"next","payload":`);
   const write = (message: NextMessage): void => {
     client.write(message.frameFor(prefix));
@@ -23,6 +25,9 @@ export function createSocketSink({ client, id, group, operation, onDelivered, ma
   };
 
   return {
+    started(resumeToken) {
+      if (isResumable) client.writeOrClose(JSON.stringify({ id, type: 'next', payload: { extensions: { resumeToken } } }));
+    },
     whenWritable: () => client.whenWritable(),
     deliver(item, isWanted) {
       const message = group.messageOf(item);

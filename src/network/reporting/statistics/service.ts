@@ -18,7 +18,7 @@ export interface Totals {
 }
 
 export async function getStatistics(context: Context, { atLeast }: AtLeast): Promise<Totals> {
-  await waitForAtLeast(context, ['statistics'], atLeast);
+  await waitForAtLeast(context, ['statistics'], atLeast ?? context.loaders.minPosition);
   return readTotals(context.services.database, context.services.logId);
 }
 

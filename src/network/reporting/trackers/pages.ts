@@ -8,7 +8,7 @@ import { Edge } from '../../../gateway/connections.ts';
 
 // Trackers and their messages have database sequence numbers. Their cursors store that number in place of a commit number.
 
-function rowPosition(number: string, logId: LogId): Position {
+export function rowPosition(number: string, logId: LogId): Position {
   return { logId, commit: Number(number), index: 0 };
 }
 

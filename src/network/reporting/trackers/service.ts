@@ -7,7 +7,7 @@ import type { TrackedMessage, TrackerRow } from './store.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { pageRange, startOfLog } from '../../../gateway/connections.ts';
-import { parseCursor } from '../../../gateway/cursors.ts';
+import { formatCursor, parseCursor } from '../../../gateway/cursors.ts';
 import type { Connection, PageArguments } from '../../../gateway/connections.ts';
 import type { CursorKind, ResumeArguments } from '../../../gateway/cursors.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
@@ -16,7 +16,7 @@ import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { parseClientCommandId } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { checkStorable } from '../../model/storable.ts';
-import { toRowConnection, numberRange, rowEdge } from './pages.ts';
+import { toRowConnection, numberRange, rowEdge, rowPosition } from './pages.ts';
 import { readVisible, visibleTo } from './visible.ts';
 import { streamTrackedMessages } from './stream.ts';
 import { fail } from '../../model/result.ts';
@@ -106,6 +106,7 @@ export async function watchTracker(
     store,
     tracker: tracker.id,
     after: from,
+    cursor: formatCursor(kind, rowPosition(from, logId), tracker.id),
     clock,
     // Loaders cache what they read, so a long subscription needs new ones each time.
     visible: (messages) => visibleTo({ loaders: new Loaders(context.services, context.viewerId) }, messages),

@@ -38,6 +38,8 @@ export function streamTrackedMessages(options: {
   readonly store: TrackerStore;
   readonly tracker: string;
   readonly after: string;
+  /** The same starting point, as a cursor. */
+  readonly cursor: string;
   readonly clock: Clock;
   /** Filters out messages that the viewer cannot see. */
   readonly visible: (messages: readonly TrackedMessage[]) => Promise<readonly TrackedMessage[]>;
@@ -47,11 +49,13 @@ export function streamTrackedMessages(options: {
   const ending = new AbortController();
   const stream = new LiveStream<TrackedMessageItem>({
     onEnd: () => ending.abort(),
+    resumeTokenOf: (item) => item.trackedMessages.cursor,
     async load(items) {
       const visible = new Set(await options.visible(items.map(({ message }) => message)));
       for (const item of items) item.setVisible(visible.has(item.message));
     },
   });
+  stream.begin([], options.cursor);
   const poll = async (): Promise<void> => {
     let last = options.after;
     while (!ending.signal.aborted) {

@@ -6,7 +6,7 @@ import { Semaphore } from '../../../../platform/semaphore.ts';
 import { startOfLog } from '../../../../gateway/connections.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
-import { comparePositions, packPosition } from '../../../../events/position.ts';
+import { comparePositions, formatPosition, packPosition } from '../../../../events/position.ts';
 import { Entry } from '../entry.ts';
 import { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
@@ -95,14 +95,20 @@ export class CatchUps {
         stream.fail(apiError('CURSOR_TOO_OLD'));
         return true;
       }
-      return this.#join(timeline, stream, later(readAt, start), snapshot, recording);
+      return this.#join(timeline, stream, { start, readAt: later(readAt, start) }, snapshot, recording);
     } finally {
       recordings.delete(recording);
     }
   }
 
   /** Synchronous, so that the feed cannot advance meanwhile. The snapshot covers everything up to `readAt`. */
-  #join(timeline: Timeline, stream: LiveStream<FeedItem>, readAt: Position, { view, missed }: Snapshot, recording: Recording): boolean {
+  #join(
+    timeline: Timeline,
+    stream: LiveStream<FeedItem>,
+    { start, readAt }: Record<'start' | 'readAt', Position>,
+    { view, missed }: Snapshot,
+    recording: Recording,
+  ): boolean {
     const { audiences, log, position } = this.#services;
     const delivered = recording.events?.filter((event) => isAfter(event.position, readAt));
     if (delivered === undefined) return false;
@@ -118,7 +124,7 @@ export class CatchUps {
     const invalidations = collectInvalidations(delivered);
     if (invalidations !== undefined) for (const item of backlog) item.invalidate?.(invalidations);
     audiences.join(timeline, stream, later(readAt, position()), joined.find(timeline)!.view);
-    stream.begin(backlog);
+    stream.begin(backlog, formatPosition(start));
     return true;
   }
 

@@ -1,6 +1,6 @@
 import type { PostId } from '../../../model/post-id.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { packPosition, unpackPosition } from '../../../../events/position.ts';
+import { formatPosition, packPosition, unpackPosition } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { formatCursor } from '../../../../gateway/cursors.ts';
 import { notificationEdge } from '../../notifications/notification.ts';
@@ -81,17 +81,17 @@ export class Removal implements FeedItem {
   readonly isRemoved = false;
   readonly position: Position;
   readonly entry: RemovedEntry;
-  readonly #resumeSince: Position;
+  readonly resumeSince: Position;
 
   constructor(entry: RemovedEntry, resumeSince: Position) {
     this.position = entry.endedAt;
     this.entry = entry;
-    this.#resumeSince = resumeSince;
+    this.resumeSince = resumeSince;
   }
 
   get homeTimelineChanges() {
     const { postId, position } = this.entry;
-    return { __typename: 'PostRemoved', id: postId, cursor: formatCursor('home', position, postId), position: this.#resumeSince };
+    return { __typename: 'PostRemoved', id: postId, cursor: formatCursor('home', position, postId), position: this.resumeSince };
   }
 }
 
@@ -122,4 +122,8 @@ export class Reset implements FeedItem {
     this.position = position;
     this.homeTimelineChanges = { __typename: 'TimelineReset', position };
   }
+}
+
+export function resumeTokenOf(item: FeedItem): string {
+  return formatPosition(item instanceof Removal ? item.resumeSince : item.position);
 }

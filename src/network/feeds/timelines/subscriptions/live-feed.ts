@@ -14,6 +14,7 @@ import type { Batch } from '../log/events.ts';
 import type { LogSubscriber } from '../log/subscriber.ts';
 import type { TimelinePorts } from '../log/ports.ts';
 import type { Recording } from './catch-up.ts';
+import { resumeTokenOf } from './items.ts';
 import type { NotificationItem } from './items.ts';
 import { Audiences } from './audiences.ts';
 import { shows } from './timeline.ts';
@@ -162,6 +163,7 @@ export class LiveFeed implements LiveUpdates {
   #subscribe<Item extends FeedItem>(field: string, timeline: Timeline, since: Position | undefined, counts: boolean): LiveStream<Item> {
     const { metrics, mutedWords } = this.#ports;
     const stream = new LiveStream<Item>({
+      resumeTokenOf,
       load: (items) => {
         for (const item of items) this.#loadedLate.add(item);
         return this.#items.load(items);

@@ -1,0 +1,21 @@
+import { createClientFactory } from './client.ts';
+import type { CreateClient } from './types.ts';
+
+export { StarlingError } from './error.ts';
+export type { GraphqlError, UserError } from './error.ts';
+export type { FeedEvent, FeedPage } from './events.ts';
+export type {
+  Client,
+  ClientOptions,
+  EventsOptions,
+  RequestOptions,
+  ServerClient,
+  ServerClientOptions,
+  SubscribeOptions,
+  Subscription,
+  TypedDocument,
+  UploadedImage,
+  UploadOptions,
+} from './types.ts';
+
+export const createClient: CreateClient = createClientFactory((url, protocol) => new WebSocket(url, protocol));

@@ -1,0 +1,24 @@
+export const defaultTimeoutMs = 30_000;
+/** An image can have 16 MiB, and mobile connections are slow. */
+export const defaultUploadTimeoutMs = 300_000;
+export const defaultRetries = 5;
+
+/** The delay before the first retry. It doubles with each failure. */
+export const retryDelayMsMin = 400;
+/** If the server asks a request to wait longer than this, the request fails, because somebody is usually waiting for it. */
+export const retryDelayMsMax = 10_000;
+
+/** All requests share one call of the token function, so a call that hangs must not block them forever. */
+export const tokenTimeoutMs = 10_000;
+
+/** A socket is pinged this often, and replaced if it receives nothing before the next ping. */
+export const pingIntervalMs = 10_000;
+
+/** A subscription pauses when it has this many unread events. */
+export const bufferedEventsMax = 1_000;
+
+/** How long a request for the event feed waits for an event. Many proxies close a silent connection after 30 seconds. */
+export const feedWaitSeconds = 20;
+
+/** Timers with a longer delay fire immediately. */
+export const timerMsMax = 2 ** 31 - 1;

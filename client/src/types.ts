@@ -1,0 +1,136 @@
+import type { FeedEvent } from './events.ts';
+
+/** Returns a user's token, or null if nobody is logged in. It is called on first use, and again when Starling rejects the token. */
+export type TokenProvider = () => string | null | Promise<string | null>;
+
+export interface RetryOptions {
+  /** The time limit of a request, including its retries. The default is 30,000. */
+  readonly timeoutMs?: number | undefined;
+  /** How many times to retry after a temporary failure. The default is 5. */
+  readonly retries?: number | undefined;
+}
+
+export interface ClientOptions extends RetryOptions {
+  /** Starling's URL, such as `http://localhost:8080`. */
+  readonly url: string | URL;
+  /** Without a token, the client is anonymous. A client belongs to one user, so create a new one when the user changes. */
+  readonly token?: string | TokenProvider | null | undefined;
+  readonly serverKey?: never;
+}
+
+export interface ServerClientOptions extends Omit<ClientOptions, 'token' | 'serverKey'> {
+  /** One of `STARLING_SERVER_KEYS`. Never send it to a browser or an app. */
+  readonly serverKey: string;
+  readonly token?: never;
+}
+
+/** An operation as a plain string, a `TypedDocumentString` or a `TypedDocumentNode`. */
+export type TypedDocument<Data, Variables> = ({ readonly kind: string } | { charAt(index: number): string }) & {
+  readonly __apiType?: ((variables: Variables) => Data) | undefined;
+};
+
+export interface RequestOptions extends RetryOptions {
+  /** Aborting rejects the request with the signal's reason. A mutation may still take effect. */
+  readonly signal?: AbortSignal | undefined;
+  /** Chooses an operation, if the document has several. */
+  readonly operationName?: string | undefined;
+}
+
+export interface SubscribeOptions {
+  /** Aborting ends the iteration without an error. */
+  readonly signal?: AbortSignal | undefined;
+  /** Chooses an operation, if the document has several. */
+  readonly operationName?: string | undefined;
+  /**
+   * Called when events may have been missed, so that you can query the data again. Later events wait for the promise that it returns.
+   * Without this option, the iteration throws instead.
+   */
+  readonly onReset?: (() => unknown) | undefined;
+  /** Called when the subscription starts, is interrupted or resumes. */
+  readonly onConnectionChange?: ((isConnected: boolean) => void) | undefined;
+}
+
+/** The events of a subscription. Leaving a `for await` loop unsubscribes. */
+export interface Subscription<Data> extends AsyncIterableIterator<Data> {
+  /** Resolves when the server has started the subscription, or rejects if it ends before then. */
+  readonly ready: Promise<void>;
+}
+
+export interface UploadOptions extends Omit<RequestOptions, 'operationName'> {
+  /** Alt text. */
+  readonly description?: string | undefined;
+  /** The point to keep visible when the image is cropped. Both coordinates range from -1 to 1. */
+  readonly focus?: { readonly x: number; readonly y: number } | undefined;
+  readonly purpose?: 'post' | 'avatar' | 'header' | undefined;
+}
+
+export interface UploadedImage {
+  readonly id: string;
+  readonly url: string;
+  readonly previewUrl: string;
+  readonly width: number;
+  readonly height: number;
+  readonly animated: boolean;
+  readonly blurhash: string;
+  readonly description: string | null;
+  readonly focus: { readonly x: number; readonly y: number } | null;
+}
+
+export interface EventsOptions<Type> {
+  /** The `id` of the last event that you handled, or `now`. By default, the feed starts at the beginning. */
+  readonly after?: string | null | undefined;
+  readonly types?: readonly Type[] | undefined;
+  /** Selects the events of the user with this id. */
+  readonly user?: string | undefined;
+  /** Set this to false to stop at the end of the feed, instead of waiting for new events. */
+  readonly follow?: boolean | undefined;
+  /** Aborting ends the iteration without an error. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** The variables can be omitted if none of them is required. */
+type Arguments<Variables, Options> =
+  Record<string, never> extends Variables ? [variables?: Variables, options?: Options] : [variables: Variables, options?: Options];
+
+// oxlint-disable-next-line typescript/no-explicit-any -- The result of a plain string is untyped, like that of `JSON.parse`.
+type Untyped = any;
+
+export interface Client {
+  /**
+   * Runs a query or a mutation, and returns its data. Queries reflect the client's earlier mutations.
+   * @throws {StarlingError} if the response has `errors`, or a mutation has `userErrors`.
+   */
+  request<Data = Untyped, Variables = Record<string, unknown>>(
+    document: TypedDocument<Data, Variables>,
+    ...rest: Arguments<NoInfer<Variables>, RequestOptions>
+  ): Promise<Data>;
+  /** Starts a subscription, which resumes after a lost connection. */
+  subscribe<Data = Untyped, Variables = Record<string, unknown>>(
+    document: TypedDocument<Data, Variables>,
+    ...rest: Arguments<NoInfer<Variables>, SubscribeOptions>
+  ): Subscription<Data>;
+  /** Uploads an image. Use its `id` in a post, a direct message or a profile. */
+  upload(image: Blob, options?: UploadOptions): Promise<UploadedImage>;
+  /** The log position that queries reflect. It is undefined before the first write. */
+  readonly position: string | undefined;
+  /** Makes later queries reflect another client's `position`. An older or missing position has no effect. */
+  advanceTo(position: string | null | undefined): void;
+  /** Ends all subscriptions, and rejects pending and future requests with `CLOSED`. */
+  close(): void;
+}
+
+export interface ServerClient extends Client {
+  /** Returns a client that acts as a user from `ensureUser`. It shares this client's position, and is closed with it. */
+  asUser(externalId: string): Client;
+  /** Reads the event feed in order. Queries reflect the events that have been read. */
+  events<Type extends FeedEvent['type'] = FeedEvent['type']>(
+    options?: EventsOptions<Type>,
+  ): AsyncIterableIterator<Extract<FeedEvent, { readonly type: Type }>>;
+}
+
+export interface CreateClient {
+  /** Creates a client for a product's server. */
+  (options: ServerClientOptions): ServerClient;
+  /** Creates a client for one user, or an anonymous client. */
+  (options: ClientOptions): Client;
+}
