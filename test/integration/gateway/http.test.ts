@@ -35,7 +35,11 @@ describe('a malformed request', () => {
     ['variables that are a list', '{ "query": "{ viewer { id } }", "variables": [] }', '"variables" must be a JSON object.'],
     ['variables that are a string', '{ "query": "{ viewer { id } }", "variables": "{}" }', '"variables" must be a JSON object.'],
     ['an operation that is a number', '{ "query": "{ viewer { id } }", "operationName": 1 }', '"operationName" must be a string.'],
-    ['a poisoned prototype', '{ "query": "{ viewer { id } }", "__proto__": { "x": 1 } }', 'The body is not JSON.'],
+    [
+      'a poisoned prototype',
+      '{ "query": "{ viewer { id } }", "__proto__": { "x": 1 } }',
+      'The body has a key that could cause prototype pollution: "__proto__" or "constructor.prototype". Use another key.',
+    ],
     ['an empty batch', '[]', 'A batch must contain at least one operation.'],
   ])('is rejected: %s', async (_, body, message) => {
     const response = await system.post(body);
