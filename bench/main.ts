@@ -55,6 +55,7 @@ async function measure(options: Options): Promise<{ found: readonly Result[]; fa
     });
     const testbed = createTestbed({
       sizes,
+      against: options.against,
       busyDay: options.busyDay,
       input,
       folder,

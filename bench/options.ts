@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { scenarioNames, defaultScenarios } from './scenarios.ts';
@@ -8,6 +9,8 @@ export interface Options {
   readonly data: string | undefined;
   readonly quick: boolean;
   readonly out: string | undefined;
+  /** The absolute path of the checkout for `compare`. */
+  readonly against: string | undefined;
   readonly help: boolean;
   readonly busyDay: {
     readonly people: number;
@@ -27,6 +30,9 @@ Scenarios: ${scenarioNames.join(', ')}
   --out FOLDER    write the results here (default bench/results for a complete run, otherwise none)
   --help          show this help
 
+For compare:
+  --against FOLDER  another checkout, installed and built
+
 For busy-day:
   --people NUMBER   users in the generated network (default 137000); the import adds another 5%
   --minutes NUMBER  duration of the load (default 30)
@@ -44,6 +50,7 @@ export function parseOptions(argv: readonly string[]): Options {
       quick: { type: 'boolean' },
       out: { type: 'string' },
       help: { type: 'boolean', short: 'h' },
+      against: { type: 'string' },
       people: { type: 'string' },
       minutes: { type: 'string' },
       rate: { type: 'string' },
@@ -52,6 +59,10 @@ export function parseOptions(argv: readonly string[]): Options {
   });
   const unknown = positionals.filter((name) => !scenarioNames.includes(name as ScenarioName));
   if (unknown.length > 0) throw new Error(`unknown scenario ${unknown.join(', ')}: choose from ${scenarioNames.join(', ')}`);
+  const against = values.against === undefined ? undefined : resolve(values.against);
+  if (positionals.includes('compare') !== (against !== undefined)) throw new Error('use compare and --against FOLDER together');
+  if (against !== undefined && !existsSync(resolve(against, 'dist')))
+    throw new Error(`--against: ${against} is not a built checkout: run "npm ci" in it`);
   const count = (name: 'people' | 'minutes' | 'rate') => {
     const text = values[name];
     if (text !== undefined && !/^[1-9]\d*$/.test(text)) throw new Error(`--${name}: "${text}" is not a positive whole number`);
@@ -62,6 +73,7 @@ export function parseOptions(argv: readonly string[]): Options {
     data: values.data,
     quick: values.quick ?? false,
     out: values.out,
+    against,
     help: values.help ?? false,
     busyDay: {
       people: count('people') ?? (values.quick ? 1_000 : 137_000),

@@ -18,6 +18,7 @@ import { measureScaling } from './scenarios/scaling.ts';
 import { measureSearch } from './scenarios/search.ts';
 import { measureSocial } from './scenarios/social.ts';
 import type { Testbed } from './testbed.ts';
+import { measureAgainstCheckout, measureTracing } from './scenarios/overhead.ts';
 
 // In run order: scenarios that add posts come after those that need the original data.
 const scenarios = {
@@ -38,6 +39,8 @@ const scenarios = {
   million: measureMillion,
   cores: measureCores,
   cluster: measureCluster,
+  compare: measureAgainstCheckout,
+  tracing: measureTracing,
   'busy-day': measureBusyDay,
 } satisfies Record<string, (testbed: Testbed) => Promise<readonly Result[]>>;
 
@@ -45,7 +48,7 @@ export type ScenarioName = keyof typeof scenarios;
 export const scenarioNames = Object.keys(scenarios) as readonly ScenarioName[];
 
 /** These run only when named explicitly. */
-const long = new Set<string>(['million', 'busy-day']);
+const long = new Set<string>(['million', 'compare', 'tracing', 'busy-day']);
 export const defaultScenarios = scenarioNames.filter((name) => !long.has(name));
 
 export const runScenario = (name: ScenarioName, testbed: Testbed): Promise<readonly Result[]> => scenarios[name](testbed);

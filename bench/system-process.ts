@@ -55,6 +55,8 @@ const handlers = {
     const { readConfig } = await built('dist/config/config.js');
     const { createLogger } = await built('dist/platform/logger.js');
     const { runNode } = await built('dist/operations/run-node.js');
+    // The OpenTelemetry SDK reads the environment of the process.
+    Object.assign(process.env, env);
     const config = readConfig({ data: directory, port: '0', label: 'bench' }, env);
     own = await runNode(config, ['gateway', 'actors', 'projections'], createLogger('warn'));
     constant = await startConstantGateway(own.node);

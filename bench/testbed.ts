@@ -1,5 +1,6 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { nodeOptions } from '../src/operations/cluster/node-options.ts';
 import type { ArrivalPlan } from './arrival-load.ts';
 import { startChild } from './calls.ts';
@@ -27,14 +28,15 @@ export interface UserSession {
 export interface Testbed {
   readonly sizes: Sizes;
   readonly busyDay: Options['busyDay'];
+  readonly against: Options['against'];
   readonly input: Input;
   /** The working directory. */
   readonly folder: string;
   /** Texts to post. */
   readonly texts: readonly string[];
   progress(text: string): void;
-  /** `env` contains additional settings. */
-  startSystem(name: string, env?: Readonly<Record<string, string>>): Promise<System>;
+  /** `env` contains additional settings. `checkout` is the folder of another version to run. */
+  startSystem(name: string, env?: Readonly<Record<string, string>>, checkout?: string): Promise<System>;
   /** Sets the system that `loaded` returns. */
   setLoaded(system: System): Promise<void>;
   /** Returns the system with the data set, importing it on first use. */
@@ -54,6 +56,7 @@ export interface Testbed {
 export function createTestbed(options: {
   sizes: Sizes;
   busyDay: Options['busyDay'];
+  against: Options['against'];
   input: Input;
   folder: string;
   texts: readonly string[];
@@ -67,15 +70,17 @@ export function createTestbed(options: {
 
   const testbed: Testbed = {
     sizes,
+    against: options.against,
     busyDay: options.busyDay,
     input,
     folder,
     texts,
     progress,
-    async startSystem(name, env = {}) {
+    async startSystem(name, env = {}, checkout) {
       const directory = join(folder, name);
       await mkdir(directory, { recursive: true });
-      const child: Child<SystemCalls> = startChild(new URL('system-process.ts', import.meta.url), { nodeOptions, onProgress: progress });
+      const script = new URL('system-process.ts', checkout === undefined ? import.meta.url : pathToFileURL(join(checkout, 'bench/')));
+      const child: Child<SystemCalls> = startChild(script, { nodeOptions, onProgress: progress });
       const system: System = {
         ...child,
         ...(await child.call('start', { directory, env }).catch(async (cause: unknown) => {
