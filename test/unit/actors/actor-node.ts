@@ -21,12 +21,15 @@ import { fixedMembership } from '../../support/fixed-membership.ts';
 import { deadlineIn } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
+import type { Tracer } from '../../../src/platform/tracing/tracer.ts';
 
 /**
  * Starts an actor node with an in-memory log, a local transport and a simulated clock. `wrapLog` can inject faults between the actors and
  * the log.
  */
-export async function startNode(options: { limits?: Partial<ActorHostLimits>; wrapLog?: (log: EventLog) => EventLog } = {}) {
+export async function startNode(
+  options: { limits?: Partial<ActorHostLimits>; wrapLog?: (log: EventLog) => EventLog; tracer?: Tracer } = {},
+) {
   const random = seededRandom(1);
   const clock = createSimulatedClock();
   const realLog = createMemoryLog({ eventTypes, random });
@@ -52,6 +55,7 @@ export async function startNode(options: { limits?: Partial<ActorHostLimits>; wr
     logger,
     metrics,
     limits,
+    tracer: options.tracer,
   });
   onTestFinished(async () => {
     await host.stop();
@@ -64,7 +68,7 @@ export async function startNode(options: { limits?: Partial<ActorHostLimits>; wr
   async function send(
     userId: UserId,
     command: Command,
-    overrides: { commandId?: string; deadline?: Deadline } = {},
+    overrides: { commandId?: string; deadline?: Deadline; traceparent?: string } = {},
   ): Promise<CommandReply> {
     const commandId = (overrides.commandId as CommandId | undefined) ?? newCommandId(random);
     const envelope = {
@@ -74,7 +78,7 @@ export async function startNode(options: { limits?: Partial<ActorHostLimits>; wr
       deadline: overrides.deadline ?? deadlineIn(clock, 10_000),
       command,
     };
-    const reply = await ask(userId, commandMessage([envelope], decider));
+    const reply = await ask(userId, { ...commandMessage([envelope], decider), traceparent: overrides.traceparent });
     if (reply.type !== 'Answer') throw new Error(`refused: ${JSON.stringify(reply.body)}`);
     return (reply.body as readonly [CommandReply])[0];
   }

@@ -1,0 +1,79 @@
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { register } from '../support/graphql-client.ts';
+import { startNatsServer } from '../support/nats-server.ts';
+import type { NatsServer } from '../support/nats-server.ts';
+import { startTestPostgres } from '../support/postgres.ts';
+import type { TestPostgres } from '../support/postgres.ts';
+import { releasedProgram } from '../support/released-version.ts';
+import { launchStarling, startStarling } from '../support/starling-process.ts';
+import { tempDir } from '../support/temp-dir.ts';
+import { namesOf, postPath, postTraced, startTraceCollector } from '../support/trace-collector.ts';
+import type { TraceCollector } from '../support/trace-collector.ts';
+import { eventually } from '../support/wait-for.ts';
+
+let nats: NatsServer;
+let postgres: TestPostgres;
+let collector: TraceCollector;
+beforeAll(async () => {
+  await releasedProgram('last');
+  [nats, postgres, collector] = await Promise.all([startNatsServer({ jetStream: true }), startTestPostgres(), startTraceCollector()]);
+}, 300_000);
+afterAll(() => Promise.all([nats?.remove(), postgres?.stop(), collector?.stop()]));
+
+/** Starts one node for each role. `programs` replaces some of them with another version. */
+async function startNodes(space: string, programs: { readonly actors?: string } = {}) {
+  const { target } = await postgres.createDatabase();
+  const env = {
+    ...collector.env,
+    NATS_URL: nats.url,
+    DATABASE_URL: `postgresql:///${target.database}?user=${target.user}&host=${encodeURIComponent(target.host)}`,
+    STARLING_LOG: 'jetstream',
+    STARLING_LOG_REPLICAS: '1',
+    STARLING_SPACE: space,
+  };
+  async function start(role: string, program?: string) {
+    const node = launchStarling(['start', '--roles', role], env, program);
+    onTestFinished(async () => {
+      node.child.kill('SIGKILL');
+      await node.ended;
+    });
+    await eventually(() => node.output().includes('is ready'), `the ${role} node is ready`, 60_000);
+    return node.child;
+  }
+  const actors = await start('actors', programs.actors);
+  await start('projections');
+  const gateway = await startStarling({ dataDirectory: await tempDir('node'), args: ['--roles', 'gateway'], env });
+  onTestFinished(() => gateway.kill());
+  const { token } = await register(gateway.url, 'ada');
+  return {
+    actors,
+    post: () => postTraced(gateway.graphqlUrl, { query: 'mutation { createPost(input: { text: "hi" }) { position } }' }, token),
+  };
+}
+
+test('a trace crosses three nodes over NATS, and shows each attempt of a retried command', async () => {
+  const { actors, post } = await startNodes('current');
+  const path = await collector.pathTo(await post(), 'project network');
+  expect(namesOf(path)).toEqual(['POST /graphql', 'mutation createPost', ...postPath]);
+  expect([...new Set(path.map(({ resource }) => resource['starling.roles']))]).toEqual(['gateway', 'actors', 'projections']);
+
+  const before = collector.spans.length;
+  actors.kill('SIGSTOP');
+  const retrying = post();
+  // The stopped node cannot reply, so the first attempt times out.
+  const failed = await eventually(() => collector.spans.slice(before).find(({ hasFailed }) => hasFailed), 'an attempt fails');
+  actors.kill('SIGCONT');
+  const retried = await retrying;
+  const [, , command] = await collector.pathTo(retried, 'project network');
+  expect(failed).toMatchObject({ name: 'request', parentSpanId: command!.spanId, attributes: { 'messaging.system': 'nats' } });
+  expect(command).toMatchObject({ hasFailed: false, attributes: { 'starling.command.outcome': 'accepted' } });
+  expect(collector.spansOf(retried).filter(({ name }) => name === 'append')).toHaveLength(1);
+});
+
+test('an actor node of the last release accepts traced commands', async ({ skip }) => {
+  const released = await releasedProgram('last');
+  if ('missing' in released) return skip(released.missing);
+  const { post } = await startNodes('mixed', { actors: released.program });
+  const [, , command] = await collector.pathTo(await post(), 'request');
+  expect(command!.attributes).toMatchObject({ 'starling.command.outcome': 'accepted' });
+});
