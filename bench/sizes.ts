@@ -43,7 +43,12 @@ export interface Sizes {
     readonly sessionsMax: number;
   };
   /** `pairs` of systems are compared in turn, with `requests` in each round. */
-  readonly overhead: { readonly pairs: number; readonly warmUpRounds: number; readonly rounds: number; readonly requests: number };
+  readonly overhead: {
+    readonly pairs: number;
+    readonly warmUpRounds: number;
+    readonly rounds: number;
+    readonly requests: Record<'page' | 'post', number>;
+  };
   readonly million: SeedSize & { readonly pagesPerRound: number };
   readonly cluster: {
     readonly users: number;
@@ -75,7 +80,7 @@ export const fullSizes: Sizes = {
   memory: { posts: 10_000, passivated: 100_000 },
   fanOutPosts: 1,
   scaling: { users: [10, 1_000, 100_000], rounds: 5, roundMs: 1_000, connections: 8, sessionsMax: 10_000 },
-  overhead: { pairs: 3, warmUpRounds: 2, rounds: 8, requests: 10_000 },
+  overhead: { pairs: 3, warmUpRounds: 2, rounds: 8, requests: { page: 25_000, post: 10_000 } },
   million: { people: 1_000_000, posts: 1_000_000, readers: 1_000, followed: 500, pagesPerRound: 5_000 },
   cluster: { users: 2_000, commands: 20_000, inFlight: 256, roundTrips: 500, rounds: 3, steadyPerSecond: 500, steadyMs: 12_000 },
 };
@@ -98,7 +103,7 @@ export const quickSizes: Sizes = {
   memory: { posts: 1_000, passivated: 1_000 },
   fanOutPosts: 2,
   scaling: { users: [10, 100], rounds: 1, roundMs: 200, connections: 4, sessionsMax: 100 },
-  overhead: { pairs: 1, warmUpRounds: 0, rounds: 1, requests: 500 },
+  overhead: { pairs: 1, warmUpRounds: 0, rounds: 1, requests: { page: 500, post: 500 } },
   million: { people: 2_000, posts: 2_000, readers: 10, followed: 500, pagesPerRound: 300 },
   cluster: { users: 100, commands: 500, inFlight: 32, roundTrips: 20, rounds: 1, steadyPerSecond: 50, steadyMs: 6_000 },
 };

@@ -94,7 +94,15 @@ async function prepare(testbed: Testbed, system: System): Promise<(operation: Op
   let from = 0;
   return async (operation) => {
     const before = await cpuSecondsOf(system.pid);
-    const plan = { ...requests[operation], port: system.port, connections, tokens, from, requestsMax: overhead.requests, forMs: 120_000 };
+    const plan = {
+      ...requests[operation],
+      port: system.port,
+      connections,
+      tokens,
+      from,
+      requestsMax: overhead.requests[operation],
+      forMs: 120_000,
+    };
     const { succeeded } = await testbed.load(plan);
     from += succeeded;
     await system.call('caughtUp', undefined);
