@@ -1,3 +1,5 @@
+import { ROOT_CONTEXT, context, trace as hostApi } from '@opentelemetry/api';
+import { BasicTracerProvider } from '@opentelemetry/sdk-trace-base';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { limits } from '../../src/config/limits.ts';
 import { SharedLoader } from '../../src/gateway/shared-loader.ts';
@@ -121,7 +123,7 @@ describe('a failing collector', () => {
 
   test('that hangs leaves a bounded queue, and does not block the shutdown', async () => {
     const { collector, warnings, record, stop } = await start();
-    let respond = (_: number) => {};
+    let respond!: (status: number) => void;
     collector.respondWith(new Promise((resolve) => (respond = resolve)));
     const retained = limits.tracingQueuedSpansDefault + limits.tracingBatchSpansDefault;
     for (let count = 0; count < 2 * retained; count++) record();
@@ -140,6 +142,15 @@ describe('spans', () => {
     expect(Array.from({ length: 10 }, () => busy.startChild('child')).filter(Boolean)).toHaveLength(4);
     ended.end();
     expect(ended.startChild('child')).toBeUndefined();
+  });
+
+  test("a request is a child of the host application's active span, unless that has ended", () => {
+    const hostSpan = new BasicTracerProvider().getTracer('host').startSpan('POST');
+    const active = vi.spyOn(context, 'active').mockReturnValue(hostApi.setSpan(ROOT_CONTEXT, hostSpan));
+    onTestFinished(() => active.mockRestore());
+    expect(tracer.startRequest('query', undefined, {})!.traceparent).toContain(hostSpan.spanContext().traceId);
+    hostSpan.end();
+    expect(tracer.startRequest('query', undefined, {})!.traceparent).not.toContain(hostSpan.spanContext().traceId);
   });
 
   test('a shared read appears in every trace that waits for it', async () => {

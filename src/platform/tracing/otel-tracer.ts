@@ -1,4 +1,4 @@
-import { ROOT_CONTEXT, SpanKind, SpanStatusCode, context, trace } from '@opentelemetry/api';
+import { ROOT_CONTEXT, SpanKind, SpanStatusCode, TraceFlags, context, trace } from '@opentelemetry/api';
 import type { Context, Span as ApiSpan, Tracer as ApiTracer } from '@opentelemetry/api';
 import { parseTraceParent } from '@opentelemetry/core';
 import type { Clock } from '../clock.ts';
@@ -24,7 +24,8 @@ export function createOtelTracer(tracer: ApiTracer, clock: Clock, spansPerReques
     startRequest(name, traceparent, attributes) {
       // The host application's HTTP instrumentation may already have started the server span.
       const hostSpan = trace.getActiveSpan();
-      if (hostSpan !== undefined && hostSpan !== startupSpan) return startSpan(newScope(), context.active(), name, { attributes });
+      if (hostSpan !== undefined && hostSpan !== startupSpan && !hasEnded(hostSpan))
+        return startSpan(newScope(), context.active(), name, { attributes });
       return startSpan(newScope(), parseParent(traceparent) ?? ROOT_CONTEXT, name, { kind: 'server', attributes });
     },
     continueTrace(name, traceparent, options) {
@@ -79,6 +80,11 @@ class OtelSpan implements Span {
   end(endedAt = this.#scope.now()): void {
     this.#span.end(endedAt);
   }
+}
+
+/** A WebSocket inherits the span of its handshake, which must not become the parent of all its operations. */
+function hasEnded(span: ApiSpan): boolean {
+  return (span.spanContext().traceFlags & TraceFlags.SAMPLED) !== 0 && !span.isRecording();
 }
 
 /** `tracestate` and `baggage` are ignored, because a client can put any text in them. */
