@@ -50,6 +50,7 @@ export function settingsPage(): string {
           '`PGHOST`, `PGPORT`, `PGUSER`, `PGPASSWORD`, `PGDATABASE`, `PGSSLMODE`, `PGSSLROOTCERT`, `PGSSLCERT`, `PGSSLKEY`',
           'Supply the parts that `DATABASE_URL` leaves out',
         ],
+        ['`OTEL_*`', 'Turn on and configure [tracing](../running/tracing.md#settings)'],
         ['`NO_COLOR`', 'Disables colors'],
         ['`CI`', 'Prints progress as plain lines instead of a bar'],
         ['`TERM=dumb`', 'Disables both colors and progress bars'],
