@@ -13,7 +13,7 @@ export type FeedEvent<Type extends keyof EventData = keyof EventData> = {
     readonly position: string;
     /** The user who acted, or whom a moderator acted on. */
     readonly userId: string;
-    /** That user's id in your product, if `ensureUser` created them. */
+    /** That user's id in your product, or null if they had none at the time. */
     readonly externalId: string | null;
   };
 }[Type];
@@ -205,6 +205,8 @@ interface EventData {
   'user.limit_removed': Record<never, never>;
   /** A moderator limited the user. Leave their posts out of feeds for anyone who does not follow them. */
   'user.limited': Record<never, never>;
+  /** `linkUser` gave an existing account an external id. It is the `externalId` of this event and of the user's later events. */
+  'user.linked': Record<never, never>;
   /** The account became private or public. Its followers remain. Becoming public also accepts all pending requests to follow it. */
   'user.privacy_changed': {
     /** True if the account is private, as in `User.locked`. New follows are then requests. */

@@ -7,7 +7,7 @@ export const envelopeFields: PublicFields = {
   time: ['string', 'When the event was recorded, in ISO 8601 format. Clocks can be corrected, so order events by `id`.'],
   position: ['string', 'Pass it as `atLeast` to a query that must reflect the event.'],
   userId: ['string', 'The user who acted, or whom a moderator acted on.'],
-  externalId: ['string | null', "That user's id in your product, if `ensureUser` created them."],
+  externalId: ['string | null', "That user's id in your product, or null if they had none at the time."],
 };
 
 /** Several stored events can share one public type. */

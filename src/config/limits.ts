@@ -392,6 +392,8 @@ export const limits = {
   feedReadTimeoutMs: 10_000,
   /** Open requests and subscriptions to the event feed, per gateway process. Each reads the log separately. */
   feedConsumersMax: 64,
+  /** Users whose external ids the event feed caches. */
+  feedCachedUsersMax: 50_000,
   /** Shortest interval of the `throughput` subscription. */
   throughputEveryMsMin: 100,
   /** Longest interval of the `throughput` subscription. */

@@ -1,3 +1,4 @@
+import type { RecordedCommit } from '../../events/event-log.ts';
 import type { DomainEvent, EventType } from '../../events/event-types.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { PostId } from './post-id.ts';
@@ -12,7 +13,7 @@ export interface PublicEvent<From extends EventType = EventType, Fields extends 
   /** For the reference and the client's types. It states the implied changes, which have no events of their own. */
   readonly description: string;
   /** Publishes only the events that meet this condition. */
-  when?(event: Extract<DomainEvent, { type: From }>): boolean;
+  when?(event: Extract<DomainEvent, { type: From }>, commit: RecordedCommit): boolean;
   readonly fields: Fields;
   /** Name every field. Spreading the stored event would publish the fields that it gains later. */
   toData(event: Extract<DomainEvent, { type: From }>, context: PublicEventContext): DataOf<Fields> | Promise<DataOf<Fields>>;

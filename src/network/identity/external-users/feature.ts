@@ -2,10 +2,12 @@ import type { Feature } from '../../model/feature.ts';
 import { externalUserCommands } from './commands.ts';
 import { externalUserErrors } from './errors.ts';
 import { externalUserEvents } from './events.ts';
+import { externalUserPublicEvents } from './public-events.ts';
 import { externalUsers } from './table.ts';
 
 export const externalUsersFeature: Feature<'externalUsers'> = {
   events: externalUserEvents,
+  publicEvents: externalUserPublicEvents,
   commands: [externalUserCommands],
   errors: externalUserErrors,
   tables: [externalUsers],

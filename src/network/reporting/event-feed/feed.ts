@@ -12,6 +12,7 @@ import { FeedError } from './feed-error.ts';
 import { LogReaders } from './log-readers.ts';
 import { isPostOf } from './lookups.ts';
 import type { LookupPorts } from './lookups.ts';
+import { Owners } from './owners.ts';
 import { PageBuilder } from './page-builder.ts';
 import type { PagePorts } from './page-builder.ts';
 import type { EncodedPage } from './page.ts';
@@ -37,7 +38,7 @@ export interface FeedQuery {
   readonly signal: AbortSignal;
 }
 
-/** Reads pages of public events from the log. It stores nothing about consumers, and does no work between requests. */
+/** Reads pages of public events from the log. It stores nothing about consumers, and does no work without them. */
 export class EventFeed {
   readonly #log: EventLog;
   readonly #clock: Clock;
@@ -56,7 +57,7 @@ export class EventFeed {
       logId: ports.log.id,
       cursors: new Cursors(ports.log),
       isPostOf: (authorId, id) => isPostOf(ports, authorId, id),
-      findExternalIds: async () => new Map(),
+      owners: new Owners(ports),
     };
   }
 
@@ -107,6 +108,7 @@ export class EventFeed {
   /** Ends the idle log subscriptions. Reads in progress end with their own signals. */
   close(): void {
     this.#readers.close();
+    this.#ports.owners.clear();
   }
 
   async #scanLog(page: PageBuilder, end: number, signal: AbortSignal): Promise<void> {
@@ -117,7 +119,9 @@ export class EventFeed {
   }
 
   async #scanStream(page: PageBuilder, stream: StreamName, end: number, signal: AbortSignal): Promise<void> {
-    for await (const batch of readStreamAfter(this.#log, stream, page.reached)) {
+    const { commit } = page.reached;
+    const version = commit?.stream === stream ? commit.firstVersion : undefined;
+    for await (const batch of readStreamAfter(this.#log, stream, commitNumberOf(page.reached), version)) {
       await page.add(batch);
       if (page.isFull || signal.aborted) return;
     }

@@ -1,6 +1,8 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import { userStreamOf } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
+import { unpackCommitNumber } from '../../../events/position.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
@@ -17,4 +19,25 @@ export async function isPostOf({ log, database }: LookupPorts, authorId: UserId,
   for await (const batch of log.read(userStreamOf(authorId)))
     if (batch.some(({ events }) => events.some((event) => event.type === 'PostCreated' && event.postId === id))) return true;
   return false;
+}
+
+interface Link {
+  readonly place: string;
+  /** Null if the user is deleted. */
+  readonly externalId: string | null;
+}
+
+/** Returns the users' external ids as of `checkpoint`, the last commit that the read model has applied. */
+export async function findLinks(
+  { log, database }: LookupPorts,
+  userIds: readonly UserId[],
+): Promise<{ checkpoint: number; links: Map<UserId | null, Link> }> {
+  const rows = await database?.query<Link & { checkpoint: string | null; userId: UserId | null }>({
+    name: 'links for the event feed',
+    text: `select checkpoints.place as checkpoint, link.user_id as "userId", link.place, link.external_id as "externalId"
+      from starling.checkpoints left join ${live}.external_users link on link.user_id = any($1::uuid[])
+      where projection = '${live}' and log_id = $2`,
+    values: [plainArray(userIds), log.id],
+  });
+  return { checkpoint: unpackCommitNumber(rows?.[0]?.checkpoint ?? '0'), links: new Map(rows?.map((row) => [row.userId, row])) };
 }

@@ -1,18 +1,19 @@
 import { limits } from '../../../config/limits.ts';
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import type { EventType } from '../../../events/event-types.ts';
-import { streamOwner } from '../../../events/ids.ts';
-import type { LogId, StreamName, UserId } from '../../../events/ids.ts';
+import type { LogId, StreamName } from '../../../events/ids.ts';
 import { formatPosition } from '../../../events/position.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
 import type { PublicEvent, PublicEventContext } from '../../model/public-event.ts';
 import type { Cursors, Point } from './cursor.ts';
+import { externalIdAt } from './owners.ts';
+import type { Owner, Owners } from './owners.ts';
 import { PageWriter } from './page.ts';
 
 export interface PagePorts extends Pick<PublicEventContext, 'isPostOf'> {
   readonly logId: LogId;
   readonly cursors: Cursors;
-  findExternalIds(userIds: readonly UserId[]): Promise<ReadonlyMap<UserId, string | null>>;
+  readonly owners: Owners;
 }
 
 export interface PageOptions {
@@ -25,7 +26,7 @@ export interface PageOptions {
 interface Match extends Point {
   readonly commit: RecordedCommit;
   readonly declaration: PublicEvent;
-  readonly userId: UserId;
+  readonly owner: Owner;
 }
 
 /** Converts commits to public events until a limit is reached. */
@@ -47,13 +48,13 @@ export class PageBuilder {
   async add(commits: readonly RecordedCommit[]): Promise<void> {
     const last = commits.at(-1);
     if (last === undefined) return;
-    const { isPostOf, findExternalIds } = this.#ports;
+    const { isPostOf, owners } = this.#ports;
     const matches = this.#match(commits);
-    const externalIds = await findExternalIds(matches.map(({ userId }) => userId));
+    await owners.complete(matches);
     for (const match of matches) {
-      const { commit, index, declaration, userId } = match;
+      const { commit, index, declaration } = match;
       const data = declaration.toData(commit.events[index]!, { time: commit.time, isPostOf });
-      const json = this.#serialize(match, externalIds.get(userId), data instanceof Promise ? await data : data);
+      const json = this.#serialize(match, data instanceof Promise ? await data : data);
       this.isFull = !this.writer.add(json, this.#options.bytesMax);
       if (this.isFull) return;
       this.reached = match;
@@ -74,9 +75,9 @@ export class PageBuilder {
       for (let index = commit === this.reached.commit ? this.reached.index + 1 : 0; index < commit.events.length; index += 1) {
         const event = commit.events[index]!;
         const declaration = declarations.get(event.type);
-        if (declaration === undefined || declaration.when?.(event) === false) continue;
-        const userId = streamOwner(commit.stream);
-        if (userId !== undefined) matches.push({ commit, index, declaration, userId });
+        if (declaration === undefined || declaration.when?.(event, commit) === false) continue;
+        const owner = this.#ports.owners.of(commit.stream);
+        if (owner !== undefined) matches.push({ commit, index, declaration, owner });
         if (this.writer.events.length + matches.length === limit) return matches;
       }
     }
@@ -84,11 +85,12 @@ export class PageBuilder {
   }
 
   /** Only `externalId` and `data` can need escaping, so the other fields skip the slower `JSON.stringify`. */
-  #serialize(match: Match, externalId: string | null | undefined, data: object): string {
+  #serialize(match: Match, data: object): string {
     const { cursors, logId } = this.#ports;
-    const { commit, index, declaration, userId } = match;
+    const { commit, index, declaration, owner } = match;
+    const externalId = externalIdAt(owner, commit.commit);
     const position = formatPosition({ logId, commit: commit.commit, index });
     const head = `{"id":"${cursors.format(match)}","type":"${declaration.type}","time":"${toIsoTime(commit.time)}","position":"${position}`;
-    return `${head}","userId":"${userId}","externalId":${externalId ? JSON.stringify(externalId) : 'null'},"data":${JSON.stringify(data)}}`;
+    return `${head}","userId":"${owner.userId}","externalId":${externalId ? JSON.stringify(externalId) : 'null'},"data":${JSON.stringify(data)}}`;
   }
 }

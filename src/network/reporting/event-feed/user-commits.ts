@@ -1,14 +1,16 @@
 import type { EventLog, RecordedCommit } from '../../../events/event-log.ts';
 import type { StreamName } from '../../../events/ids.ts';
-import { commitNumberOf } from './cursor.ts';
-import type { Point } from './cursor.ts';
 
-/** Reads the commits of one stream after a point, which may be in another stream. */
-export async function* readStreamAfter(log: EventLog, stream: StreamName, point: Point): AsyncGenerator<readonly RecordedCommit[]> {
-  const after = commitNumberOf(point);
+/** Reads the commits of one stream after a commit of any stream. If it is in this stream, pass its `version` to save a search. */
+export async function* readStreamAfter(
+  log: EventLog,
+  stream: StreamName,
+  after: number,
+  version?: number,
+): AsyncGenerator<readonly RecordedCommit[]> {
   const head = await log.head(stream);
   if (head === 'no-stream' || head.position.commit <= after) return;
-  const from = point.commit?.stream === stream ? point.commit.firstVersion : await findVersionBefore(log, stream, head.version, after);
+  const from = version ?? (await findVersionBefore(log, stream, head.version, after));
   for await (const batch of log.read(stream, from)) yield batch.filter(({ commit }) => commit > after);
 }
 

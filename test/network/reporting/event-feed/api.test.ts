@@ -78,10 +78,21 @@ describe('GET /events', () => {
     expect((await waiting).events).toMatchObject([{ externalId }]);
     await system.runJob({ job: 'delete-user', arguments: { handle: 'eve' } }, quietJob);
     await system.caughtUp();
+    expect(await getEvents(system.urls[1], { after, types: 'user.deleted' })).toMatchObject([{ externalId }]);
     expect(await getEvents(system.urls[1], { after })).toMatchObject([
       { type: 'user.created', externalId },
       { type: 'user.deleted', externalId },
     ]);
+  });
+
+  it('adds the external id of an existing account from its link onward', async () => {
+    const query = { after: await now(), types: 'post.created' };
+    const [old] = await signUp(url, 'old');
+    await old.post('Before');
+    await getEvents(url, query);
+    await gql(url, 'mutation { linkUser(input: { externalId: "7", handle: "old" }) { userErrors { code } } }', {}, serverKey);
+    await old.post('After');
+    for (const gateway of system.urls) expect(await getEvents(gateway, query)).toMatchObject([{ externalId: null }, { externalId: '7' }]);
   });
 
   it('limits waiting requests, serves others meanwhile, and forgets clients that disconnect', async () => {

@@ -42,7 +42,7 @@ it(`a consumer's copy agrees with the API (seed ${seed})`, { timeout: 240_000 },
 
 async function compareUser(user: User): Promise<void> {
   const [url] = site.system.urls;
-  const found = (await gql(url, `{ user(handle: "${user.handle}") { handle name bio locked } }`)).user;
+  const found = (await gql(url, `{ user(handle: "${user.handle}") { handle externalId name bio locked } }`, {}, serverKey)).user;
   if (!isActive(user.id)) return expect(found).toBeNull();
   const query = `{ viewer { followers${page} } followRequests${page} blockedUsers${page} standing { limited reports { id outcome } } }`;
   const { viewer, followRequests, blockedUsers, standing } = await askAs(url, user, query);

@@ -1,7 +1,8 @@
 import type { FeedEvent } from '../../../../client/src/events.ts';
 
 type DataOf<Type extends FeedEvent['type']> = FeedEvent<Type>['data'];
-type User = DataOf<'user.created'> & DataOf<'user.updated'> & { locked: boolean; suspended: boolean; limited: boolean };
+type User = DataOf<'user.created'> &
+  DataOf<'user.updated'> & { externalId: string | null; locked: boolean; suspended: boolean; limited: boolean };
 
 /** Directed pairs of ids, such as a follower and a followee. */
 class Pairs extends Set<`${string} ${string}`> {
@@ -26,12 +27,14 @@ export class Copy {
   readonly likes = new Pairs();
   readonly reposts = new Pairs();
 
-  apply({ type, data, userId }: FeedEvent): unknown {
+  apply({ type, data, userId, externalId }: FeedEvent): unknown {
     const { users, posts, records, reports, blocks, likes, reposts } = this;
     const user = users.get(userId)!;
     switch (type) {
       case 'user.created':
-        return users.set(userId, { ...data, bio: '', avatarId: null, locked: false, suspended: false, limited: false });
+        return users.set(userId, { ...data, externalId, bio: '', avatarId: null, locked: false, suspended: false, limited: false });
+      case 'user.linked':
+        return Object.assign(user, { externalId });
       case 'user.updated':
         return Object.assign(user, data);
       case 'user.privacy_changed':

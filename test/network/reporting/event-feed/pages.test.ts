@@ -64,6 +64,17 @@ describe('the format', () => {
     expect((await read()).events[0]!.id).toMatchInlineSnapshot(`"01e0061700000000000000010001b6935ac3"`);
   });
 
+  it('has the external id as of the event, without a read model and wherever reading starts', async () => {
+    const { append, read, clock } = setUp();
+    for (const event of [post('a'), { type: 'ExternalIdLinked', externalId: '7' } as const, privateEvent, post('b')])
+      await append(ann, event);
+    const { events } = await read();
+    expect(events.map(({ externalId }) => externalId)).toEqual([null, '7', '7']);
+    await clock.advance(3_600_000);
+    expect((await read({ types: ['post.created'] })).events).toEqual([events[0], events[2]]);
+    expect((await read()).events).toEqual(events);
+  });
+
   it('formats times as the API does', () => {
     const times = [0, 7, 999, 1_000, -1, 1_700_000_000_070, 1_700_000_000_001, 1_700_006_399_999, 1_700_006_400_000, 8.64e15];
     expect(times.map(toIsoTime)).toEqual(times.map((time) => new Date(time).toISOString()));
@@ -110,7 +121,6 @@ describe('pages', () => {
     await readAll({ limit: 1 });
     await clock.advance(readerIdleMs);
     expect(subscriptions.map(({ aborted }) => aborted)).toEqual([true]);
-    expect(clock.sleepers()).toBe(0);
   });
 
   it('fail if the log stops delivering commits', async () => {

@@ -4,8 +4,8 @@ import type { UserId } from '../../../../src/events/ids.ts';
 import type { RecordId } from '../../../../src/network/content/records/keys.ts';
 import type { PostId } from '../../../../src/network/model/post-id.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
-import { serverKey } from '../../../support/server-api.ts';
-import { gql } from '../../../support/graphql-client.ts';
+import { ensureUser, gqlAs, serverKey } from '../../../support/server-api.ts';
+import { gql, register } from '../../../support/graphql-client.ts';
 import { importerFor } from '../../../support/imported-history.ts';
 import { quietJob } from '../../../support/moderated-site.ts';
 import type { Member, useModeratedSite } from '../../../support/moderated-site.ts';
@@ -17,10 +17,8 @@ export interface User {
 }
 
 export async function askAs(url: string, { handle }: User, query: string): ReturnType<Member['ask']> {
-  const headers = { authorization: `Bearer ${serverKey}`, 'starling-user': handle, 'content-type': 'application/json' };
-  const response = await fetch(`${url}/graphql`, { method: 'POST', headers, body: JSON.stringify({ query }) });
-  const { data, errors } = (await response.json()) as { data: unknown; errors?: unknown };
-  if (errors) throw new Error(`${query}: ${JSON.stringify(errors)}`);
+  const { data, errors } = await gqlAs(url, handle, query);
+  if (errors.length > 0) throw new Error(`${query}: ${JSON.stringify(errors)}`);
   return data;
 }
 
@@ -51,13 +49,16 @@ export function createRandomActions({ site, decide }: ReturnType<typeof useModer
 
   async function join(): Promise<void> {
     const handle = `runner${users.length}`;
-    const { ensureUser } = await gql(
-      url,
-      `mutation { ensureUser(input: { externalId: "${handle}", handle: "${handle}" }) { user { id } } }`,
-      {},
-      serverKey,
-    );
-    const user = { id: ensureUser.user.id, handle };
+    if (users.length === 0) {
+      await register(url, handle);
+      await gql(
+        url,
+        `mutation { linkUser(input: { externalId: "${handle}", handle: "${handle}" }) { userErrors { code } } }`,
+        {},
+        serverKey,
+      );
+    }
+    const user = { id: (await ensureUser(url, handle, { handle })).user.id, handle };
     users.push(user);
     active.add(user);
     await post(user);
