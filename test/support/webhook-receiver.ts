@@ -1,6 +1,8 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import type { ServerResponse } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { createServer as createSecureServer } from 'node:https';
+import type { ServerOptions } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { Webhook } from 'standardwebhooks';
@@ -21,7 +23,7 @@ export interface WebhookRequest {
 export type WebhookReceiver = Awaited<ReturnType<typeof startReceiver>>;
 
 /** Starts a receiver that verifies requests with the reference library. It stops when the test ends. */
-export async function startReceiver() {
+export async function startReceiver(tls?: ServerOptions) {
   const requests: WebhookRequest[] = [];
   const accepted: WebhookRequest[] = [];
   const texts = (): string[] => accepted.flatMap(({ events }) => events.flatMap(({ data }) => data.text ?? []));
@@ -36,7 +38,8 @@ export async function startReceiver() {
     }
   }
 
-  const server = createServer((incoming, response) => {
+  const server = tls ? createSecureServer(tls) : createServer();
+  server.on('request', (incoming: IncomingMessage, response: ServerResponse) => {
     const headers = incoming.headers as Record<string, string>;
     const receive = (body: string): void => {
       const request = { id: headers['webhook-id']!, path: incoming.url!, headers, body, events: JSON.parse(body).events, response };
@@ -47,7 +50,7 @@ export async function startReceiver() {
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;
-  const origin = `http://127.0.0.1:${port}`;
+  const origin = tls ? `https://localhost:${port}` : `http://127.0.0.1:${port}`;
 
   const receiver = {
     origin,

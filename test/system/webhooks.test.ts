@@ -2,9 +2,11 @@ import { spawn } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { freePorts } from '../../src/operations/cluster/free-ports.ts';
+import { createCertificates } from '../support/certificates.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { runScripted, startStarling } from '../support/starling-process.ts';
 import type { StarlingOptions } from '../support/starling-process.ts';
+import { tempDir } from '../support/temp-dir.ts';
 import { signUp } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
 import { startReceiver, webhookSecret } from '../support/webhook-receiver.ts';
@@ -56,4 +58,16 @@ test("the manual's receiver and commands work", async () => {
   expect(cursor > previous).toBe(true);
   expect(await run('webhook', 'seek', previous)).toContain(`the events after ${previous}.\nTo go back, run: starling webhook seek 01`);
   await eventually(() => /^user\.created \S+\npost\.created Hello, webhook!\n$/.test(printed), 'the receiver prints each event once');
+});
+
+test('delivers over HTTPS only once the certificate is trusted', async () => {
+  const { ca, server } = await createCertificates(await tempDir('tls'));
+  const receiver = await startReceiver({ cert: await readFile(server.cert), key: await readFile(server.key) });
+  const dataDirectory = await freshData('webhook');
+  const starling = await start({ dataDirectory, env: receiver.env });
+  await (await signUp(starling.url, 'ada'))[0].post('encrypted');
+  await eventually(() => starling.output().includes('unable to verify the first certificate'), 'the certificate is rejected');
+  await starling.stop();
+  await start({ dataDirectory, env: { ...receiver.env, NODE_EXTRA_CA_CERTS: ca } });
+  expect(await receiver.until('encrypted')).toEqual(['encrypted']);
 });

@@ -24,7 +24,7 @@ import { wholeNumber } from '../terminal/whole-number.ts';
 
 const settings: readonly SettingName[] = ['data', 'port', 'host', 'logLevel', 'label', 'operators', 'backendOnly', 'extension'];
 /** These have no flags, and are passed to the gateways unchanged. */
-const gatewayVariables: readonly SettingName[] = ['webhookUrl', 'webhookSecret', 'webhookTypes'];
+const gatewayVariables: readonly SettingName[] = ['serverKeys', 'webhookUrl', 'webhookSecret', 'webhookTypes'];
 
 export const spec: CommandSpec = {
   name: 'cluster',
@@ -69,6 +69,7 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
   const demo = args.switches.has('demo');
   const natsPort = wholeNumber(args, 'nats-port', 4222, 0, 65_533);
   // A node with invalid settings would be restarted forever.
+  if (demo && config.backendOnly) throw new UsageError('--demo and --backend-only cannot be used together');
   await checkWebhookTypes(config);
   if (config.extension !== undefined) await loadExtension(config.extension);
   const nats = chooseNatsServers(args, config.dataDirectory);

@@ -42,7 +42,7 @@ export function startSender(ports: SenderPorts, settings: WebhookSettings, holde
   let bytesMax: number = limits.webhookBytesMax;
 
   async function run(): Promise<void> {
-    // Undefined at first, because an earlier sender may have reported a failure.
+    // Undefined at first: an earlier sender's failure must be cleared even if there is nothing left to send.
     let failures: number | undefined;
     for (;;) {
       const failure = await deliverNext()
@@ -83,6 +83,7 @@ export function startSender(ports: SenderPorts, settings: WebhookSettings, holde
     if (outcome === 413) bytesMax = limits.webhookBytesMax;
     if (failure) return failure;
     await save(batch.next);
+    health.succeeded();
     if (!batch.hasMore) await clock.sleep(lingerMs, signal);
     return undefined;
   }
