@@ -152,8 +152,6 @@ async function start(
   stack.push('popular users and hashtags', () => preloading);
   if (config.webhook) {
     const { startWebhook } = await import('../network/reporting/webhooks/worker.ts');
-    const eventFeed = (await import('../network/event-feed.ts')).openEventFeed(ports);
-    stack.push('event feed of the webhook', () => eventFeed.close());
     stack.push('webhook', await startWebhook({ ...ports, eventFeed, health, projections }, config.webhook));
   }
   if (siblings.isFirst) {
