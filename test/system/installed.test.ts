@@ -32,7 +32,7 @@ test('the package contains no unbundled modules, and its manual links only to fi
   const files = await readdir(installed, { recursive: true });
   expect(files.filter((path) => /^dist\/(?!bundle|web|graphiql).*\.js$|^dist\/.*\.map$|^dist\/bundle\/compiled/.test(path))).toEqual([]);
   // These pages are also guides to the repository.
-  const guides = ['README.md', 'docs/README.md', 'docs/building/guarantees.md'];
+  const guides = ['README.md', 'CHANGELOG.md', 'docs/README.md', 'docs/building/guarantees.md'];
   const pages = files.filter((path) => /^(?!dist|node_modules).*\.md$/.test(path) && !guides.includes(path));
   expect(pages).toContain('docs/building/embedding.md');
   const links = pages.flatMap((page) => linksOf(page, readPage(page)).map(({ target }) => ({ page, target })));
@@ -55,7 +55,7 @@ test('the types need no other package, and reject wrong options', async () => {
 });
 
 test('the installed program starts and accepts a post', { timeout: 120_000 }, async () => {
-  const named = (await readFile(join(installed, 'README.md'), 'utf8')).match(/examples\/\S+/g) ?? [];
+  const named = (await readFile(join(installed, 'README.md'), 'utf8')).match(/examples\/[^\s)]+/g) ?? [];
   expect(named).toContain('examples/follows.csv');
   for (const file of named) await access(join(installed, file));
   const licenses = (await readFile(join(installed, 'dist', 'licenses.md'), 'utf8')).split('\n## ');
