@@ -30,7 +30,7 @@ const scalars: Readonly<Record<string, string>> = {
   Float: 'number',
   ID: 'string',
   Int: 'number',
-  JSON: 'unknown',
+  JSON: 'object | string | number | boolean',
   Long: 'number',
   Position: 'string',
   String: 'string',

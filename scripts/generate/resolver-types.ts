@@ -18,7 +18,7 @@ const scalars: Readonly<Record<string, string>> = {
   Float: 'number',
   ID: 'string',
   Int: 'number',
-  JSON: 'unknown',
+  JSON: 'object | string | number | boolean',
   Long: 'number',
   Position: 'Position',
   String: 'string',

@@ -11,7 +11,7 @@ import { userFragment } from './fragments.generated.ts';
 export type CreatePostInput = {
   readonly commandId?: string | null;
   readonly contentWarning?: string | null;
-  readonly data?: unknown | null;
+  readonly data?: object | string | number | boolean | null;
   readonly inReplyTo?: string | null;
   readonly language?: string | null;
   readonly media?: ReadonlyArray<MediaInput> | null;

@@ -148,7 +148,7 @@ export interface CreatePostInput {
   readonly media?: ReadonlyArray<MediaInput> | null;
   readonly quote?: string | null;
   readonly poll?: PollInput | null;
-  readonly data?: unknown | null;
+  readonly data?: object | string | number | boolean | null;
 }
 
 export interface CreateUserTokenInput {
@@ -215,7 +215,7 @@ export interface EditPostInput {
   readonly language?: string | null;
   readonly media?: ReadonlyArray<MediaInput> | null;
   readonly poll?: PollEditInput | null;
-  readonly data?: unknown | null;
+  readonly data?: object | string | number | boolean | null;
   readonly commandId?: string | null;
 }
 
@@ -662,7 +662,7 @@ export interface ObjectTypes {
   Evidence: {
     readonly contentWarning?: string | null;
     readonly createdAt: number;
-    readonly data?: unknown | null;
+    readonly data?: object | string | number | boolean | null;
     readonly deleted: boolean;
     readonly edits: ReadonlyArray<Source<'PostVersion'>>;
     readonly handle: string;
@@ -684,7 +684,7 @@ export interface ObjectTypes {
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
   FeedEvent: {
-    readonly data: unknown;
+    readonly data: object | string | number | boolean;
     readonly externalId?: string | null;
     readonly id: string;
     readonly position: Position;
@@ -1117,7 +1117,7 @@ export interface ObjectTypes {
     readonly author: Source<'User'>;
     readonly contentWarning?: string | null;
     readonly createdAt: number;
-    readonly data?: unknown | null;
+    readonly data?: object | string | number | boolean | null;
     readonly editedAt?: number | null;
     readonly edits: ReadonlyArray<Source<'PostVersion'>>;
     readonly hashtags: ReadonlyArray<string>;
@@ -1195,7 +1195,7 @@ export interface ObjectTypes {
   PostVersion: {
     readonly contentWarning?: string | null;
     readonly createdAt: number;
-    readonly data?: unknown | null;
+    readonly data?: object | string | number | boolean | null;
     readonly language?: string | null;
     readonly media: ReadonlyArray<Source<'Media'>>;
     readonly pollOptions: ReadonlyArray<string>;

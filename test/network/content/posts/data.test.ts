@@ -20,7 +20,7 @@ interface Payload {
   readonly userErrors: unknown;
 }
 
-const run = { meters: 5_000.5, note: 'é "🏃"\u2028', splits: [1, null, { then: true }] };
+const run = { meters: 5_000.5, note: 'é "🏃"\u2028', splits: [1, null, { uphill: true }] };
 const payload = '{ post { id url text data edits { data } } position userErrors { code } }';
 const createMutation = `mutation ($input: CreatePostInput!) { it: createPost(input: $input) ${payload} }`;
 let system: WholeSystem;
@@ -159,6 +159,6 @@ describe('reading', () => {
     await create();
     const file = join(await tempDir('post-data'), 'export.zip');
     await system.runJob({ job: 'export-user', arguments: { handle: 'ada', file } }, quiet);
-    expect(JSON.parse(await readZip(file, 'outbox.json')).orderedItems[0].object.data).toEqual(run);
+    expect(JSON.parse(readZip(file, 'outbox.json')).orderedItems[0].object.data).toEqual(run);
   });
 });

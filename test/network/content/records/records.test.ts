@@ -119,7 +119,7 @@ test('exports records, rejects a suspended owner, and deletes records with the a
   await create({ data: { emoji: '👏' } });
   await system.caughtUp();
   await system.runJob({ job: 'export-user', arguments: { handle, file } }, quiet);
-  expect(JSON.parse(await readZip(file, 'records.ndjson'))).toMatchObject({ collection: 'kudos', key: 'a', data: { emoji: '👏' } });
+  expect(JSON.parse(readZip(file, 'records.ndjson'))).toMatchObject({ collection: 'kudos', key: 'a', data: { emoji: '👏' } });
   await system.runJob({ job: 'suspend-user', arguments: { handle } }, quiet);
   expect(codeOf(await create({ key: 'b' }))).toBe('account-suspended');
   await system.runJob({ job: 'delete-user', arguments: { handle } }, quiet);

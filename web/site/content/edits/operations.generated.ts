@@ -9,7 +9,7 @@ import { userErrorFragment } from '../../model/operations.generated.ts';
 export type EditPostInput = {
   readonly commandId?: string | null;
   readonly contentWarning?: string | null;
-  readonly data?: unknown | null;
+  readonly data?: object | string | number | boolean | null;
   readonly id: string;
   readonly language?: string | null;
   readonly media?: ReadonlyArray<MediaInput> | null;

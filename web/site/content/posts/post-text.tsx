@@ -26,9 +26,7 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
   // Only a post with data can lack both text and images.
   const isDataOnly = text.trim() === '' && media.length === 0;
   const body = isDataOnly ? (
-    <p>
-      <i>{t('posts.dataOnly')}</i>
-    </p>
+    <p class="post-notice">{t('posts.dataOnly')}</p>
   ) : (
     text !== '' && <LongText text={text} language={post.language} />
   );

@@ -11,13 +11,13 @@ export type Evidence = {
   readonly createdAt: string;
   readonly text: string;
   readonly contentWarning: string | null;
-  readonly data: unknown | null;
+  readonly data: object | string | number | boolean | null;
   readonly deleted: boolean;
   readonly pictures: ReadonlyArray<{ readonly url: string; readonly description: string | null }>;
   readonly edits: ReadonlyArray<{
     readonly text: string;
     readonly contentWarning: string | null;
-    readonly data: unknown | null;
+    readonly data: object | string | number | boolean | null;
     readonly createdAt: string;
   }>;
 };
