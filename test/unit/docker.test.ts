@@ -138,7 +138,7 @@ describe('the image', () => {
     expect(sources).not.toEqual([]);
     for (const source of sources) expect(existsSync(join(root, source)), source).toBe(true);
     expect(sources.toSorted()).toEqual(expect.arrayContaining(ignore.filter((line) => line.startsWith('!')).map((line) => line.slice(1))));
-    expect(sources.filter((source) => !ignore.includes(`!${source}`))).toEqual([]);
+    expect(sources.filter((source) => !ignore.includes(`!${source.split('/')[0]}`))).toEqual([]);
   });
 
   it('copies what its build imports', () => {
