@@ -3,19 +3,21 @@ import { limits } from '../../src/config/limits.ts';
 import { page, splitFirstSentence, table } from './markdown.ts';
 
 export function limitsPage(): string {
-  const source = readFileSync(new URL('../../src/config/limits.ts', import.meta.url), 'utf8');
-  const sections = source.split(/^ {2}\/\/ -+ /m).slice(1);
+  const files = [...readConfigFile('limits').matchAll(/\.\.\.(\w+)Limits/g)].map(([, name]) => readConfigFile(`limits/${name}`));
+  const sections = files.flatMap((source) => source.split(/^ {2}\/\/ -+ /m).slice(1));
   return page(
     'Limits',
-    'This page lists the sizes, counts and timeouts that Starling enforces. They are constants in `src/config/limits.ts`, and are not configurable unless a note names a setting. The hourly [rate limits](../building/rate-limits.md) per account are separate, and you can configure them.',
+    'This page lists the sizes, counts and timeouts that Starling enforces. They are constants in `src/config/limits`, and are not configurable unless a note names a setting. The hourly [rate limits](../building/rate-limits.md) per account are separate, and you can configure them.',
     'A grapheme is what a reader sees as one character, such as a letter with its accents or a whole emoji.',
     ...sections.flatMap((section) => [`## ${section.split('\n')[0]}`, table(['Limit', 'Value', 'Notes'], rowsOf(section))]),
   );
 }
 
+const readConfigFile = (name: string): string => readFileSync(new URL(`../../src/config/${name}.ts`, import.meta.url), 'utf8');
+
 function rowsOf(section: string): string[][] {
   return [...section.matchAll(/^ {2}(?:\/\*\*(.*?)\*\/\s+)?(\w+):/gms)].map(([, comment, name]) => {
-    if (comment === undefined) throw new Error(`Add a doc comment to ${name} in src/config/limits.ts.`);
+    if (comment === undefined) throw new Error(`Add a doc comment to ${name} in src/config/limits.`);
     const [label, notes] = splitFirstSentence(comment.replaceAll(/\n\s*\*? ?/g, ' ').trim());
     return [label, formatLimit(name as keyof typeof limits), notes];
   });

@@ -1,0 +1,161 @@
+export const contentLimits = {
+  // ---- User content
+  /** Characters in a handle. This fits every client and a NATS subject. */
+  handleLengthMax: 30,
+  /** Graphemes in a post. A link counts as at most 23. */
+  postGraphemesMax: 500,
+  /**
+   * Size of a post in UTF-8, with its links in full. A grapheme can contain any number of combining marks, so texts also have a byte
+   * limit.
+   */
+  postBytesMax: 8 * 1024,
+  /**
+   * Size of a post imported from a personal archive. No grapheme limit applies, because the longest tweets have 25,000 characters of up to
+   * four bytes.
+   */
+  historyPostBytesMax: 128 * 1024,
+  /** Muted words per user. */
+  mutedWordsMax: 200,
+  /** Characters in a muted word, filter title or filter keyword. */
+  mutedWordLengthMax: 100,
+  /** Filters per user. */
+  filtersMax: 400,
+  /** Keywords in all of a user's filters. Every post that the user reads is compared with each keyword. */
+  filterKeywordsMax: 400,
+  /** Followed hashtags per user. */
+  followedTagsMax: 100,
+  /** Private notes per user. */
+  privateNotesMax: 10_000,
+  /** Graphemes in a private note. This matches Mastodon. */
+  privateNoteGraphemesMax: 2_000,
+  /** Size of a private note in UTF-8. */
+  privateNoteBytesMax: 32 * 1024,
+  /** Lists per user. */
+  listsMax: 50,
+  /** Members per list. */
+  listMembersMax: 500,
+  /** Characters in a list title. */
+  listTitleLengthMax: 100,
+  /** Edits per post. */
+  editsMax: 50,
+  /** Options per poll. */
+  pollOptionsMax: 4,
+  /** Graphemes in a poll option. */
+  pollOptionGraphemesMax: 50,
+  /** Graphemes in a direct message. The byte limit is the same as for a post. */
+  messageGraphemesMax: 2_000,
+  /** Participants in a conversation, including the user who started it. */
+  conversationPeopleMax: 8,
+  /** Pinned posts per user. */
+  pinsMax: 5,
+  /** Thread participants who are notified about a reply. The parent post's author and mentioned users do not count. */
+  addresseesMax: 20,
+  /**
+   * Recent replies that are searched to determine whether the viewer takes part in a thread. This bounds the cost for very long threads.
+   */
+  participationRepliesMax: 500,
+  /** Graphemes in a display name. */
+  nameGraphemesMax: 50,
+  /** Size of a display name in UTF-8. */
+  nameBytesMax: 1_024,
+  /** Graphemes in a bio. */
+  bioGraphemesMax: 500,
+  /** Size of a bio in UTF-8. */
+  bioBytesMax: 8 * 1024,
+  /** Graphemes in the reason for a report. */
+  reportReasonGraphemesMax: 500,
+  /** Size of the reason for a report in UTF-8. */
+  reportReasonBytesMax: 8 * 1024,
+  /** Graphemes in a moderator's explanation, a staff note or an appeal. */
+  moderationWordsGraphemesMax: 1_000,
+  /** Size of a moderator's explanation, a staff note or an appeal in UTF-8. */
+  moderationWordsBytesMax: 16 * 1024,
+  /** Reports that one moderation decision closes. The decision's event lists each of them. */
+  reportsPerDecisionMax: 1_000,
+  /** Hours that a temporary limit or suspension can last. */
+  measureHoursMax: 366 * 24,
+  /** Minimum characters in a password. Argon2id cannot make a shorter one safe. */
+  passwordLengthMin: 8,
+  /** Maximum characters in a password. This bounds the cost of hashing. */
+  passwordLengthMax: 256,
+  /** Characters in a search query. Each word needs a lookup. */
+  searchLengthMax: 200,
+  /** Characters in a `commandId`. */
+  commandIdLengthMax: 100,
+  /** Characters in a request's `extensions.commandId`, from which the ids of its mutations are derived. */
+  requestCommandIdLengthMax: 90,
+  /** Running trackers per user. Each one adds work for every incoming message. */
+  trackersPerUserMax: 100,
+
+  // ---- Email
+  /** Emails of one kind per account per hour. */
+  mailsPerAccountMax: 3,
+  /** Email requests per IP network, and confirmation emails per recipient, per hour. A school may share both a network and a mailbox. */
+  mailsPerClientMax: 100,
+  /** How long delivery is retried for an email without a secret link. */
+  mailKeptMs: 2 * 24 * 3_600_000,
+  /** Lifetime of an emailed password reset link. The text of the email also states it. */
+  resetLinkMs: 3_600_000,
+  /** Lifetime of a password reset link that an operator creates. The command's output also states it. */
+  operatorLinkMs: 24 * 3_600_000,
+  /** Lifetime of an email confirmation link. The text of the email also states it. */
+  confirmLinkMs: 24 * 3_600_000,
+  /** Lifetime of the link that undoes a change of email address. The text of the email also states it. */
+  undoLinkMs: 7 * 24 * 3_600_000,
+  /**
+   * How long an email address must have been confirmed to receive an undo link. Someone with brief access to an account must not gain a
+   * way back in.
+   */
+  undoAddressAgeMs: 24 * 3_600_000,
+
+  // ---- Images
+  /** Images per post. */
+  mediaPerPostMax: 4,
+  /** Graphemes in alt text. */
+  mediaDescriptionGraphemesMax: 1_500,
+  /** Size of alt text in UTF-8. */
+  mediaDescriptionBytesMax: 8 * 1024,
+  /** Size of an uploaded file. */
+  mediaBytesMax: 16 * 1024 * 1024,
+  /** Pixels in an uploaded image. */
+  mediaPixelsMax: 70_000_000,
+  /** Pixels in a progressive image. The decoder holds the whole image in memory. */
+  mediaProgressivePixelsMax: 34_000_000,
+  /** Pixels in an AVIF image. The decoder holds the whole image in memory. */
+  mediaAvifPixelsMax: 25_000_000,
+  /** Frames in an animation. */
+  mediaFramesMax: 500,
+  /** Pixels in all frames of an animation. */
+  mediaFramePixelsMax: 48_000_000,
+  /** Pixels in a stored image. Larger images are scaled down by area, so that tall screenshots stay readable. */
+  mediaPixelsKept: 3_840 * 2_160,
+  /** Images queued for decoding per gateway. */
+  mediaWaitingMax: 32,
+  /** Timeout for decoding one image. */
+  mediaDecodeMs: 90_000,
+  /** Inactivity timeout for an S3 request. */
+  mediaStoreMs: 15_000,
+  /** How long a failed S3 request is retried while a user waits. */
+  mediaStoreRetryMs: 3_000,
+  /** How long a failed S3 request is retried in a job, such as a backup. */
+  mediaStoreJobRetryMs: 120_000,
+  /** Disk space that uploads must leave free. The event log may be on the same disk. */
+  mediaFreeBytesMin: 256 * 1024 * 1024,
+  /** Disk space that a backup must leave free for the data directory. The event log and PostgreSQL must be able to grow. */
+  backupFreeBytesMin: 256 * 1024 * 1024,
+  /** Timeout for an upload. This allows for slow mobile connections. */
+  uploadTimeoutMs: 10 * 60_000,
+  /** Concurrent uploads per node. */
+  uploadsAtOnceMax: 256,
+  /** Concurrent uploads per user. */
+  uploadsAtOncePerUserMax: 8,
+  /** Unused uploads per user. */
+  uploadsUnusedMax: 100,
+  /** Lifetime of an unused upload. */
+  uploadLeaseMs: 24 * 3_600_000,
+  /**
+   * Images that belong to unknown posts and that one cleanup run may delete, or 1% of all images. A larger number suggests that posts were
+   * lost. `--sweep-max` changes this limit.
+   */
+  sweepDoubtfulMax: 100,
+} as const;

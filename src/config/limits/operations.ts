@@ -1,0 +1,83 @@
+export const operationsLimits = {
+  // ---- External services
+  /** How long a dependency's last failure counts as a problem. This is longer than the backoff for email. */
+  dependencyProblemMs: 15 * 60_000,
+  /** How long a dependency's last failure remains a warning. An operator who checks once a day will see it. */
+  dependencyWarningMs: 24 * 3_600_000,
+  /** Dependency failures that `status` lists. Users choose their push services, so there can be many. */
+  dependencyFailuresShownMax: 20,
+  /** Characters shown of the reason for a failure. A push service can return any text. */
+  dependencyReasonLengthMax: 400,
+  /** Initial backoff after a failed delivery. It doubles with each failure. */
+  deliveryBackoffMsMin: 1_000,
+  /** Maximum backoff for email. It is short because users wait for their links. */
+  mailBackoffMsMax: 5 * 60_000,
+  /** Maximum backoff for Web Push. */
+  pushBackoffMsMax: 3_600_000,
+  /** Longest `Retry-After` that is respected. One wrong header must not disable a destination permanently. */
+  deliveryRetryAfterMsMax: 24 * 3_600_000,
+  /** How long a destination's failures are remembered after the latest one. Some users are rarely notified. */
+  deliveryFailuresKeptMs: 30 * 24 * 3_600_000,
+  /** Users for whom a push service must fail, with no success in between, before an alert is raised. Single devices fail all the time. */
+  pushOutageUsersMin: 3,
+  /** Consecutive rejections after which a Web Push subscription is deleted. */
+  pushFailuresMax: 5,
+  /** How long a failing Web Push subscription is retained during an outage of its service. */
+  pushFailingMsMax: 7 * 24 * 3_600_000,
+
+  // ---- Readiness
+  /** Commits that a read model can lag behind before the node is no longer ready. At full load, this is only a moment. */
+  readyLagCommitsMax: 5_000,
+  /** How long a lagging read model can stall before the node is no longer ready. This leaves time to restart the projection node. */
+  readyStillMs: 30_000,
+
+  // ---- Command line
+  /** Default number of concurrent commands in an import. */
+  importInFlightDefault: 64,
+  /** Maximum number of concurrent commands in an import. More would not be faster. */
+  importInFlightMax: 1_024,
+  /** Users per import. They must fit in one process's memory. Split a larger import into several files. */
+  importUsersMax: 5_000_000,
+  /** Posts per import. A JavaScript Map holds at most 16 million entries. */
+  importPostsMax: 10_000_000,
+  /** Posts in a file that is sorted newest first. They are held in memory to reverse the order. */
+  importNewestFirstMax: 1_000_000,
+  /** Size of a line in an import file. A longer line indicates the wrong format. */
+  importLineBytesMax: 1024 * 1024,
+  /** Size of one post or user in a JSON file. A larger record indicates the wrong format, and could exhaust memory. */
+  importRecordBytesMax: 4 * 1024 * 1024,
+  /** Size of an imported ZIP, compressed or uncompressed. Videos make archives large, but are never read. */
+  importZipBytesMax: 64 * 1024 ** 3,
+  /** Files in an imported ZIP. The file list is held in memory. */
+  importZipFilesMax: 250_000,
+  /** Size of the file names and metadata in an imported ZIP. */
+  importZipDirectoryBytesMax: 64 * 1024 * 1024,
+  /** Compression ratio of a ZIP or of a file in it. ZIP bombs reach 1,000. */
+  importZipRatioMax: 200,
+  /** Uncompressed size up to which any compression ratio is accepted. */
+  importZipRatioFromBytes: 16 * 1024 * 1024,
+  /** Estimated memory for sorting the posts and messages of the archives in one import. */
+  importArchiveMemoryBytesMax: 1024 ** 3,
+  /** Fraction of the JavaScript heap for sorting archives. The node needs the rest to serve requests. */
+  importArchiveHeapShareMax: 0.25,
+  /** Users whose home timelines `verify` checks by default. */
+  verifyUsersDefault: 500,
+  /** Entries that `verify` checks per home timeline. Some users have tens of thousands. */
+  verifyEntriesPerUserMax: 1_000,
+  /** Records in a `verify --pushes` file. They are held in memory. */
+  verifyRecordsMax: 5_000_000,
+  /** Spans that a gateway records for one request. Further spans are omitted. */
+  tracingSpansPerRequestMax: 1_000,
+  /** Spans that a process queues for the collector, unless `OTEL_BSP_MAX_QUEUE_SIZE` is set. Further spans are dropped. */
+  tracingQueuedSpansDefault: 8_192,
+  /** Spans in one request to the collector, unless `OTEL_BSP_MAX_EXPORT_BATCH_SIZE` is set. */
+  tracingBatchSpansDefault: 512,
+  /** Traced commits that a projection can fall behind and still add its span to their traces. */
+  tracingCommitsMax: 10_000,
+  /** How long a stopping process waits for the collector to accept its last spans. */
+  tracingFlushMs: 2_000,
+  /** Timeout for a graceful shutdown. */
+  stopTimeoutMs: 20_000,
+  /** Nodes per role in `starling cluster`. One machine does not have the cores for more. */
+  clusterNodesMax: 16,
+} as const;
