@@ -7,6 +7,6 @@ import { operationsLimits } from './limits/operations.ts';
 /**
  * The limits that users and operators can run into. Tuning constants are in the files that use them.
  *
- * docs/reference/limits.md is generated from this file: the first sentence of each comment names the limit, and the rest are its notes.
+ * docs/reference/limits.md is generated from `limits/`: the first sentence of each comment names the limit, and the rest are its notes.
  */
 export const limits = { ...contentLimits, ...apiLimits, ...backendLimits, ...engineLimits, ...operationsLimits } as const;

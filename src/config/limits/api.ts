@@ -152,8 +152,6 @@ export const apiLimits = {
   subscriberBufferEntriesMax: 1_000,
   /** Queued entries per subscription while the server resolves their fields. With more, it fails with CONSUMER_TOO_SLOW. */
   subscriberExecutionsWaitingMax: 10_000,
-  /** Users whose external ids the event feed caches. */
-  feedCachedUsersMax: 50_000,
   /** Shortest interval of the `throughput` subscription. */
   throughputEveryMsMin: 100,
   /** Longest interval of the `throughput` subscription. */

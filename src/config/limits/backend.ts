@@ -36,6 +36,8 @@ export const backendLimits = {
   feedReadTimeoutMs: 10_000,
   /** Open requests and subscriptions to the event feed, per gateway process. Each reads the log separately. */
   feedConsumersMax: 64,
+  /** Users whose external ids the event feed caches. */
+  feedCachedUsersMax: 50_000,
 
   // ---- Webhooks
   /** Events per webhook request. */

@@ -6,6 +6,8 @@ import { defaultPostsMemoryMb, defaultTimelineMemoryMb } from '../../../src/plat
 describe('readConfig', () => {
   it('has a default for every setting', () => {
     expect(readConfig({}, {}, false)).toEqual({
+      backendOnly: false,
+      serverKeys: [],
       dataDirectory: resolve('data'),
       dataDirectoryGiven: false,
       siteKey: { directory: resolve('data') },

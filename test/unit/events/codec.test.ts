@@ -568,6 +568,7 @@ describe('the codec', () => {
   it('declares the personal fields of each event', () => {
     const personal = Object.fromEntries(Object.entries(eventTypes).map(([type, { personal: fields }]) => [type, fields]));
     expect(personal).toEqual({
+      ExternalIdLinked: ['externalId'],
       ProfileChanged: ['name', 'bio', 'avatar', 'header'],
       ReportMade: ['reason'],
       RateLimitExemptionSet: [],

@@ -189,6 +189,7 @@ test('every field that depends on the viewer is marked by its name or by @perVie
     'ThreadLine.viewerMayHide',
     'ThreadLine.viewerMayUnhide',
     'ThroughputSample.byType',
+    'User.externalId',
     'User.followers',
     'User.following',
     'User.followsViewer',

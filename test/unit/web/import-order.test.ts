@@ -44,6 +44,10 @@ test('the site has no import cycles', () => {
 test('each feature folder is named after a feature of the server', () => {
   const featureOf = ({ path }: SourceFile) => path.split('/').slice(2, 4).join('/');
   const serverFeatures = new Set(sourceFiles('src/network').map(featureOf));
-  const siteFeatures = new Set(sourceFiles(...featureAreas.map((area) => `web/site/${area}`)).map(featureOf));
+  const siteFeatures = new Set(
+    sourceFiles('web/site')
+      .filter(({ path }) => featureAreas.includes(path.split('/')[2]!))
+      .map(featureOf),
+  );
   expect([...siteFeatures].filter((feature) => !serverFeatures.has(feature))).toEqual([]);
 });
