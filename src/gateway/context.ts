@@ -143,8 +143,9 @@ export type CommandGate = (
  * @throws UNAUTHENTICATED
  */
 export function viewerOf(context: GatewayContext): UserId {
-  if (context.viewerId === null) throw apiError('UNAUTHENTICATED');
-  return context.viewerId;
+  if (context.viewerId !== null) return context.viewerId;
+  if (!context.hasServerKey) throw apiError('UNAUTHENTICATED');
+  throw apiError('UNAUTHENTICATED', 'This operation needs a user. Send "Starling-User: EXTERNAL_ID" with the server key.');
 }
 
 /** @throws UNAUTHENTICATED or FORBIDDEN unless the request was made with a server key. */

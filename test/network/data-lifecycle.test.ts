@@ -103,6 +103,7 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
   await execute('RemovePasskey', { keyId });
   await execute('LinkIdentity', { identity: digest });
   await execute('UnlinkIdentity');
+  await execute('LinkExternalId', { externalId: secret });
   await execute('MakeRecoveryCode', { codeHash: digest });
 
   await follow(handle, friend);

@@ -13,7 +13,7 @@ export const actingHeaders = (externalId: string) => ({
 export async function gqlAs(url: string, externalId: string, query: string, variables?: object): Promise<GraphqlResponse<AnyData>> {
   const headers = { 'content-type': 'application/json', ...actingHeaders(externalId) };
   const response = await fetch(`${url}/graphql`, { method: 'POST', headers, body: JSON.stringify({ query, variables }) });
-  return { status: response.status, data: null, errors: [], extensions: undefined, ...((await response.json()) as object) };
+  return { status: response.status, data: null, errors: [], extensions: {}, ...((await response.json()) as object) };
 }
 
 export async function ensureUser(url: string, externalId: string, more: { handle?: string; name?: string } = {}) {

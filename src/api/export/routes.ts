@@ -21,8 +21,8 @@ export function exportRoutes(services: NetworkServices, clientInfoOf: (request: 
       '/export',
       { exposeHeadRoute: false },
       async ({ raw, headers, query }, reply) => {
-        const { session } = await findCredentials(services, headers);
-        const context = createNetworkContext(services, session, clientInfoOf(raw));
+        const { session, hasServerKey } = await findCredentials(services, headers);
+        const context = createNetworkContext(services, session, clientInfoOf(raw), hasServerKey);
         const ended = new Promise((resolve) => finished(reply.raw, resolve));
         const { fileName, open } = await exportOwnAccount(context, { language: languageOfTag(String(query.language)), ended });
         const archive = open();

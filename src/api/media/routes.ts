@@ -2,7 +2,8 @@ import type { FastifyInstance, FastifyPluginAsync, FastifyReply } from 'fastify'
 import type { NetworkServices } from '../../network/model/context.ts';
 import { createNetworkContext } from '../context.ts';
 import type { Routes } from '../../gateway/http/server.ts';
-import { apiError, httpStatusOf, serverMessageOf } from '../../gateway/errors.ts';
+import { viewerOf } from '../../gateway/context.ts';
+import { httpStatusOf, serverMessageOf } from '../../gateway/errors.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { MediaError } from '../../media/image.ts';
 import type { Variant } from '../../media/image.ts';
@@ -37,9 +38,10 @@ export function mediaRoutes(services: NetworkServices, clientInfoOf: ClientInfoO
 function addUpload(app: FastifyInstance, services: NetworkServices, clientInfoOf: ClientInfoOf): void {
   const { images, publicUrl } = services;
   app.post('/media', { config: { slowBody: true } }, async ({ raw, headers }, reply) => {
-    const { session } = await findCredentials(services, headers);
-    if (session === null) throw apiError('UNAUTHENTICATED');
-    const image = await uploadImage(createNetworkContext(services, session, clientInfoOf(raw)), {
+    const { session, hasServerKey } = await findCredentials(services, headers);
+    const context = createNetworkContext(services, session, clientInfoOf(raw), hasServerKey);
+    viewerOf(context);
+    const image = await uploadImage(context, {
       send: async (path) => parseFields(await receiveForm(raw, path)),
       isWaiting: () => !reply.raw.destroyed,
     });

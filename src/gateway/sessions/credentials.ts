@@ -34,6 +34,8 @@ export async function findCredentials(services: GatewayServices, headers: Creden
 /** @throws UNAUTHENTICATED for a wrong key, which should not be reported as an expired session. */
 function hasServerKey({ serverKeys }: GatewayServices, authorization = ''): boolean {
   const token = bearerTokenOf(authorization);
+  if (token === undefined && authorization !== '' && serverKeys)
+    throw apiError('UNAUTHENTICATED', 'The Authorization header must be "Bearer", a space, and one user token or server key.');
   if (token === undefined) return false;
   if (serverKeys?.includes(token)) return true;
   if (/^s[a-z]_[\w-]{43}$/.test(token)) return false;

@@ -20,7 +20,7 @@ export async function authenticate(
 ): Promise<boolean> {
   const authorization = params?.['authorization'] ?? params?.['Authorization'] ?? undefined;
   if (authorization !== undefined && typeof authorization !== 'string') return false;
-  const user = params?.['starling-user'] ?? params?.['Starling-User'] ?? undefined;
+  const user = Object.entries(params ?? {}).find(([name]) => name.toLowerCase() === 'starling-user')?.[1];
   try {
     const { session, hasServerKey } = await findCredentials(services, { authorization, 'starling-user': user });
     client.session = session;

@@ -155,7 +155,7 @@ const noResumeToken = (): null => null;
 
 /** The default message suggests an HTTP header, which browsers cannot set on a WebSocket. */
 function withWebSocketAuthHint(error: GraphQLFormattedError): GraphQLFormattedError {
-  if (error.extensions?.['code'] !== 'UNAUTHENTICATED') return error;
+  if (error.extensions?.['code'] !== 'UNAUTHENTICATED' || error.extensions['messageId'] === undefined) return error;
   return { ...error, message: 'Authentication required. Send { "authorization": "Bearer TOKEN" } as the payload of connection_init.' };
 }
 

@@ -91,7 +91,7 @@ function serverOptions({
       // The library would retain these for the life of the connection.
       Reflect.deleteProperty(context, 'connectionParams');
       if (!(await authenticate(services, extra, connectionParams))) return false;
-      if (!extra.session || (await admit(extra.session.userId, extra.whenClosed()))) return true;
+      if (!extra.session || extra.hasServerKey || (await admit(extra.session.userId, extra.whenClosed()))) return true;
       extra.socket.close(tryAgainCode, 'RATE_LIMITED');
       return false;
     },

@@ -1,8 +1,9 @@
 // Calls every query and mutation with each role, and compares the outcome with the "Access" and "Errors" lines of its description.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { commonErrorCodes, errorCodesIn, operations } from '../../../scripts/reference/schema.ts';
+import { areaOf, commonErrorCodes, errorCodesIn, operations } from '../../../scripts/reference/schema.ts';
 import type { Operation } from '../../../scripts/reference/schema.ts';
 import { gql, gqlResponse, register } from '../../support/graphql-client.ts';
+import { startSmtpServer } from '../../support/smtp-server.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
 import { createUserToken, ensureUser, gqlAs, serverKey } from '../../support/server-api.ts';
@@ -22,11 +23,13 @@ const allowedRoles: Readonly<Record<string, readonly Role[]>> = {
 
 const password = 'correct horse battery';
 let system: WholeSystem;
+let smtp: Awaited<ReturnType<typeof startSmtpServer>>;
 let url: string;
 let postId: string;
 
 beforeAll(async () => {
-  system = await startWholeSystem({ operators: 'operator', serverKeys: serverKey });
+  smtp = await startSmtpServer();
+  system = await startWholeSystem({ ...smtp.settings, operators: 'operator', serverKeys: serverKey });
   [url] = system.urls;
   const job = { job: 'create-user', arguments: { handle: 'operator', password } } as const;
   await system.runJob(job, { signal: new AbortController().signal, report: () => undefined });
@@ -37,7 +40,10 @@ beforeAll(async () => {
   const { token } = await register(url, 'other', password);
   postId = (await gql(url, 'mutation { createPost(input: { text: "Hello" }) { post { id } } }', {}, token)).createPost.post.id;
 });
-afterAll(() => system?.stop());
+afterAll(async () => {
+  await system?.stop();
+  await smtp?.stop();
+});
 
 async function logIn(role: Role): Promise<string | undefined> {
   if (role === 'visitor') return undefined;
@@ -48,7 +54,10 @@ async function logIn(role: Role): Promise<string | undefined> {
 
 /** The arguments refer to another user and to that user's post, which many mutations reject. */
 async function call(operation: Operation, role: Role, token: string | undefined): Promise<string[]> {
-  const document = documentFor(operation, postId);
+  // These arguments are validated before the caller's access is checked.
+  const document = documentFor(operation, postId)
+    .replace('address: "other"', 'address: "other@example.org"')
+    .replace('newPassword: "other"', `newPassword: "${password}"`);
   const response = await (role === 'acting server' ? gqlAs(url, role, document) : gqlResponse(url, document, {}, token));
   expect(response.status, document).toBe(200);
   return codesIn(response);
@@ -74,6 +83,30 @@ const deniedOperations: Partial<Record<Role, readonly string[]>> = {
   'acting server': needsLogin,
 };
 
+/** The remaining account mutations. `addPasskey` and `linkProvider` only finish what the same session began with a denied operation. */
+const grantsNoAccess = [
+  'addPasskey',
+  'beginPasskeyProof',
+  'beginProviderProof',
+  'cancelEmailChange',
+  'changePrivacy',
+  'endSession',
+  'linkProvider',
+  'logout',
+  'logoutEverywhere',
+  'proveByPasskey',
+  'proveByProvider',
+  'setEmailLanguage',
+  'updateProfile',
+];
+
+test('every account mutation is either denied to user tokens, or known to grant no lasting access', () => {
+  const names = operations
+    .filter(({ root, field, access }) => root.name === 'Mutation' && areaOf(field).folder === 'identity' && access.startsWith('logged-in'))
+    .map(({ field }) => field.name);
+  expect(names.toSorted()).toEqual([...deniedOperations['user token']!, ...grantsNoAccess].toSorted());
+});
+
 /** A block would hide the post from later calls, and deleting the account ends the test. */
 const calledLast = ['Mutation.block', 'Mutation.deleteAccount'];
 
@@ -86,8 +119,7 @@ test.each(roles)('queries and mutations have the documented access and errors fo
     const { name, access, errors } = operation;
     const codes = await call(operation, role, token);
     const isAllowed = !codes.includes('UNAUTHENTICATED') && !codes.includes('FORBIDDEN');
-    // Some of these reject their arguments first.
-    if (deniedOperations[role]?.includes(operation.field.name)) expect.soft(codes, name).not.toEqual([]);
+    if (deniedOperations[role]?.includes(operation.field.name)) expect.soft(codes, name).toEqual(['FORBIDDEN']);
     else expect.soft(isAllowed, `${name} returned [${codes.join()}]`).toBe(allowedRoles[access.split('.')[0]!]!.includes(role));
     expect.soft([...commonErrorCodes, ...errorCodesIn(errors)], name).toEqual(expect.arrayContaining(codes));
     expect.soft(codes, name).not.toContain('INTERNAL');

@@ -21,13 +21,14 @@ type AttemptKey = readonly [name: string, origin: string];
  * @throws OVERLOADED
  */
 export async function checkPassword(
-  { services, clientInfo }: Pick<Context, 'services' | 'clientInfo'>,
+  context: Context,
   handleInput: string,
   password: string,
   ready: () => Promise<void>,
 ): Promise<Credentials | null> {
+  const { services } = context;
   const handle = parseHandleInput(handleInput);
-  return withLoginLimit(services, [handle ?? handleInput.toLowerCase(), clientInfo.address], async () => {
+  return withLoginLimit(services, attemptKeyOf(context, handle ?? handleInput.toLowerCase()), async () => {
     await ready();
     return verifyCredentials(handle ?? unknownHandle, password, services);
   });
@@ -38,16 +39,22 @@ export async function checkPassword(
  * number through timing. Attempts are counted separately from the handle's, because a shared lockout would reveal who owns the address.
  */
 export function checkPasswordByEmail(
-  { services, clientInfo }: Pick<Context, 'services' | 'clientInfo'>,
+  context: Context,
   email: string,
   password: string,
   ready: () => Promise<void>,
 ): Promise<Credentials | null> {
-  return withLoginLimit(services, [attemptNameOf(email), clientInfo.address], async () => {
+  const { services } = context;
+  return withLoginLimit(services, attemptKeyOf(context, attemptNameOf(email)), async () => {
     await ready();
     const owners = await findByAddress(services.database, email);
     return verifyCredentials(owners.length === 1 ? owners[0]!.handle : unknownHandle, password, services);
   });
+}
+
+/** A product's server logs many users in from one IP address, so only the attempts for the same account count together. */
+export function attemptKeyOf({ hasServerKey, clientInfo }: Context, name: string): AttemptKey {
+  return [name, hasServerKey ? `server key for ${name}` : clientInfo.address];
 }
 
 /** PostgreSQL may fold letters such as İ differently from JavaScript. Every spelling that finds an address must share one counter. */

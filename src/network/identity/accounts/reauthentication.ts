@@ -13,7 +13,7 @@ import { apiError } from '../../../gateway/errors.ts';
 /**
  * Returns a failure unless the password is right or, without one, the user has authenticated recently. `field` names the password in the input.
  * @throws UNAUTHENTICATED
- * @throws FORBIDDEN for a delegated session, which must not be able to outlast its lifetime.
+ * @throws FORBIDDEN for a delegated session.
  * @throws RATE_LIMITED
  */
 export async function requireReauthentication(
@@ -21,11 +21,7 @@ export async function requireReauthentication(
   password?: string | null,
   field = 'password',
 ): Promise<Failure | undefined> {
-  if (context.session?.isDelegated)
-    throw apiError(
-      'FORBIDDEN',
-      'Only a user who has logged in to Starling can do this. To delete an account, use a server key with Starling-User.',
-    );
+  forbidDelegatedSession(context);
   if (context.session?.app) return fail('proof-needed');
   if (typeof password === 'string')
     return (await confirmPassword(context, password))
@@ -37,6 +33,18 @@ export async function requireReauthentication(
     values: [sessionTokenHash(context), clock.now() - limits.proofMs],
   });
   return fresh.length > 0 ? undefined : fail('proof-needed');
+}
+
+/**
+ * Access that a server key granted must not be able to outlast the token or the key.
+ * @throws FORBIDDEN
+ */
+export function forbidDelegatedSession({ session }: Context): void {
+  if (session?.isDelegated)
+    throw apiError(
+      'FORBIDDEN',
+      'Only a user who has logged in to Starling can do this. To delete an account, use a server key with Starling-User.',
+    );
 }
 
 /** Records that the viewer has just authenticated. */

@@ -10,7 +10,7 @@ export interface ExternalUser {
   readonly sessionsValidFrom: string;
 }
 
-/** If a lease was ever lost and two accounts have the id, the first link in the log wins. */
+/** If a reservation was ever lost and two accounts have the id, the first link in the log wins. */
 export async function findExternalUser(db: Queryable, externalId: string): Promise<ExternalUser | undefined> {
   const [user] = await db.query<ExternalUser>({
     name: 'external user',
@@ -22,23 +22,15 @@ export async function findExternalUser(db: Queryable, externalId: string): Promi
   return user;
 }
 
-export interface Link {
-  /** Null if the user has none, or is deleted. */
-  readonly externalId: string | null;
-  /** The position of the link's event, if there is one. */
-  readonly place: string | null;
-}
-
-/** Returns one entry for each id, which is undefined if the read model does not have the user yet. */
-export async function findLinks(db: Queryable, userIds: readonly UserId[]): Promise<(Link | undefined)[]> {
-  const rows = await db.query<Link & { id: UserId }>({
+/** Returns one entry for each user, which is null if the user has no external id or is deleted. */
+export async function findExternalIds(db: Queryable, userIds: readonly UserId[]): Promise<(string | null)[]> {
+  const rows = await db.query<{ user_id: UserId; external_id: string | null }>({
     name: 'external ids',
-    text: `select users.id, link.external_id as "externalId", link.place
-      from ${live}.users left join ${live}.external_users link on link.user_id = users.id where users.id = any($1::uuid[])`,
+    text: `select user_id, external_id from ${live}.external_users where user_id = any($1::uuid[])`,
     values: [userIds],
   });
-  const byId = new Map(rows.map((row) => [row.id, row]));
-  return userIds.map((id) => byId.get(id));
+  const byUser = new Map(rows.map((row) => [row.user_id, row.external_id]));
+  return userIds.map((id) => byUser.get(id) ?? null);
 }
 
 export async function isDeleted(db: Queryable, userId: UserId): Promise<boolean> {

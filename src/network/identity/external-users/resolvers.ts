@@ -2,10 +2,10 @@ import { toPayload } from '../../model/graphql/payload.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { loadUserAt } from '../../model/read-your-writes.ts';
-import { ensureUser, linkUser } from './service/assign.ts';
 import type { AssignedUser } from './service/assign.ts';
 import { getExternalId, getUserByExternalId } from './service/read.ts';
 import { createUserToken } from './service/sessions.ts';
+import { ensureUser, linkUser } from './service/users.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {

@@ -1,6 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import { parseHandleInput } from '../../model/lookups.ts';
+import { attemptKeyOf } from '../accounts/check-password.ts';
 import { noPassword } from '../accounts/login-methods.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
@@ -8,13 +9,14 @@ import { findApplication } from './applications.ts';
 import type { Application } from './applications.ts';
 
 /** Returns the error code for a failed login. This is how applicants learn their status, even on sites without email. */
-export async function loginFailureCode({ services, clientInfo }: Context, handleInput: string, password: string) {
+export async function loginFailureCode(context: Context, handleInput: string, password: string) {
+  const { services } = context;
   const handle = parseHandleInput(handleInput);
   const application = handle && (await findApplication(services, handle));
   if (!application || !(await verifyApplicantPassword(services, application, password))) return 'wrong-credentials';
   // Refund the attempt, so that checking often causes no lockout. Do not reset the counter: a rejected applicant's handle may now belong to
   // someone else.
-  await services.attempts.refund(application.handle, clientInfo.address);
+  await services.attempts.refund(...attemptKeyOf(context, application.handle));
   return application.state === 'refused' ? 'application-refused' : 'application-pending';
 }
 

@@ -59,7 +59,7 @@ export async function signUp(context: Context, request: SignUpRequest): Promise<
   const code = invitation && mode !== 'CLOSED' && (await isInvited(services, invitation, userId)) ? invitation : undefined;
   // Invitations have their own limit, and a whole school may share one IP address.
   const countAttempt = async () =>
-    code || request.admitted || enforceAttemptLimit(await services.attempts.register(context.clientInfo.address));
+    code || request.admitted || context.hasServerKey || enforceAttemptLimit(await services.attempts.register(context.clientInfo.address));
   const isReserved = services.operators.isReserved(userId);
 
   // If the user already exists, the actor decides, because a client may be retrying a command whose response was lost.

@@ -232,7 +232,7 @@ const ignoredEventTypes: ReadonlySet<EventType> = new Set([
     'PrivacyChosen',
     'DefaultVisibilityChosen',
   ] as const),
-  ...(['PasswordChanged', 'SessionsEnded', 'RecoveryCodeMade', 'PasskeyAdded', 'IdentityLinked'] as const),
+  ...(['PasswordChanged', 'SessionsEnded', 'RecoveryCodeMade', 'PasskeyAdded', 'IdentityLinked', 'ExternalIdLinked'] as const),
 ]);
 
 function mergeCounts(row: PostRow, counts: PostCounts | null, author: CachedUser | null): PostRow | null {

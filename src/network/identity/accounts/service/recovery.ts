@@ -11,7 +11,7 @@ import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
-import { withLoginLimit } from '../check-password.ts';
+import { attemptKeyOf, withLoginLimit } from '../check-password.ts';
 import { completeLogin, openSession } from '../open-session.ts';
 import type { SessionResult } from '../open-session.ts';
 import { requireReauthentication } from '../reauthentication.ts';
@@ -39,7 +39,7 @@ export async function getRecoveryCodeDate(context: Context): Promise<number | un
 }
 
 export async function recoverAccount(context: Context, input: RecoverInput): Promise<SessionResult> {
-  const { services, clientInfo } = context;
+  const { services } = context;
   checkStorable(input.newPassword, 'newPassword');
   if (!isLongEnough(input.newPassword)) return fail('password-too-short', 'newPassword');
   const handle = parseHandleInput(input.handle);
@@ -47,7 +47,7 @@ export async function recoverAccount(context: Context, input: RecoverInput): Pro
   const userId = userIdOf(handle, services.namespace);
   const codeHash = hashRecoveryCode(userId, input.code);
   // Counted separately from passwords, because users who need recovery have often exhausted those attempts.
-  const credentials = await withLoginLimit(services, [`code of ${handle}`, clientInfo.address], async () => {
+  const credentials = await withLoginLimit(services, attemptKeyOf(context, `code of ${handle}`), async () => {
     await waitForLogTail(services);
     const matches = (await findRecoveryCode(services.database, userId))?.codeHash === codeHash;
     return matches ? findCredentials(services.database, handle) : null;

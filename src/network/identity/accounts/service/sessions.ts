@@ -1,7 +1,7 @@
 import { parseEmailAddress } from '../../../../config/addresses/mail-address.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
-import { apiError } from '../../../../gateway/errors.ts';
+import { apiError, badUserInput } from '../../../../gateway/errors.ts';
 import type { SessionSummary } from '../../../../gateway/sessions/sessions.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
@@ -42,8 +42,9 @@ export async function login(context: Context, input: LoginInput): Promise<Sessio
   return completeLogin(context, credentials);
 }
 
-export async function logout({ session, services }: Context): Promise<Result> {
+export async function logout({ session, services, hasServerKey }: Context): Promise<Result> {
   if (session === null) throw apiError('UNAUTHENTICATED');
+  if (hasServerKey) throw badUserInput("A server key has no session to end. To revoke the user's tokens, call logoutEverywhere.");
   await services.sessions.end(session.sessionId);
   return { ok: true };
 }

@@ -6,7 +6,7 @@ import type { Context, NetworkServices } from '../../../model/context.ts';
 import { loadUserAt, waitForLogTail } from '../../../model/read-your-writes.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { externalIdRule, parseExternalId } from '../external-id.ts';
-import { findExternalUser, findLinks } from '../queries.ts';
+import { findExternalIds, findExternalUser } from '../queries.ts';
 import type { ExternalUser } from '../queries.ts';
 
 /**
@@ -28,6 +28,6 @@ export async function getUserByExternalId(context: Context, externalId: string):
 
 export async function getExternalId({ hasServerKey, loaders, services }: Context, userId: UserId): Promise<string | null> {
   if (!hasServerKey) return null;
-  const read = (userIds: readonly UserId[]) => findLinks(services.database, userIds);
-  return (await loaders.once('external ids', () => new DataLoader(read, { cache: false })).load(userId))?.externalId ?? null;
+  const read = (userIds: readonly UserId[]) => findExternalIds(services.database, userIds);
+  return loaders.once('external ids', () => new DataLoader(read, { cache: false })).load(userId);
 }

@@ -7,7 +7,7 @@ import { parseHandleInput } from '../../../model/lookups.ts';
 import { waitForPosition } from '../../../model/read-your-writes.ts';
 import { fail } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
-import { enforceAttemptLimit, checkPassword } from '../../accounts/check-password.ts';
+import { attemptKeyOf, enforceAttemptLimit, checkPassword } from '../../accounts/check-password.ts';
 import { parseName } from '../../accounts/names.ts';
 import { openSession } from '../../accounts/open-session.ts';
 import type { SessionResult } from '../../accounts/open-session.ts';
@@ -50,7 +50,7 @@ export async function register(context: Context, input: RegisterInput, app?: App
     command: async () => ({ type: 'RegisterUser', handle, name, passwordHash: await services.passwords.hash(password) }),
     async ownsApplication(application) {
       // This checks a password, so it counts as a login attempt.
-      enforceAttemptLimit(await services.attempts.logIn(handle, context.clientInfo.address));
+      enforceAttemptLimit(await services.attempts.logIn(...attemptKeyOf(context, handle)));
       return verifyApplicantPassword(services, application, password);
     },
   });

@@ -1,6 +1,7 @@
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { requireOperator } from '../../../model/operators.ts';
 import { deleteLinks } from '../../../identity/email/links.ts';
+import { forbidDelegatedSession } from '../../../identity/accounts/reauthentication.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult } from '../../../model/result.ts';
@@ -16,6 +17,7 @@ export interface SetModeratorInput extends IdempotentInput {
 export async function setModerator(context: Context, { handle, moderator, commandId }: SetModeratorInput): Promise<Result> {
   const { services } = context;
   const by = requireOperator(context);
+  forbidDelegatedSession(context);
   await waitForLogTail(services);
   const account = await findAccountByHandle(services, handle);
   if (account === undefined) return fail('user-not-found', 'handle');

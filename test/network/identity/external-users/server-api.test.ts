@@ -1,15 +1,18 @@
 import { createClient } from 'graphql-ws';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { readConfig } from '../../../src/config/config.ts';
-import { findExternalIds, readExternalId } from '../../../src/network/identity/external-users/lookup.ts';
-import { redactDeleted } from '../../../src/operations/log-copy/forget.ts';
-import { gql, gqlResponse } from '../../support/graphql-client.ts';
-import { actingHeaders, createUserToken, ensureUser, gqlAs, serverKey } from '../../support/server-api.ts';
-import { signUp, userClient } from '../../support/user-client.ts';
-import { eventually } from '../../support/wait-for.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { readConfig } from '../../../../src/config/config.ts';
+import { limits } from '../../../../src/config/limits.ts';
+import type { Handle } from '../../../../src/platform/handle.ts';
+import { reserve } from '../../../../src/network/identity/external-users/reservations.ts';
+import { formOf, sample } from '../../../support/images.ts';
+import { requestAsApp } from '../../../support/oauth-app.ts';
+import { gql, gqlResponse } from '../../../support/graphql-client.ts';
+import { actingHeaders, createUserToken, ensureUser, gqlAs, serverKey } from '../../../support/server-api.ts';
+import { signUp, userClient } from '../../../support/user-client.ts';
+import { eventually } from '../../../support/wait-for.ts';
+import { startWholeSystem } from '../../../support/whole-system.ts';
+import type { WholeSystem } from '../../../support/whole-system.ts';
 
 const newKey = 'the-key-that-replaces-the-other-one';
 const jobContext = { signal: new AbortController().signal, report: () => undefined };
@@ -24,7 +27,7 @@ let otherUrl: string;
 let operator: ReturnType<typeof userClient>;
 
 beforeAll(async () => {
-  system = await startWholeSystem({ serverKeys: `${newKey}, ${serverKey}`, operators: 'boss,reserved' });
+  system = await startWholeSystem({ serverKeys: `${newKey}, ${serverKey}`, operators: 'boss,reserved', rates: 'profile=2' });
   [url, otherUrl] = system.urls;
   await system.runJob({ job: 'create-user', arguments: { handle: 'boss', password: 'correct horse' } }, jobContext);
   const { login } = await gql(url, 'mutation { login(input: { handle: "boss", password: "correct horse" }) { token } }');
@@ -38,6 +41,7 @@ function connect(connectionParams: Record<string, string>) {
   onTestFinished(async () => void (await Promise.resolve(client.dispose()).catch(() => undefined)));
   return {
     closed: new Promise((resolve) => client.on('closed', resolve)),
+    client,
     query: async (query: string) => (await client.iterate({ query }).next()).value.data,
   };
 }
@@ -51,6 +55,21 @@ describe('server keys', () => {
       code: 4403,
       reason: expect.stringContaining('retired'),
     });
+  });
+
+  test('an operation that needs a user names the missing header', async () => {
+    const query = '{ sessions { id } }';
+    const { client } = connect({ authorization: `Bearer ${serverKey}` });
+    for (const response of [await gqlResponse(url, query, {}, serverKey), (await client.iterate({ query }).next()).value])
+      expect(response).toMatchObject(error('UNAUTHENTICATED', 'Starling-User'));
+  });
+
+  test('failed logins count per account, and not against the IP address of the server', { timeout: 120_000 }, async () => {
+    const logIn = (handle: string) => userClient(url, '', serverKey).act('login', `handle: "${handle}", password: "correct horse"`);
+    for (let index = 0; index < limits.logInAttemptsPerAddressMax; index++)
+      await logIn(`unknown${Math.floor(index / limits.logInAttemptsPerHandleMax)}`);
+    await expect(logIn('unknown0')).rejects.toThrow('RATE_LIMITED');
+    expect(await logIn('boss')).toBeUndefined();
   });
 
   test('a short key is refused without being quoted', () => {
@@ -86,6 +105,23 @@ describe('ensureUser', () => {
     expect(results.filter(({ created }) => created)).toHaveLength(1);
   });
 
+  test('concurrent calls for different ids give a handle to only one of them', async () => {
+    const results = await Promise.all(system.urls.map((each) => ensureUser(each, each, { handle: 'popular' })));
+    expect(results.flatMap(({ userErrors }) => userErrors)).toEqual([{ code: 'handle-taken' }]);
+  });
+
+  test.each([
+    ['create', 'halfway', 'halfway'],
+    ['create', 'boss', 'after_taken'],
+    ['link', 'missing', 'after_missing'],
+  ] as const)('after a gateway crashed while trying to %s "%s", the next call creates "%s"', async (action, reserved, handle) => {
+    await reserve(system.node.readSide!.database, handle, { action, handle: reserved as Handle });
+    expect(await ensureUser(url, handle, { handle: reserved === handle ? 'too_late' : handle })).toMatchObject({
+      created: true,
+      user: { handle },
+    });
+  });
+
   test('a call whose outcome was unknown can be repeated at once', async () => {
     const { commands } = system.node;
     const send = commands.send.bind(commands);
@@ -116,17 +152,13 @@ describe('ensureUser', () => {
     expect(await createUserToken(url, 'pretender')).toMatchObject(rejection('external-id-unknown'));
   });
 
-  test('a deleted user returns as a new account, and the old link can be read until it is erased', async () => {
-    const { user } = await ensureUser(url, 'returning', { handle: 'phoenix' });
+  test('a deleted user returns as a new account', async () => {
+    await ensureUser(url, 'returning', { handle: 'phoenix' });
     expect((await gqlAs(url, 'returning', deleteAccount)).data).toEqual({ deleteAccount: { userErrors: [] } });
     expect(await ensureUser(otherUrl, 'returning', { handle: 'phoenix' })).toMatchObject({
       created: true,
       user: { handle: expect.stringMatching(/^phoenix_\w{6}$/) },
     });
-    const { log, readSide } = system.node;
-    const lookUp = async (source: typeof log) => (await findExternalIds({ ...readSide!, log: source }, [user.id])).get(user.id);
-    expect([await lookUp(log), await readExternalId(log, user.id)]).toEqual(['returning', 'returning']);
-    expect(await lookUp(await redactDeleted(log, jobContext))).toBeNull();
   });
 });
 
@@ -140,16 +172,38 @@ test('linkUser adopts an existing account once, unless it is staff', async () =>
 });
 
 describe('acting for a user', () => {
-  test('works in REST and exports, and needs both a key and a known user', async () => {
+  test('works in REST, uploads and exports, and needs both a key and a known user', async () => {
     await ensureUser(url, 'rest');
     const headers = actingHeaders('rest');
     expect((await fetch(`${url}/export`, { headers }).then((response) => response.blob())).type).toBe('application/zip');
-    expect((await fetch(`${url}/rest/session`, { method: 'DELETE', headers })).status).toBe(200);
+    expect((await fetch(`${url}/rest/user`, { headers })).status).toBe(200);
+    expect((await fetch(`${url}/media`, { method: 'POST', headers, body: formOf(sample('location.jpg')) })).status).toBe(200);
+    expect(await gqlAs(url, 'rest', 'mutation { logout { __typename } }')).toMatchObject(error('BAD_USER_INPUT', 'logoutEverywhere'));
     const ask = async (changed: object) => (await fetch(`${url}/graphql?query=${viewer}`, { headers: { ...headers, ...changed } })).json();
     expect(await ask({ authorization: `Bearer ${operator.token}` })).toMatchObject(error('UNAUTHENTICATED', 'requires a server key'));
+    expect(await ask({ authorization: serverKey })).toMatchObject(error('UNAUTHENTICATED', '"Bearer", a space'));
     expect(await ask({ 'starling-user': 'stranger' })).toMatchObject(error('UNAUTHENTICATED', 'ensureUser'));
     for (const id of ['', '100%', 'é'])
       expect(await ask({ 'starling-user': id })).toMatchObject(error('BAD_USER_INPUT', 'percent-encoded'));
+  });
+
+  test("counts toward that user's rate limits", async () => {
+    const rename = (id: string) => gqlAs(url, id, 'mutation { updateProfile(input: { name: "New" }) { position } }');
+    for (const id of ['busy', 'busy', 'calm']) {
+      await ensureUser(url, id);
+      expect((await rename(id)).errors).toEqual([]);
+    }
+    expect(await rename('busy')).toMatchObject(error('RATE_LIMITED'));
+  });
+
+  test('ends with the deletion of the account, as do tokens', async () => {
+    await ensureUser(url, 'leaver');
+    const sockets = [actingHeaders('leaver'), { authorization: `Bearer ${(await createUserToken(url, 'leaver')).token}` }].map(connect);
+    for (const socket of sockets) await socket.query(viewer);
+    await gqlAs(url, 'leaver', deleteAccount);
+    for (const socket of sockets) expect(await socket.closed).toMatchObject({ code: 4403 });
+    await system.caughtUp();
+    expect(await gqlAs(otherUrl, 'leaver', viewer)).toMatchObject(error('UNAUTHENTICATED', 'ensureUser'));
   });
 
   test('ends with a suspension, as do tokens, and works again after it', async () => {
@@ -157,12 +211,13 @@ describe('acting for a user', () => {
     const { token } = await createUserToken(url, 'troll');
     const socket = connect(actingHeaders('troll'));
     expect(await socket.query(viewer)).toEqual({ viewer: { handle: 'troll' } });
-    await operator.act('suspendAccount', 'handle: "troll"');
+    await system.runJob({ job: 'suspend-user', arguments: { handle: 'troll' } }, jobContext);
     expect(await ensureUser(url, 'troll')).toMatchObject(rejection('account-suspended'));
+    expect(await userClient(url, '', serverKey).act('linkUser', 'handle: "troll", externalId: "t"')).toBe('account-suspended');
     expect(await createUserToken(url, 'troll')).toMatchObject(rejection('account-suspended'));
     expect(await gqlAs(url, 'troll', viewer)).toMatchObject(error('FORBIDDEN', 'suspended'));
     expect(await socket.closed).toMatchObject({ code: 4403 });
-    await operator.act('restoreAccount', 'handle: "troll"');
+    await system.runJob({ job: 'restore-user', arguments: { handle: 'troll' } }, jobContext);
     expect((await gqlAs(url, 'troll', viewer)).data).toEqual({ viewer: { handle: 'troll' } });
     expect(await gqlResponse(url, viewer, {}, token)).toMatchObject(error('UNAUTHENTICATED'));
   });
@@ -178,6 +233,18 @@ describe('user tokens', () => {
     expect(await socket.closed).toMatchObject({ code: 4403 });
     expect(await gqlResponse(url, viewer, {}, token)).toMatchObject(error('UNAUTHENTICATED'));
     for (const seconds of [0, 86_401]) await expect(createUserToken(url, 'holder', seconds)).rejects.toThrow('from 1 to 86400');
+  });
+
+  test('do not evict each other, and can be revoked one by one', async () => {
+    const [first, ...others] = await Promise.all(Array.from({ length: 30 }, () => createUserToken(url, 'holder')));
+    await gql(url, 'mutation { logout { __typename } }', {}, first.token);
+    expect(await gqlResponse(url, viewer, {}, first.token)).toMatchObject(error('UNAUTHENTICATED'));
+    for (const { token } of others) expect(await gql(otherUrl, viewer, {}, token)).toEqual({ viewer: { handle: 'holder' } });
+  });
+
+  test('work in the Mastodon API, unlike server keys', async () => {
+    const statusWith = async (token: string) => (await requestAsApp(url, 'GET /api/v1/accounts/verify_credentials', token)).status;
+    expect([await statusWith((await createUserToken(url, 'holder')).token), await statusWith(serverKey)]).toEqual([200, 401]);
   });
 
   test('can be revoked together, and a new one works at once', async () => {
