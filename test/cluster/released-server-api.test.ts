@@ -41,5 +41,5 @@ test('the server API is safe during a rolling upgrade, and works after it', { ti
   await eventually(() => ensureUser(current.url, 'private-id', { handle: 'ben' }), 'the account can be created', 90_000, 200);
   expect((await gqlAs(current.url, 'private-id', viewer)).data).toEqual({ viewer: { handle: 'ben' } });
   await gqlResponse(current.url, viewer, {}, `${serverKey}x`);
-  for (const secret of [serverKey, token, 'private-id']) expect(current.stderr()).not.toContain(secret);
+  for (const secret of [serverKey, token, 'private-id']) expect(current.output()).not.toContain(secret);
 });

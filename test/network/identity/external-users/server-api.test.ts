@@ -176,7 +176,6 @@ describe('acting for a user', () => {
     await ensureUser(url, 'rest');
     const headers = actingHeaders('rest');
     expect((await fetch(`${url}/export`, { headers }).then((response) => response.blob())).type).toBe('application/zip');
-    expect((await fetch(`${url}/rest/user`, { headers })).status).toBe(200);
     expect((await fetch(`${url}/media`, { method: 'POST', headers, body: formOf(sample('location.jpg')) })).status).toBe(200);
     expect(await gqlAs(url, 'rest', 'mutation { logout { __typename } }')).toMatchObject(error('BAD_USER_INPUT', 'logoutEverywhere'));
     const ask = async (changed: object) => (await fetch(`${url}/graphql?query=${viewer}`, { headers: { ...headers, ...changed } })).json();
@@ -185,6 +184,7 @@ describe('acting for a user', () => {
     expect(await ask({ 'starling-user': 'stranger' })).toMatchObject(error('UNAUTHENTICATED', 'ensureUser'));
     for (const id of ['', '100%', 'é'])
       expect(await ask({ 'starling-user': id })).toMatchObject(error('BAD_USER_INPUT', 'percent-encoded'));
+    expect((await fetch(`${url}/rest/user`, { method: 'DELETE', headers })).status).toBe(200);
   });
 
   test("counts toward that user's rate limits", async () => {
