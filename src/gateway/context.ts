@@ -13,7 +13,7 @@ import type { Siblings } from './siblings.ts';
 import type { Operators } from './operators.ts';
 import type { AttemptLimits } from './attempts/attempt-limits.ts';
 import type { Passwords } from './sessions/passwords.ts';
-import type { Sessions, Session } from './sessions/sessions.ts';
+import type { Session } from './sessions/sessions.ts';
 import type { Command, ReplyFields, Rejection } from '../actors/decider.ts';
 import { apiError } from './errors.ts';
 import type { Database } from '../projections/postgres/database.ts';
@@ -21,11 +21,10 @@ import type { MutationRecorder } from './graphql/mutation-recorder.ts';
 import type { PushCounts } from './live/push-counts.ts';
 import type { Throughput } from './live/throughput.ts';
 import type { Tracer } from '../platform/tracing/tracer.ts';
-import type { Credentials } from './sessions/credentials.ts';
-import type { ServerKeys } from './sessions/server-keys.ts';
+import type { Credentials, CredentialServices } from './sessions/credentials.ts';
 
 /** Services shared by all requests of a gateway. */
-export interface GatewayServices {
+export interface GatewayServices extends CredentialServices {
   readonly logId: LogId;
   /** The user id namespace (`EventLog.namespace`). */
   readonly namespace: string;
@@ -37,13 +36,6 @@ export interface GatewayServices {
   readonly caughtUp: CaughtUp;
   readonly throughput: Throughput;
   readonly pushCounts: PushCounts;
-  readonly sessions: Sessions;
-  readonly serverKeys?: ServerKeys | undefined;
-  /**
-   * Returns the session in which a server key acts for a user. It is not stored, and has an empty id.
-   * @throws if there is no such user.
-   */
-  actAs?(externalId: string): Promise<Session>;
   readonly passwords: Passwords;
   readonly attempts: AttemptLimits;
   readonly cluster: ClusterView;

@@ -1,12 +1,22 @@
-import type { GatewayServices } from '../context.ts';
+import type { ServerKeys } from './server-keys.ts';
 import { bearerTokenOf, findSession } from './find-session.ts';
-import type { Session } from './sessions.ts';
+import type { Session, Sessions } from './sessions.ts';
 import { apiError, badUserInput } from '../errors.ts';
 import { limits } from '../../config/limits.ts';
 
 export interface Credentials {
   readonly session: Session | null;
   readonly hasServerKey: boolean;
+}
+
+export interface CredentialServices {
+  readonly sessions: Sessions;
+  readonly serverKeys?: ServerKeys | undefined;
+  /**
+   * Returns the session in which a server key acts for a user. It is not stored, and has an empty id.
+   * @throws if there is no such user.
+   */
+  actAs?(externalId: string): Promise<Session>;
 }
 
 /** The headers of a request, or the connection parameters of a WebSocket. */
@@ -21,7 +31,7 @@ export const anonymous: Credentials = { session: null, hasServerKey: false };
  * @throws UNAUTHENTICATED for an invalid token, key or external id.
  * @throws FORBIDDEN for an app token or a suspended user.
  */
-export async function findCredentials(services: GatewayServices, headers: CredentialHeaders): Promise<Credentials> {
+export async function findCredentials(services: CredentialServices, headers: CredentialHeaders): Promise<Credentials> {
   const { authorization, 'starling-user': user } = headers;
   if (hasServerKey(services, authorization)) {
     const session = user === undefined ? undefined : await services.actAs?.(decodeExternalId(user));
@@ -32,7 +42,7 @@ export async function findCredentials(services: GatewayServices, headers: Creden
 }
 
 /** @throws UNAUTHENTICATED for a wrong key, which should not be reported as an expired session. */
-function hasServerKey({ serverKeys }: GatewayServices, authorization = ''): boolean {
+function hasServerKey({ serverKeys }: CredentialServices, authorization = ''): boolean {
   const token = bearerTokenOf(authorization);
   if (token === undefined && authorization !== '' && serverKeys)
     throw apiError('UNAUTHENTICATED', 'The Authorization header must be "Bearer", a space, and one user token or server key.');

@@ -184,7 +184,7 @@ describe('acting for a user', () => {
     expect(await ask({ 'starling-user': 'stranger' })).toMatchObject(error('UNAUTHENTICATED', 'ensureUser'));
     for (const id of ['', '100%', 'é'])
       expect(await ask({ 'starling-user': id })).toMatchObject(error('BAD_USER_INPUT', 'percent-encoded'));
-    expect((await fetch(`${url}/rest/user`, { method: 'DELETE', headers })).status).toBe(200);
+    expect((await fetch(`${url}/rest/muted_words`, { headers })).status).toBe(200);
   });
 
   test("counts toward that user's rate limits", async () => {
