@@ -14,9 +14,10 @@ test.skipIf(chromium === undefined)(
     const windows = await openWindows();
     onTestFinished(() => windows.close());
     const window = await windows.open();
-    await window.goto(`${url()}/login`);
-    await window.locator('[name=handle]').fill('ada');
-    await window.locator('[name=password]').fill(password);
+    await window.goto(url());
+    await window.getByRole('link', { name: 'Log in' }).first().click();
+    await window.getByLabel('Username').fill('ada');
+    await window.getByLabel('Password', { exact: true }).fill(password);
     await window.keyboard.press('Enter');
     const composer = window.getByLabel('What’s happening?');
     await composer.fill('Buy');

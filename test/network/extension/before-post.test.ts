@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import type { Draft, Extension } from '../../../bin/extension.d.ts';
 import { appAt } from '../../support/mastodon-app.ts';
 import { tempDir } from '../../support/temp-dir.ts';
-import { serverKey, useProbeSystem } from './probe-system.ts';
+import { serverKey } from '../../support/server-api.ts';
+import { useProbeSystem } from './probe-system.ts';
 import { probe } from './probe.ts';
 
 const { site, logged, url, query, respond, mutate, job } = useProbeSystem();
@@ -29,7 +30,7 @@ test('rejects posts and edits on every API with the message of the rule', async 
       body: { error: expect.stringContaining(message) },
     });
   const headers = { authorization: `Bearer ${site.ada.token}`, 'content-type': 'application/json' };
-  const rest = await fetch(`${url()}/tweet/ada`, { method: 'POST', headers, body: '{"tweet":"Buy"}' });
+  const rest = await fetch(`${url()}/rest/tweet/ada`, { method: 'POST', headers, body: '{"tweet":"Buy"}' });
   expect(await rest.text()).toContain(message);
   expect(await site.system.node.log.tail()).toEqual(before);
 });

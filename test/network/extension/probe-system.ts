@@ -3,6 +3,7 @@ import { afterAll, beforeAll, beforeEach } from 'vitest';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import type { Logger } from '../../../src/platform/logger.ts';
 import { gql, gqlResponse } from '../../support/graphql-client.ts';
+import { serverKey } from '../../support/server-api.ts';
 import { clientOf } from '../../support/system-client.ts';
 import { signUp } from '../../support/user-client.ts';
 import type { UserClient } from '../../support/user-client.ts';
@@ -12,7 +13,6 @@ import type { WholeSystem } from '../../support/whole-system.ts';
 import { probe } from './probe.ts';
 
 export const probePath = fileURLToPath(new URL('probe.ts', import.meta.url));
-export const serverKey = 'k'.repeat(40);
 
 /** Runs a system with the probe extension and two users for the tests of a file. `logged` has the errors of the current test. */
 export function useProbeSystem() {

@@ -5,7 +5,7 @@ import { eventually } from '../../support/wait-for.ts';
 import { useProbeSystem } from './probe-system.ts';
 import extension, { probe } from './probe.ts';
 
-const { site, query, respond, mutate } = useProbeSystem();
+const { site, logged, query, respond, mutate } = useProbeSystem();
 
 const schema = schemaOf(extension);
 const isWaitingForTables = (): boolean => site.system.node.readSide!.caughtUp.hasWaiters(extensionProjectionName);
@@ -101,4 +101,8 @@ test('while the tables are stuck, only fields that read them fail, and requests 
   await eventually(() => responses ?? isWaitingForTables(), 'the requests finish or wait');
   const partial = { data: { post: { text: 'Hello', extLength: null } }, errors: [{ extensions: { code: 'NOT_CAUGHT_UP' } }] };
   expect(responses).toMatchObject([partial, partial]);
+
+  probe.beforePost = async (_, { sql }) => void (await sql('select id from lengths'));
+  await expect(site.ada.post('Hello')).rejects.toThrow('OVERLOADED');
+  expect(logged).toMatchObject([{ source: 'beforePost', error: { stack: expect.stringContaining('tables') } }]);
 });

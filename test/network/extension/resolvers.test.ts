@@ -7,7 +7,8 @@ import { register } from '../../support/graphql-client.ts';
 import { untilSubscribed } from '../../support/oauth-app.ts';
 import { unhandledRejections } from '../../support/unhandled-rejections.ts';
 import { signUp, userClient } from '../../support/user-client.ts';
-import { probePath, serverKey, useProbeSystem } from './probe-system.ts';
+import { serverKey } from '../../support/server-api.ts';
+import { probePath, useProbeSystem } from './probe-system.ts';
 import { probe } from './probe.ts';
 
 const { site, logged, url, query, respond, mutate, job } = useProbeSystem();

@@ -22,7 +22,9 @@ export function createBeforePost(extension: LoadedExtension): PostRule {
     } catch (error) {
       if (!isApiError(error)) throw error;
       if (errorCodes.some((code) => hasCode(error, code))) return error.message;
-      const { errorId } = error.extensions as { readonly errorId?: string };
+      // An error without an id, such as tables that are still being built, has not been logged yet.
+      const errorId =
+        (error.extensions['errorId'] as string | undefined) ?? request.logFailure('beforePost', error, 'the extension failed');
       throw apiError('OVERLOADED', serverMessage('error.postCheckFailed'), { retryAfterMs, errorId });
     }
   };

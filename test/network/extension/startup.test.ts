@@ -2,10 +2,17 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { startStarling } from '../../../src/cli/embed.ts';
+import { compiledAfter } from '../../../src/gateway/graphql/compiled-operations.ts';
+import { loadExtension } from '../../../src/network/extension/module/load.ts';
+import { registerRule } from '../../../src/network/extension/rule/register.ts';
+import { readRequirement } from '../../../src/network/extension/rule/requirement.ts';
 import { createFreshData } from '../../support/fresh-data.ts';
 import { gql } from '../../support/graphql-client.ts';
+import { serverKey } from '../../support/server-api.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { signUp } from '../../support/user-client.ts';
+import { startWholeSystem } from '../../support/whole-system.ts';
+import { probePath } from './probe-system.ts';
 
 const rule = 'beforePost: () => "No."';
 const newData = async (): Promise<string> => createFreshData(join(await tempDir(), 'data'));
@@ -48,4 +55,25 @@ test('two instances in one process can have different extensions', async () => {
   expect([await gql(shop, '{ extShop }'), await gql(club, '{ extClub }')]).toEqual([{ extShop: 'shop' }, { extClub: 'club' }]);
   await expect(gql(club, '{ extShop }')).rejects.toThrow('Cannot query field');
   expect([await tryPosting(shop, 'ada'), await tryPosting(club, 'ada')]).toEqual(['Error: post-rejected', 'accepted']);
+});
+
+test('during a rolling upgrade, the requirement is recorded once every node can read it', async () => {
+  const system = await startWholeSystem();
+  onTestFinished(() => system.stop());
+  const { node } = system;
+  let isUpgraded = false;
+  const ports = { ...node, ...node.readSide!, cluster: { understands: () => isUpgraded } };
+  onTestFinished(await registerRule(await loadExtension(await saveModule('shop', rule)), ports));
+  expect(await readRequirement(node.log)).toMatchObject({ name: null });
+  isUpgraded = true;
+  await expect.poll(() => readRequirement(node.log)).toMatchObject({ name: 'shop' });
+});
+
+test('--backend-only closes the fields of an extension to anonymous clients', async () => {
+  const system = await startWholeSystem({ extension: probePath, backendOnly: 'true', serverKeys: serverKey });
+  onTestFinished(() => system.stop());
+  for (let round = 0; round <= compiledAfter; round++) {
+    await expect(gql(system.urls[0], '{ extInt }')).rejects.toThrow('UNAUTHENTICATED');
+    expect(await gql(system.urls[0], '{ extInt }', {}, serverKey)).toEqual({ extInt: null });
+  }
 });
