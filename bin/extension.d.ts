@@ -1,5 +1,7 @@
 // The types of an extension module. This API is experimental. See docs/building/extensions.md.
 
+// oxlint-disable typescript/no-explicit-any -- SQL and SDL determine these types, and `unknown` would need casts in JavaScript.
+
 /**
  * The default export of an extension module. In JavaScript, annotate it with the JSDoc type `import('starling/extension').Extension`. In
  * TypeScript, write `export default { … } satisfies Extension`.

@@ -15,8 +15,9 @@ const concerns = features.flatMap(({ commands = [] }) => commands);
 const tables = features.flatMap((feature) => feature.tables ?? []);
 
 describe('features', () => {
+  // The area `extension` is a single feature.
   const folders = readdirSync(network, { recursive: true, encoding: 'utf8' }).filter((path) =>
-    /^(?!model|visibility)[\w-]+\/[\w-]+$/.test(path),
+    /^(?:extension|(?!model|visibility|extension)[\w-]+\/[\w-]+)$/.test(path),
   );
 
   it.for(folders)('%s is registered, with its resolvers and its export', (folder) => {
@@ -27,7 +28,7 @@ describe('features', () => {
 
   it.for(folders)('%s has tests under its name', (folder) => {
     const has = (file: string) => existsSync(new URL(`${folder}/${file}`, network));
-    const own = testFiles.filter((path) => path.includes(folder.split('/')[1]!));
+    const own = testFiles.filter((path) => path.includes(folder.split('/').at(-1)!));
     if (has('commands.ts')) expect(own).toContain(`${folder}/commands.test.ts`);
     expect(own.filter((path) => !path.endsWith('/commands.test.ts'))).not.toEqual([]);
   });

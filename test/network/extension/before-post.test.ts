@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { Draft, Extension } from '../../../bin/extension.d.ts';
 import { appAt } from '../../support/mastodon-app.ts';
 import { tempDir } from '../../support/temp-dir.ts';
-import { serverKey } from '../../support/server-api.ts';
+import { ensureUser, gqlAs } from '../../support/server-api.ts';
 import { useProbeSystem } from './probe-system.ts';
 import { probe } from './probe.ts';
 
@@ -39,12 +39,8 @@ test('passes the whole post to the rule, including what an edit leaves unchanged
   const parent = await site.bob.post('Hello');
   const drafts: Draft[] = [];
   probe.beforePost = (draft) => void drafts.push(draft);
-  const { user } = await mutate('ensureUser(input: { externalId: "7" })', serverKey, 'user { id }');
-  async function send(call: string) {
-    const headers = { authorization: `Bearer ${serverKey}`, 'starling-user': '7', 'content-type': 'application/json' };
-    const body = JSON.stringify({ query: `mutation { it: ${call} { post { id } } }` });
-    return JSON.parse(await (await fetch(`${url()}/graphql`, { method: 'POST', headers, body })).text()).data.it.post.id;
-  }
+  const { user } = await ensureUser(url(), '7');
+  const send = async (call: string) => (await gqlAs(url(), '7', `mutation { it: ${call} { post { id } } }`)).data.it.post.id;
   const id = await send(`createPost(input: {
     text: "One", contentWarning: "Sport", data: { km: 5 }, inReplyTo: "${parent.id}", poll: { options: ["A", "B"], seconds: 600 }
   })`);

@@ -6,6 +6,7 @@ export const probe: { resolve?: Resolver; beforePost?: Extension['beforePost'] }
 const resolve: Resolver = (...args) => probe.resolve?.(...args);
 const types = ['Int', 'Long', 'Float', 'String', 'DateTime', 'JSON', 'Post', 'User', 'RecordPayload'];
 
+// oxlint-disable-next-line import/no-default-export -- the extension API requires it
 export default {
   apiVersion: 1,
   name: 'probe',

@@ -131,6 +131,21 @@ describe('records', () => {
     expect(await mutate('extProbe', undefined, 'position userErrors { message }')).toMatchObject({ position: null, userErrors });
   });
 
+  test('the client library gets the position and the user errors of any payload', async () => {
+    async function send(call: string, commandId: string) {
+      const headers = { authorization: `Bearer ${site.ada.token}`, 'content-type': 'application/json' };
+      const body = JSON.stringify({ query: `mutation { ${call} { __typename } }`, extensions: { commandId } });
+      return JSON.parse(await (await fetch(`${url()}/graphql`, { method: 'POST', headers, body })).text()).extensions;
+    }
+    const add = `extAddNote(postId: "${(await site.bob.post('Hello')).id}")`;
+    const first = await send(add, 'a');
+    expect(await send(add, 'a')).toEqual({ isIdempotent: true, position: String(first.position), userErrors: [] });
+    expect((await send(add, 'b')).userErrors).toMatchObject([{ code: 'record-exists', message: expect.any(String) }]);
+    const userErrors = [{ code: 'own-post', message: 'That is your own post.' }];
+    probe.resolve = () => ({ userErrors });
+    expect(await send('extProbe', 'c')).toMatchObject({ userErrors });
+  });
+
   test('a misspelled property is an error', async () => {
     const input = { collection: 'notes', key: 'a', post_id: null };
     probe.resolve = (_, __, context) => (context as Context).createRecord(input);

@@ -47,7 +47,7 @@ export function toPayloadSource({ commandId, position, userErrors }: Properties)
   return { commandId, position: typeof position === 'string' ? parsePosition(position) : null, userErrors: errors };
 }
 
-export function toUserErrorSource({ code, message, messageId, messageParameters, field }: Properties): object | undefined {
+export function toUserErrorSource({ code, message, messageId, messageParameters, field = null }: Properties): object | undefined {
   if (typeof code !== 'string' || typeof message !== 'string') return undefined;
   return { code, message: { message, messageId, messageParameters }, field };
 }

@@ -71,7 +71,7 @@ function toParent(request: ExtensionRequest, type: string, source: unknown): unk
 }
 
 /** A query's complexity is calculated from `first`, so it gets the same bounds as in core lists. In SQL, `limit null` has no limit. */
-function toOwnArguments({ atLeast: _, ...args }: Arguments, { parentType, fieldName }: GraphQLResolveInfo): Arguments {
+function toOwnArguments({ atLeast: _atLeast, ...args }: Arguments, { parentType, fieldName }: GraphQLResolveInfo): Arguments {
   const declared = parentType.getFields()[fieldName]!.args.find(({ name, type }) => name === 'first' && /^Int!?$/.test(String(type)));
   if (declared === undefined) return args;
   const first = (args['first'] ?? declared.defaultValue ?? limits.pageSizeDefault) as number;
