@@ -120,6 +120,8 @@ describe('records', () => {
     expect(first).toMatchObject({ outcome: 'ok', position: expect.any(String) });
     expect(await add('first')).toEqual(first);
     expect(await add('second')).toMatchObject({ outcome: 'record-exists', position: null, userErrors: [{ message: expect.any(String) }] });
+    // A post id has only one spelling, so it is safe as a key.
+    expect((await mutate(`extAddNote(postId: "${id.toUpperCase()}")`, site.bob.token)).outcome).toBe('post-not-found');
     const { position } = await mutate(`extRemoveNote(postId: "${id}")`, site.bob.token, 'position');
     expect(await query(`{ post(id: "${id}", atLeast: "${position}") { extNote } }`)).toEqual({ post: { extNote: null } });
     expect(await mutate(`extAddNote(postId: "${id}")`)).toEqual({ outcome: 'UNAUTHENTICATED' });
