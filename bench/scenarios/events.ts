@@ -1,5 +1,6 @@
 import { get } from 'node:http';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { FeedPage } from '../../client/src/events.ts';
 import { limits } from '../../src/config/limits.ts';
 import { generateNetwork } from '../generated-network.ts';
@@ -50,7 +51,7 @@ async function measureRate(system: System, total: number, rounds: number): Promi
 }
 
 async function measureMemory(system: System, total: number, scale: number): Promise<Result> {
-  const samples = [await system.call('liveBytes', undefined)];
+  const samples = [await settledBytes(system)];
   await readFeed(system, total, async (count) => {
     if (count >= (total * samples.length) / memorySamples) samples.push(await system.call('liveBytes', undefined));
   });
@@ -59,8 +60,17 @@ async function measureMemory(system: System, total: number, scale: number): Prom
     title: `event feed, added memory at ${scale}x`,
     measured: spreadOf([(Math.max(...samples) - samples[0]!) / 1024 ** 2]),
     unit: 'MB',
-    notes: [`${total.toLocaleString('en-US')} events; the server's peak heap and buffers after garbage collection`],
+    notes: [
+      `${total.toLocaleString('en-US')} events; the server's peak heap and buffers after garbage collection, including a cache of at most ${limits.feedCachedUsersMax.toLocaleString('en-US')} users`,
+    ],
   };
+}
+
+/** Waits until the gateway has loaded its timelines, whose memory would otherwise count as the feed's. */
+async function settledBytes(system: System, before = 0): Promise<number> {
+  await sleep(3_000);
+  const bytes = await system.call('liveBytes', undefined);
+  return Math.abs(bytes - before) < 512 * 1024 ? bytes : settledBytes(system, bytes);
 }
 
 /** Returns events per second. */

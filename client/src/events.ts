@@ -203,7 +203,7 @@ interface EventData {
   };
   /** The user is no longer limited. */
   'user.limit_removed': Record<never, never>;
-  /** A moderator limited the user. Leave their posts out of feeds for anyone who does not follow them. */
+  /** A moderator limited the user. Only their followers can now read their posts. */
   'user.limited': Record<never, never>;
   /** `linkUser` gave an existing account an external id. It is the `externalId` of this event and of the user's later events. */
   'user.linked': Record<never, never>;

@@ -25,7 +25,7 @@ export const backendLimits = {
   /** Events per page of the event feed, unless the request sets `limit`. */
   feedPageSizeDefault: 100,
   /** Events per page of the event feed. */
-  feedPageSizeMax: 1_000,
+  feedPageSizeMax: 5_000,
   /** Size of the events in a page of the event feed. */
   feedPageBytesMax: 1024 * 1024,
   /** Commits after which a request to the event feed stops scanning, even if no event has matched. */

@@ -14,10 +14,6 @@ export const decisionPublicEvents = [
     },
     toData: ({ reportIds, measures }) => ({ reportIds, outcome: reportOutcome(measures) }),
   }),
-  emptyPublicEvent(
-    'user.limited',
-    'AccountLimited',
-    'A moderator limited the user. Leave their posts out of feeds for anyone who does not follow them.',
-  ),
+  emptyPublicEvent('user.limited', 'AccountLimited', 'A moderator limited the user. Only their followers can now read their posts.'),
   emptyPublicEvent('user.limit_removed', 'AccountUnlimited', 'The user is no longer limited.'),
 ];

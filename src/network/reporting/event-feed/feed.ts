@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { limits } from '../../../config/limits.ts';
 import { LogUnavailable } from '../../../events/event-log.ts';
 import type { EventLog } from '../../../events/event-log.ts';
@@ -74,7 +75,7 @@ export class EventFeed {
     const stream = userId && userStreamOf(userId);
     const after = await cursors.resolve(query.after);
     if (stream && after.commit?.stream !== stream && (await this.#log.head(stream)) === 'no-stream')
-      throw new FeedError('BAD_USER_INPUT', 'No user has this id. If it is an external id, look up the user with user(externalId:) first.');
+      throw new FeedError('BAD_USER_INPUT', 'No user has this id. If it is an external id, look up the user with userByExternalId first.');
     const page = new PageBuilder(this.#ports, { declarations, stream, limit, bytesMax }, after);
     if (after.commit) await page.add([after.commit]);
     const end = (await this.#log.tail())?.position.commit ?? 0;
@@ -115,6 +116,7 @@ export class EventFeed {
     while (!page.isFull && commitNumberOf(page.reached) < end && !signal.aborted) {
       const hasRead = await this.#addBatch(page, limits.feedReadTimeoutMs, signal);
       if (!hasRead && !signal.aborted) throw new LogUnavailable('the event log is not delivering commits');
+      await nextTurn();
     }
   }
 
@@ -123,6 +125,7 @@ export class EventFeed {
     const version = commit?.stream === stream ? commit.firstVersion : undefined;
     for await (const batch of readStreamAfter(this.#log, stream, commitNumberOf(page.reached), version)) {
       await page.add(batch);
+      await nextTurn();
       if (page.isFull || signal.aborted) return;
     }
     // The end was read before the stream, so the stream has no other commit up to it.
@@ -136,7 +139,7 @@ export class EventFeed {
       const batch = await reader.peek(timeoutMs, signal);
       await page.add(batch);
       reader.skipTo(commitNumberOf(page.reached));
-      if (page.isFull) reader.readAhead();
+      if (page.isFull && this.#scans.size === 1) reader.readAhead(page.writer.events.length);
       return batch.length > 0;
     } finally {
       this.#readers.release(reader);

@@ -93,18 +93,19 @@ export class LogReader {
       });
     }
     if (this.#failure && this.#unread.length === 0) throw this.#failure;
-    return this.#unread;
+    return this.#unread.slice(0, commitsPerReadMax);
   }
 
   /** Reads on while the consumer processes its page. */
-  readAhead(): void {
-    if (!this.#isFetching && !this.hasFailed && this.#unread.length < commitsPerReadMax) void this.#fetch(2);
+  readAhead(commits: number): void {
+    if (!this.#isFetching && !this.hasFailed) void this.#fetch(Math.min(commits, commitsPerBatchMax));
   }
 
   /** Consumes the commits up to and including this one. */
   skipTo(after: number): void {
     this.#after = after;
-    this.#unread = this.#unread.filter(({ commit }) => commit > after);
+    const first = this.#unread.findIndex(({ commit }) => commit > after);
+    this.#unread = first === -1 ? [] : this.#unread.slice(first);
   }
 
   close(): void {
@@ -112,10 +113,10 @@ export class LogReader {
     this.#batches.return?.().catch(() => undefined);
   }
 
-  async #fetch(batches: number): Promise<void> {
+  async #fetch(commits: number): Promise<void> {
     this.#isFetching = true;
     try {
-      for (let count = 0; count < batches || this.#unread.length === 0; count += 1) {
+      while (this.#unread.length < commits) {
         const next = await this.#batches.next();
         if (next.done) throw new LogUnavailable('the event log is closed');
         this.#unread = this.#unread.concat(next.value);

@@ -17,6 +17,8 @@ const copy = new Copy();
 const page = '(first: 50) { edges { node { id } } }';
 const idsOf = ({ edges }: { edges: { node: { id: string } }[] }): Set<string> => new Set(edges.map(({ node }) => node.id));
 const isActive = (id: string): boolean => copy.users.get(id)?.suspended === false;
+const isWithheld = (author: string, viewer: string): boolean =>
+  copy.users.get(author)!.limited && author !== viewer && !copy.follows.has(`${viewer} ${author}`);
 
 it(`a consumer's copy agrees with the API (seed ${seed})`, { timeout: 240_000 }, async () => {
   const { users, posts, runRound } = createRandomActions(fixture, seed);
@@ -67,7 +69,9 @@ async function comparePost(id: string, author: User): Promise<void> {
   expect(copied).toMatchObject({ ...fields, userId: author.id, ...(inReplyTo && { inReplyToId: inReplyTo.id }) });
   expect(copied.inReplyToId !== null).toBe(isReply);
   const quoted = copy.posts.get(copied.quotedPostId ?? '');
-  expect(quoted && isVisible(quoted.userId) ? quoted.postId : undefined, 'quote').toBe(quote?.post?.id);
+  expect(quoted && isVisible(quoted.userId) && !isWithheld(quoted.userId, author.id) ? quoted.postId : undefined, 'quote').toBe(
+    quote?.post?.id,
+  );
   expect(new Set(copy.likes.sourcesOf(id).filter(isVisible)), 'likes').toEqual(idsOf(likedBy));
   expect(new Set(copy.reposts.sourcesOf(id).filter(isVisible)), 'reposts').toEqual(idsOf(repostedBy));
 }

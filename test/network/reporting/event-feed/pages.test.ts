@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { FeedEvent } from '../../../../client/src/events.ts';
 import { limits } from '../../../../src/config/limits.ts';
@@ -113,6 +114,17 @@ describe('pages', () => {
     const first = await read({ waitMs: 1_000 });
     expect(first).toMatchObject({ events: [], hasMore: true });
     expect(textsOf((await read({ after: first.next })).events)).toEqual(['last']);
+  });
+
+  it('do little work in each event loop turn, however many consumers read history', async () => {
+    const { append, read } = setUp();
+    for (let at = 0; at < 1_000; at += 1) await append(ann, post('a'));
+    let [finished, turns] = [0, 0];
+    const isReading = () => finished < 20;
+    const reads = Array.from({ length: 20 }, () => read().finally(() => (finished += 1)));
+    for (; isReading(); turns += 1) await nextTurn();
+    await Promise.all(reads);
+    expect(20_000 / turns).toBeLessThan(1_000);
   });
 
   it('share one log subscription, which ends when it is idle', async () => {
