@@ -52,7 +52,7 @@ export async function run(args: Arguments, { clock, interrupts: { signal } }: Co
   } catch (error) {
     throw error instanceof FeedError ? new UsageError(error.message) : error;
   } finally {
-    feed.close();
+    await feed.close();
     await log.close();
   }
 }

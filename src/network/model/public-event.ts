@@ -47,7 +47,7 @@ type DataOf<Fields extends PublicFields> = { readonly [Name in keyof Fields]: Fi
 export function publicEvent<From extends EventType, const Fields extends PublicFields>(
   declaration: PublicEvent<From, Fields>,
 ): PublicEvent {
-  return declaration as unknown as PublicEvent;
+  return declaration;
 }
 
 export function emptyPublicEvent(type: PublicEvent['type'], from: EventType, description: string): PublicEvent {

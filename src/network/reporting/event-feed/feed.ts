@@ -107,8 +107,8 @@ export class EventFeed {
   }
 
   /** Ends the idle log subscriptions. Reads in progress end with their own signals. */
-  close(): void {
-    this.#readers.close();
+  async close(): Promise<void> {
+    await this.#readers.close();
     this.#ports.owners.clear();
   }
 

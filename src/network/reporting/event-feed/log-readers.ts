@@ -29,17 +29,17 @@ export class LogReaders {
   }
 
   release(reader: LogReader): void {
-    if (this.#isClosed || reader.hasFailed) return reader.close();
+    if (this.#isClosed || reader.hasFailed) return void reader.close();
     this.#idle.set(
       reader,
-      this.#clock.after(readerIdleMs, () => this.#remove(reader).close()),
+      this.#clock.after(readerIdleMs, () => void this.#remove(reader).close()),
     );
-    if (this.#idle.size > limits.feedConsumersMax) this.#remove(this.#idle.keys().next().value!).close();
+    if (this.#idle.size > limits.feedConsumersMax) void this.#remove(this.#idle.keys().next().value!).close();
   }
 
-  close(): void {
+  async close(): Promise<void> {
     this.#isClosed = true;
-    for (const reader of this.#idle.keys()) this.#remove(reader).close();
+    await Promise.all([...this.#idle.keys()].map((reader) => this.#remove(reader).close()));
   }
 
   #remove(reader: LogReader): LogReader {
@@ -63,9 +63,8 @@ export class LogReader {
   constructor(log: EventLog, clock: Clock, after: number) {
     this.#clock = clock;
     this.#after = after;
-    this.#batches = log
-      .subscribe(after === 0 ? 'start' : { logId: log.id, commit: after, index: 0 }, this.#closing.signal)
-      [Symbol.asyncIterator]();
+    const batches = log.subscribe(after === 0 ? 'start' : { logId: log.id, commit: after, index: 0 }, this.#closing.signal);
+    this.#batches = batches[Symbol.asyncIterator]();
   }
 
   get after(): number {
@@ -108,9 +107,9 @@ export class LogReader {
     this.#unread = first === -1 ? [] : this.#unread.slice(first);
   }
 
-  close(): void {
+  async close(): Promise<void> {
     this.#closing.abort();
-    this.#batches.return?.().catch(() => undefined);
+    await this.#batches.return?.().catch(() => undefined);
   }
 
   async #fetch(commits: number): Promise<void> {

@@ -84,7 +84,7 @@ async function startWorker(settings: RawSettings = {}, offsetMs = 0) {
   );
   onTestFinished(async () => {
     await stop();
-    eventFeed.close();
+    await eventFeed.close();
     await Promise.allSettled([health.close(), database.close()]);
   });
   const failed = () => eventually(() => backoff, 'the worker backs off', 20_000, 1);
