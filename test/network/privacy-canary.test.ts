@@ -201,8 +201,12 @@ test('no subscription delivers a secret to an outsider, live or on resume', asyn
         ),
       )
       .toEqual([]);
+    // Only the event feed fails, because it requires a server key.
     if (reader.handle === 'follower')
-      expect(own.flatMap(({ field, subscription }) => (subscription.failure ? [field, subscription.failure] : []))).toEqual([]);
+      expect(own.flatMap(({ field, subscription }) => (subscription.failure ? [field, subscription.failure] : []))).toMatchObject([
+        expect.stringMatching(/^events /),
+        [{ extensions: { code: 'FORBIDDEN' } }],
+      ]);
   }
 });
 
