@@ -1,7 +1,7 @@
 import type { ServerKeys } from './server-keys.ts';
 import { bearerTokenOf, findSession } from './find-session.ts';
 import type { Session, Sessions } from './sessions.ts';
-import { apiError, badUserInput } from '../errors.ts';
+import { apiError, badUserInput, hasCode } from '../errors.ts';
 import { limits } from '../../config/limits.ts';
 
 export interface Credentials {
@@ -32,27 +32,29 @@ export const anonymous: Credentials = { session: null, hasServerKey: false };
  * @throws FORBIDDEN for an app token or a suspended user.
  */
 export async function findCredentials(services: CredentialServices, headers: CredentialHeaders): Promise<Credentials> {
-  const { authorization, 'starling-user': user } = headers;
-  if (hasServerKey(services, authorization)) {
+  const { authorization = '', 'starling-user': user } = headers;
+  if (services.serverKeys?.includes(bearerTokenOf(authorization) ?? '')) {
     const session = user === undefined ? undefined : await services.actAs?.(decodeExternalId(user));
     return { session: session ?? null, hasServerKey: true };
   }
-  if (user !== undefined) throw apiError('UNAUTHENTICATED', 'Starling-User requires a server key. Send it as "Authorization: Bearer KEY".');
-  return { session: await findSession(services.sessions, authorization), hasServerKey: false };
+  try {
+    if (user !== undefined)
+      throw apiError('UNAUTHENTICATED', 'Starling-User requires a server key. Send it as "Authorization: Bearer KEY".');
+    return { session: await findSession(services.sessions, authorization), hasServerKey: false };
+  } catch (error) {
+    const reason = hasCode(error, 'UNAUTHENTICATED') && explainWrongKey(services, authorization);
+    throw reason ? apiError('UNAUTHENTICATED', reason) : error;
+  }
 }
 
-/** @throws UNAUTHENTICATED for a wrong key, which should not be reported as an expired session. */
-function hasServerKey({ serverKeys }: CredentialServices, authorization = ''): boolean {
-  const token = bearerTokenOf(authorization);
-  if (token === undefined && authorization !== '' && serverKeys)
-    throw apiError('UNAUTHENTICATED', 'The Authorization header must be "Bearer", a space, and one user token or server key.');
-  if (token === undefined) return false;
-  if (serverKeys?.includes(token)) return true;
-  if (/^s[a-z]_[\w-]{43}$/.test(token)) return false;
-  if (serverKeys)
-    throw apiError('UNAUTHENTICATED', 'This is neither a user token nor one of STARLING_SERVER_KEYS. The key may have been retired.');
-  if (token.length < limits.serverKeyLengthMin) return false;
-  throw apiError('UNAUTHENTICATED', 'This is not a user token, and this gateway accepts no server keys: STARLING_SERVER_KEYS is not set.');
+/** A wrong key should not be reported as an expired session. Returns undefined if the header was probably not meant to contain a key. */
+function explainWrongKey({ serverKeys }: CredentialServices, authorization: string): string | undefined {
+  const token = bearerTokenOf(authorization) ?? '';
+  if (authorization === '' || /^s[a-z]_[\w-]{43}$/.test(token)) return undefined;
+  if (serverKeys && token === '') return 'The Authorization header must be "Bearer", a space, and one user token or server key.';
+  if (serverKeys) return 'This is neither a user token nor one of STARLING_SERVER_KEYS. The key may have been retired.';
+  if (token.length < limits.serverKeyLengthMin) return undefined;
+  return 'This is not a user token, and this gateway accepts no server keys: STARLING_SERVER_KEYS is not set.';
 }
 
 function decodeExternalId(header: unknown): string {
