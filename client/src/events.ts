@@ -202,20 +202,20 @@ interface EventData {
     readonly byModerator: boolean;
   };
   /** The user is no longer limited. */
-  'user.limit_removed': Record<never, never>;
+  'user.limit_removed': Record<string, never>;
   /** A moderator limited the user. Only their followers can now read their posts. */
-  'user.limited': Record<never, never>;
+  'user.limited': Record<string, never>;
   /** `linkUser` gave an existing account an external id. It is the `externalId` of this event and of the user's later events. */
-  'user.linked': Record<never, never>;
+  'user.linked': Record<string, never>;
   /** The account became private or public. Its followers remain. Becoming public also accepts all pending requests to follow it. */
   'user.privacy_changed': {
     /** True if the account is private, as in `User.locked`. New follows are then requests. */
     readonly locked: boolean;
   };
   /** The suspension ended. Everything that it hid is visible again. */
-  'user.restored': Record<never, never>;
+  'user.restored': Record<string, never>;
   /** A moderator suspended the user. Hide the user and their posts, follows, likes, reposts and records, but keep them for `user.restored`. */
-  'user.suspended': Record<never, never>;
+  'user.suspended': Record<string, never>;
   /** The user's profile changed. Absent fields are unchanged. */
   'user.updated': {
     /** The display name. */

@@ -30,7 +30,7 @@ export function eventTypesModule(): string {
       .map(({ name, type, description }) => `    /** ${description} */\n    readonly ${name}: ${type};\n`)
       .join('');
   const data = sortedPublicEvents.map(({ type, description, fields }) => {
-    const shape = Object.keys(fields).length === 0 ? 'Record<never, never>' : `{\n${members(fields)}  }`;
+    const shape = Object.keys(fields).length === 0 ? 'Record<string, never>' : `{\n${members(fields)}  }`;
     return `  /** ${description} */\n  '${type}': ${shape};\n`;
   });
   return `// Generated from each feature's public-events.ts by \`npm run generate\`. Do not edit.
