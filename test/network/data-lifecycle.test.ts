@@ -19,6 +19,7 @@ import { eventually } from '../support/wait-for.ts';
 import { readAll } from '../support/whole-log.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
+import { extensionStream } from '../../src/network/extension/rule/events.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const digestOf = (text: string) => hash('sha256', text, 'base64url');
@@ -41,6 +42,10 @@ test('data from every feature stays consistent through a backup, a restore and l
   for (const handle of handles) await doEverything(system, handle);
   await system.setRegistration('INVITED');
   await system.runJob({ job: 'seek-webhook', arguments: { to: 'now' } }, quiet);
+  await system.node.log.append(extensionStream, 'no-stream', {
+    time: Date.now(),
+    events: [{ type: 'RequiredExtensionChanged', name: null }],
+  });
   const used = new Set<string>((await readAll(system.node.log)).flatMap(({ events }) => events.map(({ type }) => type)));
   expect(Object.entries(eventTypes).flatMap(([type, { generation }]) => (generation >= 4 && !used.has(type) ? type : []))).toEqual([]);
   const before = await inspect(system, token);
