@@ -34,7 +34,7 @@ export async function startComparison() {
   async function executed({ query, operationName, variables }: Operation): Promise<ExecutionResult> {
     const document = parse(query);
     const errors = validate(schema, document, specifiedRules, { maxErrors: 10 });
-    return errors.length > 0 ? { errors } : execute({ schema, document, operationName, variableValues: variables });
+    return errors.length > 0 ? { errors } : execute({ schema, document, operationName, variableValues: variables, contextValue: {} });
   }
 
   async function expected(operation: Operation): Promise<Result> {

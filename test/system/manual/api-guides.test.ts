@@ -32,7 +32,7 @@ test.each(operations)('operation %# in $page is valid', ({ code }) => {
   expect(validate(schema, parse(code))).toEqual([]);
 });
 
-const runnable = operations.filter(({ code }) => !/^subscription|\$\w+: \w+!/.test(code));
+const runnable = operations.filter(({ code }) => !/^subscription|\$\w+: \[?\w+!/.test(code));
 
 test.each(runnable)('operation %# in $page succeeds, or returns the documented response', async ({ code, response }) => {
   const data = await gql(system.urls[0], code, {}, token);
