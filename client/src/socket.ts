@@ -101,8 +101,8 @@ function connect({ url, credentials }: ClientContext, openWebSocket: OpenWebSock
     socket.addEventListener('close', ({ code: closeCode, reason }) => {
       const code = reason === 'RATE_LIMITED' ? reason : codesByCloseCode[closeCode];
       if (code === 'UNAUTHENTICATED') credentials.invalidate?.(headers);
-      const why = code === 'UNAUTHENTICATED' ? 'the credentials are invalid or have expired' : reason || code;
-      close(code ? new StarlingError(code, `Starling closed the connection: ${why}.`) : networkError(url, closeCode));
+      const why = reason === 'Forbidden' ? 'the credentials are invalid or have expired.' : reason || code;
+      close(code ? new StarlingError(code, `Starling closed the connection: ${why}`) : networkError(url, closeCode));
     });
   }
 

@@ -106,7 +106,7 @@ export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
 
   /** Called at most once, before the first push. `resumeToken` resumes from before the missed items. */
   begin(missed: readonly Item[], resumeToken?: string): void {
-    if (resumeToken !== undefined) {
+    if (resumeToken !== undefined && !this.#ended) {
       this.#startToken = resumeToken;
       this.#sink?.started?.(resumeToken);
     }

@@ -42,9 +42,12 @@ export async function listEvents(context: Context, input: PageInput): Promise<En
 export function watchEvents(context: Context, input: EventsInput): LiveStream<EventItem> {
   const ending = new AbortController();
   const { signal } = ending;
-  const stream = new LiveStream<EventItem>({ onEnd: () => ending.abort() });
+  const stream = new LiveStream<EventItem>({ onEnd: () => ending.abort(), resumeTokenOf: ({ events }) => events.id });
   async function deliver(): Promise<void> {
     let page = await listEvents(context, { ...input, signal });
+    // A client cannot resume from "now", so such a subscription starts at the cursor that ends the first page.
+    if (input.after === 'now') page = { ...page, events: [] };
+    stream.begin([], page.events.length === 0 ? page.next : (input.after ?? ''));
     for (;;) {
       await stream.pushAndDrain(page.events.map((json) => ({ loaded: true, isRemoved: false, events: JSON.parse(json) as FeedEvent })));
       if (signal.aborted) return;

@@ -1,0 +1,112 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { bufferedEventsMax, pingIntervalMs } from '../../../client/src/limits.ts';
+import type { Subscription } from '../../../client/src/types.ts';
+import { parseLogId } from '../../../src/events/ids.ts';
+import { formatPosition, parsePosition } from '../../../src/events/position.ts';
+import { openClient, post, useSystem } from './fixture.ts';
+
+const setUp = useSystem({ rates: 'off' });
+const home = 'subscription ($since: Position) { edge: homeTimeline(since: $since) { node { text } } }';
+
+async function take(subscription: Subscription<unknown>, count: number): Promise<unknown[]> {
+  const texts = [];
+  while (texts.length < count) texts.push(/"text":"(.*?)"/.exec(JSON.stringify(await subscription.next()))?.[1]);
+  return texts;
+}
+
+test.for([
+  'subscription { ...F } fragment F on Subscription { edge: publicTimeline { node { text } } }',
+  'subscription { homeTimelineChanges { ... on PostAdded { edge { node { text } } } } }',
+  home,
+])('resumes before and after the first event, on either gateway: %s', async (document) => {
+  const { client, proxy, system } = await setUp();
+  await post(client, 'before');
+  const posts = client.subscribe(document, { since: client.position });
+  await posts.ready;
+  await proxy.withoutSockets(() => post(client, 'one'));
+  expect(await take(posts, 1)).toEqual(['one']);
+  proxy.target = system.urls[1];
+  await proxy.withoutSockets(() => post(client, 'two'));
+  await post(client, 'three');
+  expect(await take(posts, 2)).toEqual(['two', 'three']);
+});
+
+test('resumes a tracker before and after its first match', async () => {
+  const { client, proxy } = await setUp();
+  const { launchTracker } = await client.request('mutation { launchTracker(input: { track: "heron" }) { tracker { id } } }');
+  const matches = client.subscribe('subscription ($id: ID!) { trackedMessages(trackerId: $id) { node { text } } }', launchTracker.tracker);
+  await matches.ready;
+  for (const text of ['one heron', 'another heron']) {
+    await proxy.withoutSockets(() => post(client, text));
+    expect(await take(matches, 1)).toEqual([text]);
+  }
+});
+
+test('calls onReset for a position of a restored log, and throws without it', async () => {
+  const { client } = await setUp();
+  await post(client, 'before');
+  const since = formatPosition({ ...parsePosition(client.position!)!, logId: parseLogId('0190a3c2-0000-7000-8000-000000000000')! });
+  await expect(client.subscribe(home, { since }).next()).rejects.toMatchObject({ code: 'CURSOR_INVALID' });
+  expect(await take(client.subscribe(home, { since }, { onReset: () => post(client, 'during') }), 1)).toEqual(['during']);
+});
+
+test('reports the interruption of a subscription that cannot resume', async () => {
+  const { client, proxy } = await setUp();
+  const document = 'subscription { standingChanges { unread } }';
+  const [handled, unhandled] = [
+    client.subscribe(document, {}, { onReset: () => Promise.reject(new Error('reset')) }),
+    client.subscribe(document),
+  ];
+  await Promise.all([handled.ready, unhandled.ready]);
+  await proxy.withoutSockets(() => undefined);
+  await expect(take(handled, 5)).rejects.toThrow('reset');
+  await expect(take(unhandled, 5)).rejects.toMatchObject({ code: 'CANNOT_RESUME' });
+});
+
+test('replaces a socket that has gone silent', async () => {
+  const { client, proxy } = await setUp();
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const onConnectionChange = vi.fn<(isConnected: boolean) => void>();
+  const posts = client.subscribe(home, {}, { onConnectionChange });
+  await posts.ready;
+  proxy.stallSockets();
+  await post(client, 'one');
+  vi.advanceTimersByTime(2 * pingIntervalMs);
+  expect(await take(posts, 1)).toEqual(['one']);
+  expect(onConnectionChange.mock.calls.flat()).toEqual([true, false, true]);
+});
+
+test('pauses while its buffer is full, and loses nothing', async () => {
+  const { client, proxy } = await setUp();
+  const posts = client.subscribe(home);
+  await posts.ready;
+  const texts = Array.from({ length: bufferedEventsMax + 10 }, (_, index) => `p${index}`);
+  const fields = texts.map((text) => `${text}: createPost(input: { text: "${text}" }) { position }`);
+  while (fields.length > 0) await client.request(`mutation { ${fields.splice(0, 10).join(' ')} }`);
+  await expect.poll(proxy.openSockets).toBe(0);
+  expect(await take(posts, texts.length)).toEqual(texts);
+});
+
+test('subscriptions share a socket, and end on return(), an abort or close()', async () => {
+  const { client, proxy } = await setUp();
+  const controller = new AbortController();
+  const all = [client.subscribe(home), client.subscribe(home, {}, { signal: controller.signal }), client.subscribe(home)];
+  await Promise.all(all.map(({ ready }) => ready));
+  expect(proxy.openSockets()).toBe(1);
+  for (const [index, end] of [() => void all[0]!.return!(), () => controller.abort(), () => client.close()].entries()) {
+    const pending = all[index]!.next();
+    end();
+    expect(await pending).toEqual({ done: true });
+  }
+  await expect.poll(proxy.openSockets).toBe(0);
+});
+
+test('fails for an invalid document, a wrong token or an unreachable server', async () => {
+  const { client, proxy } = await setUp();
+  await expect(client.subscribe('subscription { nothing }').ready).rejects.toMatchObject({ code: 'BAD_USER_INPUT' });
+  for (const token of ['wrong', () => 'wrong'])
+    await expect(openClient({ url: proxy.url, token }).subscribe(home).next()).rejects.toMatchObject({ code: 'UNAUTHENTICATED' });
+  proxy.acceptsSockets = false;
+  await expect(openClient({ url: proxy.url, retries: 1 }).subscribe(home).next()).rejects.toMatchObject({ code: 'NETWORK_ERROR' });
+});
