@@ -1,3 +1,4 @@
+import type { GraphqlError } from '../../client/src/error.ts';
 import { apiUrl } from './urls.ts';
 import { site } from './site.ts';
 import { storedSignal } from './storage.ts';
@@ -7,6 +8,9 @@ import type { ServerMessage } from '../../src/i18n/server-message.ts';
 
 /** The session token, or null when logged out. */
 export const token = storedSignal<string | null>('token', null);
+
+export const authHeaders = (sessionToken: string | null): Record<string, string> =>
+  sessionToken === null ? {} : { authorization: `Bearer ${sessionToken}` };
 
 /** Clears a token that the server rejected, unless it has been replaced in the meantime. */
 export function clearRejectedToken(rejectedToken: string | null): void {
@@ -30,13 +34,10 @@ export class ApiError extends Error {
 
   /** Whether a retry may succeed. A mutation must be retried with the same `commandId`. */
   get isTransient(): boolean {
+    // A broken extension can fail indefinitely, so the author must see the message.
+    if (this.messageId === 'error.postCheckFailed' || this.messageId === 'error.extensionMissing') return false;
     return ['OFFLINE', 'TIMEOUT', 'OVERLOADED', 'NOT_CAUGHT_UP', 'UPGRADING'].includes(this.code);
   }
-}
-
-export interface GraphqlError {
-  readonly message: string;
-  readonly extensions?: Omit<ServerMessage, 'message'> & { readonly code?: string; readonly retryAfterMs?: number };
 }
 
 interface GraphqlResponse<T> {
@@ -52,8 +53,7 @@ export function execute<T>(query: Operation<T, NoVariables>): Promise<T>;
 export function execute<T, Variables>(query: Operation<T, Variables>, variables: NoInfer<Variables>, signal?: AbortSignal): Promise<T>;
 export async function execute<T>(query: string, variables: unknown = {}, signal?: AbortSignal): Promise<T> {
   const requestToken = token.peek();
-  const headers: Record<string, string> = { 'content-type': 'application/json', accept: 'application/graphql-response+json' };
-  if (requestToken !== null) headers['authorization'] = `Bearer ${requestToken}`;
+  const headers = { ...authHeaders(requestToken), 'content-type': 'application/json', accept: 'application/graphql-response+json' };
   const { data, errors } = await send<T>({ method: 'POST', headers, body: JSON.stringify({ query, variables }), signal: signal ?? null });
   // Error messages need their translations, and a mutation's data may contain user errors.
   if (errors || query.startsWith('mutation')) await loadAllTexts();
@@ -69,7 +69,11 @@ export function toApiError(error?: GraphqlError): ApiError {
   // While a cluster is upgraded, a gateway may be older than this page.
   if (error?.message.startsWith('Cannot query field')) return new ApiError(t('connection.upgrading', { site: site.name }), 'UPGRADING');
   const { code = 'INTERNAL', retryAfterMs } = error?.extensions ?? {};
-  return new ApiError(error ? { ...error.extensions, message: error.message } : t('connection.noResponse'), code, retryAfterMs);
+  return new ApiError(
+    error ? ({ ...error.extensions, message: error.message } as ServerMessage) : t('connection.noResponse'),
+    code,
+    retryAfterMs,
+  );
 }
 
 export const unreachableError = (): ApiError => new ApiError(t('connection.unreachable', { site: site.name }), 'OFFLINE');

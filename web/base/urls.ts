@@ -4,7 +4,6 @@
 export const rootUrl = new URL('.', document.baseURI);
 
 export const apiUrl = new URL('graphql', rootUrl).href;
-export const liveUrl = apiUrl.replace(/^http/, 'ws');
 
 /** Returns the URL for a site path such as `/@ada`. */
 export function siteUrl(path: string): string {

@@ -1,3 +1,4 @@
+import { newCommandId } from '../../../client/src/request.ts';
 import { ApiError, execute } from '../../base/api.ts';
 import { logInWithPass } from './suspension-pass.ts';
 import type { Operation, NoVariables } from '../../base/operation.ts';
@@ -5,10 +6,7 @@ import type { ServerMessage } from '../../../src/i18n/server-message.ts';
 
 const retryDelaysMs = [400, 1_500];
 
-export function newCommandId(): string {
-  // `randomUUID` is available only over HTTPS and on localhost.
-  return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
-}
+export { newCommandId };
 
 export interface Payload {
   readonly pass?: string | null;

@@ -46,7 +46,6 @@ function subscribeToNotifications(): () => void {
   let isStopped = false;
   let unsubscribe = () => {};
   async function run(): Promise<void> {
-    unsubscribe();
     // Fetch a starting position, so that a slow or dropped connection misses nothing.
     const now = await execute(notificationsPositionQuery).catch(() => undefined);
     if (isStopped) return;
@@ -61,11 +60,9 @@ function subscribeToNotifications(): () => void {
           liveNotifications.value = [...liveNotifications.peek(), storeNotification({ cursor, node: { ...node, isNew: true } })];
           if (isPostNotification(node) && node.post?.inReplyTo && !node.post.editedAt) recordReply(node.post);
         }),
-      onError: ({ code }) => {
-        if (code.startsWith('CURSOR'))
-          void run()
-            .then(refreshUnreadCount)
-            .then(() => (resyncCount.value += 1));
+      onReset(since) {
+        resumeFrom = { since };
+        void refreshUnreadCount().then(() => (resyncCount.value += 1));
       },
     });
   }

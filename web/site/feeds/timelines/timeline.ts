@@ -85,6 +85,8 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
   }
 
   function add(edge: Edge): void {
+    // After a reset, events can overlap with the reloaded page.
+    if (pages.peek()[0]?.some(({ cursor }) => cursor === edge.cursor)) return;
     arrived.value = [storeEntry(edge), ...arrived.peek()];
   }
 
@@ -105,28 +107,16 @@ function createTimeline<Variables extends PageVariables>({ query, live, variable
 
   function subscribeToChanges(): () => void {
     if (live === undefined) return () => {};
-    let isStopped = false;
-    let stop = () => {};
-    const run = () => {
-      if (isStopped) return;
-      stop = subscribe({
-        query: live,
-        variables: () => ({ ...variables!, ...(resumeFrom ?? { since: startPosition() }) }),
-        onNext: onEvent,
-        onError: ({ code }) => {
-          if (!code.startsWith('CURSOR')) return;
-          // Too many events were missed to resume.
-          resumeFrom = undefined;
-          void refresh().then(run);
-        },
-      });
-    };
     if (staleSince !== undefined) void refresh();
-    run();
-    return () => {
-      isStopped = true;
-      stop();
-    };
+    return subscribe({
+      query: live,
+      variables: () => ({ ...variables!, ...(resumeFrom ?? { since: startPosition() }) }),
+      onNext: onEvent,
+      onReset(position) {
+        [resumeFrom, staleSince] = [undefined, position];
+        void refresh();
+      },
+    });
   }
 
   const rows = computed(() => buildRows(pages.value));
