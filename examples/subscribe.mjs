@@ -1,19 +1,16 @@
 // Prints each event of a GraphQL subscription as a line of JSON. Set TOKEN to subscribe as a user.
 // Usage: node subscribe.mjs 'subscription { publicTimeline { node { text } } }'
-import { createClient } from 'graphql-ws';
-import { WebSocket } from 'ws';
+// Outside a checkout, first install the package starling-client, as docs/building/client.md describes.
+import { createClient } from 'starling-client';
 
-const { STARLING_URL = 'http://localhost:8080/graphql', TOKEN } = process.env;
-const client = createClient({
-  url: STARLING_URL.replace('http', 'ws'),
-  webSocketImpl: WebSocket,
-  connectionParams: TOKEN ? { authorization: `Bearer ${TOKEN}` } : {},
-});
+const { STARLING_URL = 'http://localhost:8080', TOKEN } = process.env;
+const [query = 'subscription { publicTimeline { node { text } } }'] = process.argv.slice(2);
+const client = createClient({ url: STARLING_URL, token: TOKEN || null, retries: 2 });
+const onReset = () => console.error('Reconnected. Some events may be missing.');
 
 try {
-  for await (const result of client.iterate({ query: process.argv[2] })) console.log(JSON.stringify(result));
+  for await (const data of client.subscribe(query, {}, { onReset })) console.log(JSON.stringify({ data }));
 } catch (error) {
-  // The client throws a list of GraphQL errors, or an event of the WebSocket.
-  console.error(Array.isArray(error) ? error[0].message : error.reason || `No connection to ${STARLING_URL}. Is Starling running?`);
+  console.error(error.message);
   process.exitCode = 1;
 }
