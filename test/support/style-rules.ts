@@ -38,7 +38,9 @@ const siteImports: Rule = {
   find: (file) =>
     importsOf(file)
       .filter(({ target }) =>
-        isIn(file.path, ['web']) ? target && !isIn(target, ['web', ...sharedWithSite]) : isIn(file.path, sharedWithSite) && !target,
+        isIn(file.path, ['web'])
+          ? target && !isIn(target, ['web', 'client/src', ...sharedWithSite])
+          : isIn(file.path, sharedWithSite) && !target,
       )
       .map(({ specifier, line }) => ({ line, what: `imports ${specifier}` })),
 };

@@ -69,11 +69,7 @@ export function toApiError(error?: GraphqlError): ApiError {
   // While a cluster is upgraded, a gateway may be older than this page.
   if (error?.message.startsWith('Cannot query field')) return new ApiError(t('connection.upgrading', { site: site.name }), 'UPGRADING');
   const { code = 'INTERNAL', retryAfterMs } = error?.extensions ?? {};
-  return new ApiError(
-    error ? ({ ...error.extensions, message: error.message } as ServerMessage) : t('connection.noResponse'),
-    code,
-    retryAfterMs,
-  );
+  return new ApiError(error ? { ...error.extensions, message: error.message } : t('connection.noResponse'), code, retryAfterMs);
 }
 
 export const unreachableError = (): ApiError => new ApiError(t('connection.unreachable', { site: site.name }), 'OFFLINE');
