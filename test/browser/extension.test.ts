@@ -11,7 +11,7 @@ test.skipIf(chromium === undefined)('the site shows why a rule refused a post, a
   const windows = await openWindows();
   onTestFinished(() => windows.close());
   const window = await windows.open();
-  await window.logInWithToken(site.system.urls[0], site.ada.token!);
+  await window.logInWithToken(site.system.urls[0], site.ada.token);
   await window.goto(site.system.urls[0]);
   for (const [rule, message] of [
     [() => 'No <b>advertising</b>, please.', 'No <b>advertising</b>, please.'],
