@@ -10,6 +10,7 @@ const cache = new WeakMap<object, string>();
 
 /** Returns the text of a string, a `TypedDocumentString` or a `DocumentNode`. */
 export function printDocument(document: unknown): string {
+  // oxlint-disable-next-line unicorn/no-instanceof-builtins -- A `TypedDocumentString` extends `String`, so its type is "object".
   if (typeof document === 'string' || document instanceof String) return document.toString();
   const node = document as Node | undefined;
   if (node?.kind !== 'Document')
