@@ -57,7 +57,7 @@ test('a user token or a server key can read and subscribe, and a compiled query 
 
 test('REST reads need credentials', async () => {
   for (const { path, input = {} } of endpoints.filter(({ method }) => method === 'GET')) {
-    const query = new URLSearchParams(Object.entries(input).map(([name, { example }]): [string, string] => [name, String(example)]));
+    const query = new URLSearchParams(Object.entries(input).map(([name, { example }]): [string, string] => [name, example]));
     const response = await fetch(`${url}/rest${path.replaceAll(/:\w+/g, post.id)}?${query.toString()}`);
     expect(response.status, path).toBe(401);
   }

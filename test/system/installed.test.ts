@@ -104,7 +104,7 @@ test.each([1, 4])('a program embeds Starling with cores: %i, and exits after sto
 });
 
 /** Finds the symbolic links to PostgreSQL's libraries, which an earlier start by root created. */
-async function linksBelow(folder: string): Promise<string[]> {
-  const entries = await readdir(folder, { recursive: true, withFileTypes: true });
+async function linksBelow(root: string): Promise<string[]> {
+  const entries = await readdir(root, { recursive: true, withFileTypes: true });
   return entries.filter((entry) => entry.isSymbolicLink()).map((entry) => join(entry.parentPath, entry.name));
 }

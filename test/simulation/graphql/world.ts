@@ -33,7 +33,7 @@ const scalars: Readonly<Record<string, (random: Random) => unknown>> = {
   Int: (random) => oneOf([0, 1, -7, 12, 1.5], random),
   Float: (random) => oneOf([0, 0.1, -3, 1e21, Number.NaN], random),
   Long: (random) => oneOf([0, 1, -7, 2 ** 40, 2 ** 60], random),
-  JSON: (random) => oneOf([{}, { 'é"': [1.5, null, { then: '🏃' }] }, [], 'text', 0, false], random),
+  JSON: (random) => oneOf([{}, { 'é"': [1.5, null, { run: '🏃' }] }, [], 'text', 0, false], random),
   DateTime: (random) => Math.floor(random.float() * 2e12),
   Position: (random) => ({ logId, commit: Math.floor(random.float() * 1_000), index: 0 }),
 };

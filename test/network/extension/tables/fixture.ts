@@ -17,7 +17,12 @@ import { createWriter, postIdOf } from '../../../integration/projections/writer.
 
 export const runs: Table = { from: 'posts', columns: { meters: 'integer' }, map: ({ data }) => data };
 export const kudos: Table = { from: 'records:kudos', columns: { meters: 'integer' }, map: ({ data }) => data };
-export const running: Tables = { runs, kudos, all_runs: { ...runs, includeNonPublic: true }, all_kudos: { ...kudos, includeNonPublic: true } };
+export const running: Tables = {
+  runs,
+  kudos,
+  all_runs: { ...runs, includeNonPublic: true },
+  all_kudos: { ...kudos, includeNonPublic: true },
+};
 
 export const job = { signal: new AbortController().signal, report: () => undefined };
 export const recordIdOf = (number: number) => postIdOf(1_000_000 + number) as string as RecordId;
@@ -53,7 +58,8 @@ export async function createTables(database: Database, log: EventLog, tables: Ta
   const writer: SchemaWriter = { schema: projection.schema, epoch: '0', place: null };
   await ensureLive(database, projection, log.id);
   let applied = 0;
-  const sql = (text: string, values: unknown[] = []) => runQuery(database, projection.schema, text, values) as Promise<Record<string, unknown>[]>;
+  const sql = (text: string, values: unknown[] = []) =>
+    runQuery(database, projection.schema, text, values) as Promise<Record<string, unknown>[]>;
   return {
     extension,
     projection,

@@ -12,7 +12,17 @@ import type { PostTable } from '../../../../bin/extension.d.ts';
 const postgres = usePostgres();
 
 // Several of these names are reserved words.
-const columns = { order: 'integer', big: 'bigint', real: 'double precision', all: 'boolean', at: 'timestamptz', user: 'uuid', json: 'jsonb', schema: 'text', note: 'text' } as const;
+const columns = {
+  order: 'integer',
+  big: 'bigint',
+  real: 'double precision',
+  all: 'boolean',
+  at: 'timestamptz',
+  user: 'uuid',
+  json: 'jsonb',
+  schema: 'text',
+  note: 'text',
+} as const;
 
 /** Maps one post with each function, in a single batch. */
 async function mapWith(maps: readonly (() => unknown)[]) {
@@ -20,7 +30,10 @@ async function mapWith(maps: readonly (() => unknown)[]) {
   const logged: object[] = [];
   const map = (({ data }) => maps[data!['meters']]!()) as PostTable['map'];
   const table: PostTable = { from: 'posts', columns, indexes: [['schema', 'order']], map };
-  const tables = await createTables(database, history.log, { group: table }, 1, { ...silentLogger, warn: (fields) => void logged.push(fields) });
+  const tables = await createTables(database, history.log, { group: table }, 1, {
+    ...silentLogger,
+    warn: (fields) => void logged.push(fields),
+  });
   for (const index of maps.keys()) await history.run(1, index, index);
   await tables.apply();
   const readSkipped = async () => (await readExtensionTables(database, history.log))[0]!.extension.skipped;
@@ -29,7 +42,14 @@ async function mapWith(maps: readonly (() => unknown)[]) {
 
 test('stores the extreme values of every type', async () => {
   const incompressible = randomBytes(limits.extensionIndexedBytesMax).toString('base64').slice(0, limits.extensionIndexedBytesMax);
-  const first = { order: -(2 ** 31), real: 5e-324, all: false, user: postIdOf(1), json: { a: [1e308, null, '💩'] }, schema: incompressible };
+  const first = {
+    order: -(2 ** 31),
+    real: 5e-324,
+    all: false,
+    user: postIdOf(1),
+    json: { a: [1e308, null, '💩'] },
+    schema: incompressible,
+  };
   const second = { at: new Date('9999-12-31T23:59:59.999Z'), real: Number.MAX_VALUE, json: 'text', note: `schema.'"\\` };
   const { sql } = await mapWith([() => ({ ...first, big: 2n ** 63n - 1n, at: '2026-01-01T02:00+02:00' }), () => second]);
   expect(await sql('select * from "group" order by id')).toMatchObject([
@@ -70,13 +90,18 @@ test('skips each invalid row with its reason, and stores the rest of the batch',
     [() => ({ note: 'x'.repeat(limits.extensionRowBytesMax) }), 'a row must be at most'],
   ];
   const { sql } = await mapWith([...cases.map(([map]) => map), () => ({ note: 'valid' })]);
-  expect(await sql('select reason from _skipped order by id')).toEqual(cases.map(([, reason]) => ({ reason: expect.stringContaining(reason) })));
+  expect(await sql('select reason from _skipped order by id')).toEqual(
+    cases.map(([, reason]) => ({ reason: expect.stringContaining(reason) })),
+  );
   expect(await sql('select note from "group"')).toEqual([{ note: 'valid' }]);
 });
 
 test('logs a sample of the skipped rows, and counts them until their source is corrected or deleted', async () => {
   const { logged, readSkipped, edit, remove, apply } = await mapWith([() => ({}), ...Array(12).fill(() => JSON.parse('{'))]);
-  expect(logged).toMatchObject([{ table: 'group', id: postIdOf(1), count: 1, error: expect.stringContaining('SyntaxError') }, { count: 10 }]);
+  expect(logged).toMatchObject([
+    { table: 'group', id: postIdOf(1), count: 1, error: expect.stringContaining('SyntaxError') },
+    { count: 10 },
+  ]);
   expect(await readSkipped()).toEqual([{ table: 'group', reason: 'map threw an error', count: 12, exampleId: postIdOf(12) }]);
   await edit(1, 1, 0);
   await remove(1, 2);

@@ -25,13 +25,26 @@ async function start(poolSize: number) {
   await apply();
   const caughtUp = createCaughtUp({ readModel: createPositions(database, history.log.id, [projection]), clock: systemClock });
   const clock = createManualClock();
-  return { ...history, ...openTables(extension, { database, log: history.log, caughtUp, clock })!, admin, database, projection, position, clock };
+  return {
+    ...history,
+    ...openTables(extension, { database, log: history.log, caughtUp, clock })!,
+    admin,
+    database,
+    projection,
+    position,
+    clock,
+  };
 }
 
 test('accepts parameters, common table expressions, and a trailing semicolon or comment', async () => {
   const { sql } = await start(1);
   for (const end of [';\n', ' -- comment'])
-    expect(await sql(`with own as (select meters from runs where id = any($1) and created_at < $2) table own${end}`, [[postIdOf(1)], new Date()])).toEqual([{ meters: 5_000 }]);
+    expect(
+      await sql(`with own as (select meters from runs where id = any($1) and created_at < $2) table own${end}`, [
+        [postIdOf(1)],
+        new Date(),
+      ]),
+    ).toEqual([{ meters: 5_000 }]);
 });
 
 test('rejects writes, several statements and too many rows, and leaves the connection unchanged', async () => {
@@ -60,7 +73,10 @@ test('slow queries leave connections for the core, and those that have waited to
   const { outcomes } = await admin.transaction({}, async (db) => {
     await db.query({ text: 'select pg_advisory_xact_lock(1)' });
     const blocked = Promise.allSettled(Array.from({ length: 20 }, () => sql('select pg_advisory_xact_lock(1)', [])));
-    await eventually(async () => (await database.query({ text: 'select from pg_locks where not granted' })).length > 0, 'a query is blocked');
+    await eventually(
+      async () => (await database.query({ text: 'select from pg_locks where not granted' })).length > 0,
+      'a query is blocked',
+    );
     await clock.advance(limits.extensionQueryTimeoutMs + 1);
     return { outcomes: blocked };
   });

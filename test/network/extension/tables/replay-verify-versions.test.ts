@@ -27,8 +27,15 @@ async function start(tables = running) {
   await reach(await history.act(2, { type: 'AccountDeleted' }));
   const options = { projections, log, database, clock: systemClock, logger: silentLogger };
   return {
-    ...history, database, projection, meters, reach, runners, options,
-    rebuild: async (more = {}) => (await replay({ ...options, ...more })).projections.map(({ outcome, swapped }) => `${outcome} ${swapped}`),
+    ...history,
+    database,
+    projection,
+    meters,
+    reach,
+    runners,
+    options,
+    rebuild: async (more = {}) =>
+      (await replay({ ...options, ...more })).projections.map(({ outcome, swapped }) => `${outcome} ${swapped}`),
     verify: (checked = projections) => verifySystem({ log, database }, { sample: { users: 2, seed: 1 }, projections: checked }, job),
   };
 }
@@ -52,7 +59,9 @@ test('an impure map is detected, and prevents neither the swap nor the rollback 
   let calls = 0;
   const { rebuild, verify, options, meters } = await start({ runs: { ...runs, map: () => ({ meters: ++calls }) } });
   const before = await meters('runs');
-  expect((await verify()).faults.flatMap(({ examples }) => examples)).toEqual(Array(2).fill(expect.stringMatching(/_all_runs .* differs from the log in meters/)));
+  expect((await verify()).faults.flatMap(({ examples }) => examples)).toEqual(
+    Array(2).fill(expect.stringMatching(/_all_runs .* differs from the log in meters/)),
+  );
   expect(await rebuild()).toEqual(['equal true', 'different false']);
   expect(await meters('runs')).toEqual(before);
   expect(await rollback(options)).toEqual({ projections: ['network'] });

@@ -49,14 +49,17 @@ test('a row is deleted with its record or post, and a record that arrives after 
   expect(await read('runs', 'all_runs', 'kudos', 'all_kudos')).toEqual([[], [], [3], [3]]);
 });
 
-test.each(['followers', 'unlisted'] as const)('a post with the visibility %s, and records on it, need includeNonPublic', async (visibility) => {
-  const { run, edit, give, read } = await start();
-  await run(1, 1, 1, visibility);
-  await read();
-  await edit(1, 1, 2, visibility);
-  await give(2, 1, 1, 3);
-  expect(await read('runs', 'kudos', 'all_runs', 'all_kudos')).toEqual([[], [], [2], [3]]);
-});
+test.each(['followers', 'unlisted'] as const)(
+  'a post with the visibility %s, and records on it, need includeNonPublic',
+  async (visibility) => {
+    const { run, edit, give, read } = await start();
+    await run(1, 1, 1, visibility);
+    await read();
+    await edit(1, 1, 2, visibility);
+    await give(2, 1, 1, 3);
+    expect(await read('runs', 'kudos', 'all_runs', 'all_kudos')).toEqual([[], [], [2], [3]]);
+  },
+);
 
 test.each([
   ['AccountLocked', 'AccountUnlocked', true],
@@ -115,7 +118,9 @@ async function writeSteps(steps: readonly Step[]) {
     if (action === 'run') await history.run(user, id, meters, visibility);
     else if (action === 'give') await history.give(user, id, posts[pick % (posts.length + 1)]?.id ?? null, meters);
     else if (action === 'edit' || action === 'remove' || action === 'withdraw') {
-      const own = created.filter((each) => each.user === user && !each.isDeleted && each.action === (action === 'withdraw' ? 'give' : 'run'));
+      const own = created.filter(
+        (each) => each.user === user && !each.isDeleted && each.action === (action === 'withdraw' ? 'give' : 'run'),
+      );
       const target = own[pick % own.length];
       if (target === undefined) continue;
       await history[action](user, target.id, meters, target.visibility);

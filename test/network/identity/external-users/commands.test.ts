@@ -1,4 +1,5 @@
 import { test } from 'vitest';
+import { parseHandle } from '../../../../src/events/ids.ts';
 import { annRegistered, given } from '../../../support/given.ts';
 
 const linked = { type: 'ExternalIdLinked', externalId: '42' } as const;
@@ -6,7 +7,7 @@ const link = { type: 'LinkExternalId', externalId: '42' } as const;
 
 test('a new account is linked in the commit that registers it', () => {
   given()
-    .when({ ...annRegistered, type: 'RegisterUser', externalId: '42' })
+    .when({ ...annRegistered, type: 'RegisterUser', handle: parseHandle(annRegistered.handle)!, externalId: '42' })
     .isAcceptedWith(annRegistered, linked);
 });
 
