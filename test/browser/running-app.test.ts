@@ -122,6 +122,7 @@ describe.skipIf(chromium === undefined)('the running app (skipped without Chromi
     await starling('webhook seek start');
     await eventually(async () => JSON.parse(await starling('status --json')).webhook.lagSeconds === 0, 'the webhook catches up', 30_000);
     expect((await starling('events --user club --types post.created')).split('\n')).toEqual([expect.stringContaining('Well done')]);
+    expect(await starling('events --user 7e2a4d90-1c6b-4f38-8a57-d94b0e6f2c13 --types user.created')).toMatch(/^.*"name":"Ben".*$/);
     await ben.goto(`${app.url}?user=Ben`);
     await expectTexts(ben, 'h3', 'Ada ran 21.1 km', 'Ada ran 5.2 km', 'Ben ran 8.0 km');
     await expectTexts(ben, 'li', 'Ada 26.3 km', 'Ben 8.0 km');

@@ -17,5 +17,5 @@ export const operationHooks: OperationHooks = {
     return { code: userError.code, ...describeUserError(userError), field: userError.field };
   },
   // A token that nobody received simply expires.
-  repeatableMutations: ['ensureUser', 'linkUser', 'createUserToken'],
+  repeatableMutations: ['ensureUser', 'linkUser', 'createUserToken', 'deleteUser'],
 };

@@ -1,7 +1,7 @@
 import { limits } from '../../config/limits.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import type { EventLog } from '../../events/event-log.ts';
-import { parseUserId, userIdOf, userStreamOf } from '../../events/ids.ts';
+import { parseUserId, userIdOf, userStreamOf, streamOwner } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
 import { openEventFeed } from '../../network/event-feed.ts';
 import { parseHandleInput } from '../../network/model/lookups.ts';
@@ -14,12 +14,13 @@ import { systemSettings } from '../command.ts';
 import type { CommandContext } from '../command.ts';
 import { readSystemConfig } from '../system-config.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
+import { readCommits } from '../../operations/log-copy/read-commits.ts';
 
 export const spec: CommandSpec = {
   name: 'events',
   summary: 'Print the event feed as one JSON object per line, oldest first.',
   options: {
-    user: { placeholder: 'HANDLE', description: 'print only the events of the user with this handle or id' },
+    user: { placeholder: 'HANDLE', description: 'print only the events of the user with this handle, id or external id' },
     types: { placeholder: 'TYPES', description: 'print only these comma-separated types, such as post.created,post.deleted' },
     after: { placeholder: 'ID', description: 'start after the event with this id, or pass "now" to skip all existing events' },
     follow: { description: 'keep printing new events until interrupted' },
@@ -38,7 +39,7 @@ export async function run(args: Arguments, { clock, interrupts: { signal } }: Co
   const { log } = await openLogToRead(configuredLog(config), { clock, random: systemRandom, logger: createLogger(config.logLevel) });
   const feed = openEventFeed({ log, clock }, { internal: switches.has('internal') });
   try {
-    const userId = text['user'] === undefined ? undefined : await findUser(log, text['user']);
+    const userId = text['user'] === undefined ? undefined : await findUser(log, text['user'], signal);
     const types = text['types']?.split(',').map((type) => type.trim());
     const follows = switches.has('follow');
     let after = text['after'];
@@ -57,11 +58,22 @@ export async function run(args: Arguments, { clock, interrupts: { signal } }: Co
   }
 }
 
-async function findUser(log: EventLog, text: string): Promise<UserId> {
+async function findUser(log: EventLog, text: string, signal: AbortSignal): Promise<UserId> {
   const handle = parseHandleInput(text);
   const userId = parseUserId(text) ?? (handle && userIdOf(handle, log.namespace));
   if (userId && (await log.head(userStreamOf(userId))) !== 'no-stream') return userId;
-  throw new UsageError(`no user has the handle or id "${text}"`);
+  const linkedId = await findLinkedUser(log, text, signal);
+  if (linkedId === undefined) throw new UsageError(`no user has the handle, id or external id "${text}"`);
+  return linkedId;
+}
+
+/** The command has no database, so this scans the log. A deleted user may have returned, so the last link wins. */
+async function findLinkedUser(log: EventLog, externalId: string, signal: AbortSignal): Promise<UserId | undefined> {
+  let userId: UserId | undefined;
+  for await (const batch of readCommits(log, 'start', (await log.tail())?.position.commit ?? 0, signal))
+    for (const { stream, events } of batch)
+      if (events.some((event) => event.type === 'ExternalIdLinked' && event.externalId === externalId)) userId = streamOwner(stream);
+  return userId;
 }
 
 /** Waits for a slow reader. Returns false if the reader has closed the pipe, as `head` does. */

@@ -1,8 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { findExample, outputPattern, runShell } from '../../support/code-blocks.ts';
+import { codeBlocksOf, findExample, outputPattern, runShell } from '../../support/code-blocks.ts';
 import { readPage } from '../../support/page-links.ts';
-import { serverKey } from '../../support/server-api.ts';
+import { ensureUser, gqlAs, serverKey } from '../../support/server-api.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
+import { gql } from '../../support/graphql-client.ts';
 
 test('the examples of the server API return the documented responses', async () => {
   const system = await startWholeSystem({ serverKeys: serverKey });
@@ -12,4 +13,25 @@ test('the examples of the server API return the documented responses', async () 
     const { command, output } = findExample(readPage('docs/building/server-api.md'), mutation);
     expect(await runShell(command.replaceAll('localhost:8080', system.urls[0]), { env })).toMatch(outputPattern(output));
   }
+});
+
+test("the moderation examples suspend a product's user, who can then read the reason", async () => {
+  const system = await startWholeSystem({ serverKeys: serverKey, backendOnly: 'true', operators: 'admin' });
+  onTestFinished(() => system.stop());
+  const [url] = system.urls;
+  const admin = { handle: 'admin', password: 'correct horse' };
+  await system.runJob({ job: 'create-user', arguments: admin }, { signal: new AbortController().signal, report: () => undefined });
+  const { login } = await gql(url, 'mutation ($admin: LoginInput!) { login(input: $admin) { token } }', { admin });
+  await Promise.all([ensureUser(url, '42'), ensureUser(url, 'reporter'), ensureUser(url, 'moderation-bot', { handle: 'bot' })]);
+  await gql(url, 'mutation { setModerator(input: { handle: "bot", moderator: true }) { position } }', {}, login.token);
+  const { data } = await gqlAs(url, '42', 'mutation { createPost(input: { text: "Buy now" }) { post { id } } }');
+  await gqlAs(url, 'reporter', `mutation { report(input: { postId: "${data.createPost.post.id}", reason: "Spam" }) { commandId } }`);
+  await system.caughtUp();
+
+  const program = [
+    `const starling = (await import('starling-client')).createClient(${JSON.stringify({ url, serverKey })});`,
+    ...codeBlocksOf(readPage('docs/building/moderation.md')).flatMap(({ language, code }) => (language === 'js' ? code : [])),
+    'console.log(person.externalId, standing.history[0].words);',
+  ];
+  expect(await runShell('node --input-type=module -e "$PROGRAM"', { env: { PROGRAM: program.join('\n') } })).toBe('42 No advertising.');
 });

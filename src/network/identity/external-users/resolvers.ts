@@ -5,11 +5,15 @@ import { loadUserAt } from '../../model/read-your-writes.ts';
 import type { AssignedUser } from './service/assign.ts';
 import { getExternalId, getUserByExternalId } from './service/read.ts';
 import { createUserToken } from './service/sessions.ts';
+import type { UserToken } from './service/sessions.ts';
 import { ensureUser, linkUser } from './service/users.ts';
+import { deleteUser } from './service/delete.ts';
+import type { UserId } from '../../../events/ids.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
     ExternalUserPayload: Payload & Partial<AssignedUser>;
+    UserTokenPayload: Payload & Partial<UserToken> & { readonly suspendedId?: UserId };
   }
 }
 
@@ -21,6 +25,7 @@ export const resolvers = {
   Mutation: {
     ensureUser: (_, { input }, context) => toPayload(ensureUser(context, input)),
     linkUser: (_, { input }, context) => toPayload(linkUser(context, input)),
+    deleteUser: (_, { input }, context) => toPayload(deleteUser(context, input)),
     createUserToken: (_, { input }, context) => toPayload(createUserToken(context, input)),
   },
 

@@ -197,6 +197,10 @@ export interface DeleteSuspendedAccountInput {
   readonly commandId?: string | null;
 }
 
+export interface DeleteUserInput {
+  readonly externalId: string;
+}
+
 export interface DescribeSiteInput {
   readonly name: string;
   readonly description: string;
@@ -888,6 +892,7 @@ export interface ObjectTypes {
     readonly avatar?: Source<'EvidencePicture'> | null;
     readonly createdAt: number;
     readonly deleted: boolean;
+    readonly externalId?: string | null;
     readonly handle: string;
     readonly header?: Source<'EvidencePicture'> | null;
     readonly history: ReadonlyArray<Source<'RecordEntry'>>;
@@ -946,6 +951,7 @@ export interface ObjectTypes {
     readonly deleteMessage: Source<'DeleteMessagePayload'>;
     readonly deletePost: Source<'DeletePostPayload'>;
     readonly deleteSuspendedAccount: Source<'ModerationPayload'>;
+    readonly deleteUser: Source<'DeleteAccountPayload'>;
     readonly describeSite: Source<'AboutPayload'>;
     readonly editPost: Source<'PostPayload'>;
     readonly endInvitation: Source<'JoiningPayload'>;
@@ -1575,6 +1581,7 @@ export interface ObjectTypes {
   };
   UserTokenPayload: {
     readonly expiresAt?: number | null;
+    readonly pass?: string | null;
     readonly token?: string | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
@@ -1707,6 +1714,9 @@ export interface FieldArguments {
   };
   'Mutation.deleteSuspendedAccount': {
     readonly input: DeleteSuspendedAccountInput;
+  };
+  'Mutation.deleteUser': {
+    readonly input: DeleteUserInput;
   };
   'Mutation.describeSite': {
     readonly input: DescribeSiteInput;

@@ -50,4 +50,8 @@ export const resolvers = {
   SessionPayload: {
     pass: ({ suspendedId }, _, context) => suspendedId && issuePass(context, suspendedId),
   },
+
+  UserTokenPayload: {
+    pass: ({ suspendedId }, _, context) => suspendedId && issuePass(context, suspendedId),
+  },
 } satisfies Resolvers;

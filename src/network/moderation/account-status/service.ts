@@ -87,7 +87,7 @@ export async function deleteSuspendedAccount(context: Context, input: DeleteSusp
   return toResult(await sendCommand(context, { type: 'DeleteSuspendedAccount' }, input.commandId, userId), 'pass');
 }
 
-/** `suspendedId` must come from a login whose credentials were correct. */
+/** `suspendedId` must come from a login whose credentials were correct, or from a request with a server key. */
 export async function issuePass({ services }: Context, suspendedId: UserId): Promise<string> {
   const pass = Buffer.from(services.random.bytes(32)).toString('base64url');
   await storePass(services.database, suspendedId, pass);

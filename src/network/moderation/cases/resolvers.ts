@@ -25,6 +25,7 @@ import {
   listOtherReports,
   viewCase,
 } from './service/review.ts';
+import { getExternalId } from '../../identity/external-users/service/read.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -73,6 +74,7 @@ export const resolvers = {
   },
 
   ModeratedPerson: {
+    externalId: ({ id }, _, context) => getExternalId(context, id),
     role: ({ id }, _, context) => getAccountRole(context, id),
     viewerMayChangeSuspension: ({ id }, _, context) => canChangeSuspension(context, id),
     lastDecision: ({ id }, _, context) => getLastDecisionId(context, id),

@@ -42,6 +42,9 @@ export async function listEvents(context: Context, input: PageInput): Promise<En
 export function watchEvents(context: Context, input: EventsInput): LiveStream<EventItem> {
   const ending = new AbortController();
   const { signal } = ending;
+  const { subscribers } = context.services.metrics;
+  subscribers.inc({ field: 'events' });
+  signal.addEventListener('abort', () => subscribers.dec({ field: 'events' }));
   const stream = new LiveStream<EventItem>({ onEnd: () => ending.abort(), resumeTokenOf: ({ events }) => events.id });
   async function deliver(): Promise<void> {
     let page = await listEvents(context, { ...input, signal });

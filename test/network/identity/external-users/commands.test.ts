@@ -6,9 +6,10 @@ const linked = { type: 'ExternalIdLinked', externalId: '42' } as const;
 const link = { type: 'LinkExternalId', externalId: '42' } as const;
 
 test('a new account is linked in the commit that registers it', () => {
+  const user = { handle: parseHandle('ann')!, name: 'Ann', passwordHash: '' };
   given()
-    .when({ ...annRegistered, type: 'RegisterUser', handle: parseHandle(annRegistered.handle)!, externalId: '42' })
-    .isAcceptedWith(annRegistered, linked);
+    .when({ type: 'RegisterUser', ...user, externalId: '42' })
+    .isAcceptedWith({ type: 'UserRegistered', ...user }, linked);
 });
 
 test('an existing account can be linked only once', () => {

@@ -268,3 +268,13 @@ describe('user tokens', () => {
     expect(await gqlResponse(url, viewer, {}, token.replace('su_', 'st_'))).toMatchObject(error('UNAUTHENTICATED'));
   });
 });
+
+test.each(['active', 'suspended'])('deleteUser deletes a user who is %s, and can be repeated, also concurrently', async (handle) => {
+  await ensureUser(url, handle, { handle });
+  const { token } = await createUserToken(url, handle);
+  if (handle === 'suspended') await system.runJob({ job: 'suspend-user', arguments: { handle } }, jobContext);
+  const deleteOn = (gateway: string) => userClient(gateway, '', serverKey).act('deleteUser', `externalId: "${handle}"`);
+  expect([...(await Promise.all(system.urls.map(deleteOn))), await deleteOn(url)]).toEqual([undefined, undefined, undefined]);
+  expect(await createUserToken(url, handle)).toMatchObject(rejection('external-id-unknown'));
+  expect(await gqlResponse(url, viewer, {}, token)).toMatchObject(error('UNAUTHENTICATED'));
+});

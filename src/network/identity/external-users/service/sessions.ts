@@ -8,18 +8,24 @@ import type { Result } from '../../../model/result.ts';
 import { parseExternalId } from '../external-id.ts';
 import { findExternalUser } from '../queries.ts';
 import { findCurrentUser } from './read.ts';
+import type { UserId } from '../../../../events/ids.ts';
+
+export interface UserToken {
+  readonly token: string;
+  readonly expiresAt: number;
+}
 
 export async function createUserToken(
   context: Context,
   { externalId, expiresInSeconds }: { readonly externalId: string; readonly expiresInSeconds: number },
-): Promise<Result<{ readonly token: string; readonly expiresAt: number }>> {
+): Promise<Result<UserToken> & { readonly suspendedId?: UserId }> {
   requireServerKey(context);
   const delegatedForMs = expiresInSeconds * 1_000;
   if (delegatedForMs <= 0 || delegatedForMs > limits.userTokenMsMax)
     throw badUserInput(`"expiresInSeconds" must be from 1 to ${limits.userTokenMsMax / 1_000}.`);
   const user = await findCurrentUser(context.services, externalId);
   if (user === undefined) return fail('external-id-unknown', 'externalId');
-  if (user.isSuspended) return fail('account-suspended', 'externalId');
+  if (user.isSuspended) return { ...fail('account-suspended', 'externalId'), suspendedId: user.userId };
   const { token, session } = await context.services.sessions.open(user.userId, { place: user.sessionsValidFrom, delegatedForMs });
   return { ok: true, token, expiresAt: session.expiresAt };
 }
@@ -29,7 +35,11 @@ export async function actAs(services: NetworkServices, externalId: string): Prom
   // Most requests need not wait for the read model. If the account was just deleted or suspended, its actor rejects any write.
   const known = parseExternalId(externalId) && (await findExternalUser(services.database, externalId));
   const user = known && !known.isSuspended ? known : await findCurrentUser(services, externalId);
-  if (user === undefined) throw apiError('UNAUTHENTICATED', 'No account has the external id in Starling-User. Create one with ensureUser.');
+  if (user === undefined)
+    throw apiError(
+      'UNAUTHENTICATED',
+      'No account has the external id in Starling-User. It was deleted, or you have not called ensureUser yet.',
+    );
   if (user.isSuspended) throw apiError('FORBIDDEN', 'The account in Starling-User is suspended.');
   return { userId: user.userId, sessionId: '', expiresAt: Number.MAX_SAFE_INTEGER, place: user.sessionsValidFrom, isDelegated: true };
 }
