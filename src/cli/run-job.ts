@@ -6,6 +6,7 @@ import { NotRunning, requestJob } from '../operations/control/client.ts';
 import type { ControlRequest } from '../operations/control/protocol.ts';
 import { JobFailed } from '../operations/jobs/job-failed.ts';
 import { createProgressDisplay } from './terminal/progress.ts';
+import { jobDirectoryOf } from '../operations/cluster/local-cluster.ts';
 
 /** Sends a job to the node that is running on the data directory. If there is none, starts a temporary node for the job. */
 export async function runJob(
@@ -15,7 +16,7 @@ export async function runJob(
 ): Promise<unknown> {
   const display = createProgressDisplay(terminal, clock);
   const options = { signal: interrupts.signal, report: display.show };
-  const socket = await controlSocketOf(config.dataDirectory);
+  const socket = await controlSocketOf(await jobDirectoryOf(config.dataDirectory));
   try {
     return await requestJob(socket, request, options);
   } catch (error) {

@@ -13,6 +13,7 @@ import { createJobs } from './control/jobs.ts';
 import { systemClock } from '../platform/clock.ts';
 import { exists } from '../platform/disk/exists.ts';
 import { eventTypes } from '../network/events.ts';
+import { refuseClusterDirectory } from './cluster/local-cluster.ts';
 
 /** A node in this process, with its data directory and control socket. */
 export interface LocalNode {
@@ -31,6 +32,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
     throw new ConfigError('STARLING_MAIL: needs --public-url, the base URL for links in emails');
   await checkWebhookTypes(config);
   const loadNetwork = async () => (await import('../node/network.ts')).loadNetwork(config);
+  if (config.logEngine === 'lmdb') await refuseClusterDirectory(config.dataDirectory);
   const { node, directory, stack } = await launchNode(loadNetwork, config, {
     roles,
     logger,

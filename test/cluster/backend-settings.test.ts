@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { startCluster } from '../support/cluster-process.ts';
@@ -6,6 +6,8 @@ import { gql } from '../support/graphql-client.ts';
 import { serverKey } from '../support/server-api.ts';
 import { runStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
+import { writeLocalCluster } from '../../src/operations/cluster/local-cluster.ts';
+import { openDataDirectory } from '../../src/platform/disk/data-directory.ts';
 
 test('"starling cluster" passes the settings of a backend on to its nodes', async () => {
   const extension = join(await tempDir('extension'), 'app.mjs');
@@ -29,6 +31,23 @@ test('"starling cluster" passes the settings of a backend on to its nodes', asyn
   expect(await has('environ', serverKey)).toEqual([true, false, false]);
   expect(await has('cmdline', extension)).toEqual([true, true, false]);
   expect(await has('environ', 'OTEL_SERVICE_NAME=app')).toEqual([true, true, true]);
+  expect(await runStarling(['user', 'list', '--data', cluster.directory])).toMatchObject({ exitCode: 0 });
+});
+
+test.each(['', 'gateway-1'])("a command does not create a log in a stopped cluster's directory /%s", async (node) => {
+  const directory = await tempDir('stopped');
+  const data = join(directory, node);
+  await (await openDataDirectory(data)).release();
+  await writeLocalCluster(directory, { url: '', natsUrl: '', databaseUrl: '' });
+  for (const command of [
+    ['extension', 'remove'],
+    ['start', '--port', '0'],
+  ])
+    expect(await runStarling([...command, '--data', data])).toMatchObject({
+      exitCode: 1,
+      output: expect.stringContaining('belongs to a cluster'),
+    });
+  expect(await readdir(data)).not.toContain('log');
 });
 
 test.each([

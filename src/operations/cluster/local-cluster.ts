@@ -5,6 +5,7 @@ import { findLockHolder } from '../../platform/disk/directory-lock.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import { roles } from '../../config/settings.ts';
 import type { SettingName } from '../../config/settings.ts';
+import { logFolder } from '../../platform/disk/data-directory.ts';
 
 // `starling cluster` chooses its addresses at each start, and leaves them in its directory for the operator's commands. It does not pass the balancer's
 // URL as --public-url, which would also turn on rate limits for this machine and tie the site to one host name.
@@ -43,4 +44,25 @@ export async function localClusterSettings(dataDirectory: string): Promise<Parti
   if ((await findLockHolder(directory)) === undefined)
     throw new DataDirectoryError(`the servers of this cluster are not running: start them with "starling cluster --data ${directory}"`);
   return { log: 'jetstream', nats: natsUrl, database: databaseUrl, media: join(directory, 'media') };
+}
+
+/** Returns the directory of the node that runs jobs. A cluster's own directory belongs to its supervisor, which is not a node. */
+export async function jobDirectoryOf(dataDirectory: string): Promise<string> {
+  return (await findClusterWithoutLog(dataDirectory)) === dataDirectory ? join(dataDirectory, 'gateway-1') : dataDirectory;
+}
+
+/**
+ * An embedded log in a cluster's directory would be empty, and later commands would read it instead of the cluster's log.
+ * @throws {DataDirectoryError}
+ */
+export async function refuseClusterDirectory(dataDirectory: string): Promise<void> {
+  const directory = await findClusterWithoutLog(dataDirectory);
+  if (directory !== undefined)
+    throw new DataDirectoryError(
+      `this directory belongs to a cluster: run "starling cluster --data ${directory}", and wait until it is ready`,
+    );
+}
+
+async function findClusterWithoutLog(dataDirectory: string): Promise<string | undefined> {
+  return (await exists(join(dataDirectory, logFolder))) ? undefined : (await findLocalCluster(dataDirectory))?.directory;
 }
