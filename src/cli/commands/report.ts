@@ -75,6 +75,7 @@ function describe(report: ListedReport): string[] {
     `  ${formatMinute(reportedAt)} UTC: ${reporter ?? 'a deleted user'} reported ${subject}`,
     `  reason   ${sanitizeLine(report.reason)}`,
     ...post,
+    ...(report.postData ? [`  data     ${sanitizeLine(JSON.stringify(report.postData))}`] : []),
     ...describeImages(report),
     '',
   ];

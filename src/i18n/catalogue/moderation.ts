@@ -267,4 +267,12 @@ export const moderationTexts = {
     ja: '投稿を表示',
     ar: 'عرض المنشور',
   },
+  'moderation.postData': {
+    en: 'Data from the app',
+    de: 'Daten aus der App',
+    es: 'Datos de la aplicación',
+    fr: 'Données de l’application',
+    ja: 'アプリからのデータ',
+    ar: 'بيانات من التطبيق',
+  },
 } as const satisfies Texts;

@@ -49,6 +49,14 @@ export const moderationErrorTexts = {
     ja: 'モデレーターと運営者のパスワード再設定リンクは、メールかコマンドラインでのみ発行できます。',
     ar: 'لا يحصل المشرفون والمشغّلون على رابط إعادة تعيين كلمة المرور إلا بالبريد الإلكتروني أو من سطر الأوامر.',
   },
+  'error.noLinkForExternalUser': {
+    en: 'This user logs in through another app, so you cannot reset their password here.',
+    de: 'Dieses Konto meldet sich über eine andere App an. Sein Passwort lässt sich hier nicht zurücksetzen.',
+    es: 'Esta cuenta inicia sesión con otra aplicación, así que su contraseña no se puede restablecer aquí.',
+    fr: 'Ce compte se connecte par une autre application. Son mot de passe ne peut pas être réinitialisé ici.',
+    ja: 'このユーザーは別のアプリからログインするため、ここではパスワードをリセットできません。',
+    ar: 'يسجّل هذا المستخدم الدخول عبر تطبيق آخر، لذا لا يمكن إعادة تعيين كلمة مروره هنا.',
+  },
   'error.cannotModerateStaff': {
     en: 'Only operators can take action against moderators and operators.',
     de: 'Nur Betreiber können Maßnahmen gegen Moderatoren und Betreiber ergreifen.',

@@ -278,3 +278,8 @@ test.each(['active', 'suspended'])('deleteUser deletes a user who is %s, and can
   expect(await createUserToken(url, handle)).toMatchObject(rejection('external-id-unknown'));
   expect(await gqlResponse(url, viewer, {}, token)).toMatchObject(error('UNAUTHENTICATED'));
 });
+
+test("staff cannot bypass the product's login with a reset link", async () => {
+  await ensureUser(url, 'protected', { handle: 'protected' });
+  expect(await operator.act('giveResetLink', 'handle: "protected"')).toBe('no-link-for-external-user');
+});

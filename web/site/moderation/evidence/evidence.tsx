@@ -24,6 +24,16 @@ export function UserSummary({ person }: { readonly person: ModeratedUser }) {
 /** A product may display any part of a post's data, so moderators see all of it. */
 export const formatData = (data: unknown): string => (data ? JSON.stringify(data) : '');
 
+function PostData({ data }: { readonly data: unknown }) {
+  if (!data) return null;
+  return (
+    <details open>
+      <summary>{t('moderation.postData')}</summary>
+      <PlainText text={formatData(data)} />
+    </details>
+  );
+}
+
 /** The text is not linked and the images are collapsed, because either may be harmful. */
 export function PostEvidence({ post }: { readonly post: Evidence }) {
   return (
@@ -36,12 +46,16 @@ export function PostEvidence({ post }: { readonly post: Evidence }) {
         )}
         {post.url && <a href={siteUrl(post.url.slice(post.url.lastIndexOf('/@')))}>{t('moderation.viewPost')}</a>}
       </p>
-      <PlainText text={[post.contentWarning, post.text, formatData(post.data)].filter(Boolean).join('\n')} />
+      <PlainText text={[post.contentWarning, post.text].filter(Boolean).join('\n')} />
+      <PostData data={post.data} />
       {post.edits.length > 0 && (
         <details>
           <summary>{t('edits.history')}</summary>
           {post.edits.map(({ text, contentWarning, data, createdAt }, at) => (
-            <PlainText key={at} text={[fullTime(createdAt), contentWarning, text, formatData(data)].filter(Boolean).join('\n')} />
+            <div key={at}>
+              <PlainText text={[fullTime(createdAt), contentWarning, text].filter(Boolean).join('\n')} />
+              <PostData data={data} />
+            </div>
           ))}
         </details>
       )}

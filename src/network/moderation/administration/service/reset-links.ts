@@ -9,6 +9,7 @@ import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { findAccountByHandle } from '../../decisions/accounts.ts';
 import { notifyUser } from '../../decisions/notify.ts';
+import { findExternalIds } from '../../../identity/external-users/queries.ts';
 
 export interface GiveResetLinkInput {
   readonly handle: string;
@@ -28,6 +29,8 @@ export async function giveResetLink(caller: Caller, { handle, password, publicUr
   const context = isCommandLine(caller) ? undefined : caller;
   // The link grants access to the account, so its holder would gain the account's role.
   if (context && (await findRole(context.services, account.id)) !== null) return fail('no-link-for-staff', 'handle');
+  // A password would bypass the product's own login, and outlast its control of the account.
+  if (context && (await findExternalIds(context.services.database, [account.id]))[0]) return fail('no-link-for-external-user', 'handle');
   if (account.suspended) return fail('account-suspended', 'handle');
   const failure = context && (await requireReauthentication(context, password));
   if (failure) return failure;

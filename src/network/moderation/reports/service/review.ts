@@ -4,9 +4,11 @@ import type { ReportId } from '../../../model/report-id.ts';
 import { toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { readEventAt } from '../../evidence/posts.ts';
-import type { EvidenceServices } from '../../evidence/posts.ts';
 import { findReport, readReports } from '../queries.ts';
 import type { ReportRow } from '../queries.ts';
+import { decodeData } from '../../../model/data.ts';
+import type { Data } from '../../../model/data.ts';
+import type { DomainEvent } from '../../../../events/event-types.ts';
 
 // The command line handles reports one by one. Moderators handle them as cases.
 
@@ -20,6 +22,8 @@ export interface ListReportsInput {
 export interface ListedReport extends Omit<ReportRow, 'postPlace'> {
   /** The reported text of a post that has been deleted since. */
   readonly deletedText: string | null;
+  /** The reported version's data, if it has any. */
+  readonly postData?: Data;
 }
 
 export interface ReportPage {
@@ -41,8 +45,10 @@ export async function listReports(caller: CommandLine, input: ListReportsInput):
   await caller.waitForLogTail();
   const { reports: rows, open, closed } = await readReports(services.database, { ...input, count: input.count + 1 });
   const reports: ListedReport[] = [];
-  for (const { postPlace, ...report } of rows.slice(0, input.count)) {
-    const text = postPlace === null ? null : await textAt(services, postPlace);
+  for (const { postPlace, ...row } of rows.slice(0, input.count)) {
+    const event = postPlace === null ? undefined : await readEventAt(services, postPlace);
+    const [text, postData] = [textOf(event), dataOf(event)];
+    const report = { ...row, ...(postData && { postData }) };
     reports.push(report.postText === null ? { ...report, deletedText: text } : { ...report, postText: text ?? '', deletedText: null });
   }
   return { reports, open, closed, next: rows.length > reports.length ? reports.at(-1)!.id : null };
@@ -57,8 +63,11 @@ export async function closeReport(
 }
 
 /** Null if the text was erased when the log was copied. */
-async function textAt(services: EvidenceServices, place: string): Promise<string | null> {
-  const event = await readEventAt(services, place);
+function textOf(event: DomainEvent | undefined): string | null {
   const hasText = event?.type === 'PostCreated' || event?.type === 'PostEdited' || event?.type === 'MessageSent';
   return hasText && event.text !== '' ? event.text : null;
+}
+
+function dataOf(event: DomainEvent | undefined): Data | null {
+  return event?.type === 'PostCreated' || event?.type === 'PostEdited' ? decodeData(event.details?.data) : null;
 }
