@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createTempDir } from '../support/temp-dir.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const sources = ['src', 'web', 'scripts', 'package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];
+const sources = ['src', 'web', 'client', 'scripts', 'package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];
 
 test('the site is built whatever the path of the checkout contains, and a broken site fails the build', { timeout: 300_000 }, async () => {
   const folder = await createTempDir('build');

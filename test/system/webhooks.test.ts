@@ -56,7 +56,9 @@ test("the manual's receiver and commands work", async () => {
   receiver.stdout.on('data', (chunk) => (printed += chunk));
   await start({ dataDirectory: data, env });
   expect(cursor > previous).toBe(true);
-  expect(await run('webhook', 'seek', previous)).toContain(`the events after ${previous}.\nTo go back, run: starling webhook seek 01`);
+  expect(await run('webhook', 'seek', previous)).toContain(
+    `the events after ${previous}.\nTo go back, repeat this command with the cursor 01`,
+  );
   await eventually(() => /^user\.created \S+\npost\.created Hello, webhook!\n$/.test(printed), 'the receiver prints each event once');
 });
 

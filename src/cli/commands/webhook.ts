@@ -18,7 +18,7 @@ const seek: CommandModule = {
   },
   async run(args, context) {
     const result = await context.doJob(seekWebhookJob, { to: args.positionals[0] }, await existingSystem(args, { logLevel: 'warn' }));
-    const undo = result.previous === null ? '' : `\nTo go back, run: starling webhook seek ${result.previous}`;
+    const undo = result.previous === null ? '' : `\nTo go back, repeat this command with the cursor ${result.previous}`;
     return printResult(args, context, result, `The webhook will receive the events after ${result.cursor}.${undo}`);
   },
 };

@@ -25,7 +25,7 @@ test('the feature tutorial works when followed step by step in a copy of the che
 
 async function copyCheckout(): Promise<string> {
   const copy = await tempDir('feature');
-  const folders = ['bench', 'bin', 'docs', 'examples', 'lab', 'scripts', 'src', 'test', 'web'];
+  const folders = ['bench', 'bin', 'client', 'docs', 'examples', 'lab', 'scripts', 'src', 'test', 'web'];
   const files = (await readdir('.')).filter((name) => /\.(json|ts)$/.test(name));
   for (const name of [...folders, ...files]) await cp(name, join(copy, name), { recursive: true });
   await symlink(resolve('dist'), join(copy, 'dist'));
