@@ -10,6 +10,8 @@ import { pingIntervalMs } from './limits.ts';
 
 /** The part of the WebSocket interface that browsers and the `ws` package share. */
 interface WebSocketLike {
+  readonly OPEN: number;
+  readonly readyState: number;
   addEventListener(type: 'open' | 'error', listener: () => void): void;
   addEventListener(type: 'message', listener: (event: { data: unknown }) => void): void;
   addEventListener(type: 'close', listener: (event: { code: number; reason: string }) => void): void;
@@ -51,7 +53,8 @@ function connect({ url, credentials }: ClientContext, openWebSocket: OpenWebSock
   let lastId = 0;
   let isAlive = true;
 
-  const send = (message: object) => state === 'open' && socket!.send(JSON.stringify(message));
+  // A socket starts closing before its `close` event, and browsers log an error for every message that is sent in between.
+  const send = (message: object) => state === 'open' && socket!.readyState === socket!.OPEN && socket!.send(JSON.stringify(message));
   const subscribe = ({ payload }: Operation, id: string) => send({ type: 'subscribe', id, payload });
 
   // This also limits the time that connecting may take.

@@ -153,7 +153,6 @@ describe('reading', () => {
     expect(posts).toEqual([null, { quote: { post: null } }]);
     const { moderation } = await warden.ask(`{ moderation { case(handle: "ada", postId: "${id}") { post { data } } } }`);
     expect(moderation.case.post.data).toEqual(run);
-    const quiet = { signal: new AbortController().signal, report: () => undefined };
     expect(await system.runJob({ job: 'list-reports', arguments: {} }, quiet)).toMatchObject({ reports: [{ postData: run }] });
   });
 
