@@ -1,6 +1,6 @@
 import { limits } from '../../config/limits.ts';
 import { badUserInput } from '../../gateway/errors.ts';
-import { isRecord } from '../../platform/json.ts';
+import { isRecord, isPlainObject } from '../../platform/json.ts';
 import type { Data, DataJson } from './data.ts';
 import { checkStorable } from './storable.ts';
 
@@ -73,13 +73,8 @@ class CanonicalWriter {
   }
 }
 
-/** Frameworks such as Fastify reject a body that has these keys, so one such event would block a webhook receiver for good. */
+/** Frameworks such as Fastify reject a body that has these keys, so one such event would block a webhook receiver permanently. */
 function checkKey(key: string, value: unknown, path: string): void {
   if (key === '__proto__' || (key === 'constructor' && isRecord(value) && Object.hasOwn(value, 'prototype')))
     throw badUserInput(`"${path}.${key}" could cause prototype pollution in the programs that read it. Use another key.`);
-}
-
-/** An object from a GraphQL literal has no prototype. */
-function isPlainObject(value: unknown): value is Data {
-  return isRecord(value) && [Object.prototype, null].includes(Object.getPrototypeOf(value) as object | null);
 }

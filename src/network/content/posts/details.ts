@@ -30,6 +30,11 @@ export const isPublic = (details: PostDetails | undefined): boolean => details?.
 /** Whether everyone may read the post. Otherwise it is followers-only. */
 export const isPublicOrUnlisted = (details: PostDetails | undefined): boolean => isPublic(details) || details?.visibility === 'unlisted';
 
+/** Returns the name that the APIs use for a stored visibility. */
+export function visibilityNameOf(details: PostDetails | undefined): 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' {
+  return isPublic(details) ? 'PUBLIC' : isPublicOrUnlisted(details) ? 'UNLISTED' : 'FOLLOWERS';
+}
+
 /** Whether the post may have an empty text. */
 export const hasOtherContent = (details: PostDetails | undefined): boolean => (details?.media ?? details?.data) !== undefined;
 

@@ -2,7 +2,7 @@ import { publicEvent } from '../../model/public-event.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
 import { decodeData } from '../../model/data.ts';
 import { postTime } from '../../model/post-id.ts';
-import { isPublic, isPublicOrUnlisted } from './details.ts';
+import { visibilityNameOf } from './details.ts';
 import type { PostContent } from './events.ts';
 import { createdAtOf } from './history.ts';
 
@@ -23,7 +23,7 @@ export function toContentData({ postId, text, details }: PostContent) {
     postId,
     text,
     data: decodeData(details?.data),
-    visibility: isPublic(details) ? 'PUBLIC' : isPublicOrUnlisted(details) ? 'UNLISTED' : 'FOLLOWERS',
+    visibility: visibilityNameOf(details),
     contentWarning: details?.contentWarning ?? null,
     sensitive: details?.sensitive ?? false,
     language: details?.language ?? null,

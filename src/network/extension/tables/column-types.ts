@@ -1,6 +1,7 @@
 import type { ColumnType } from '../../../../bin/extension.d.ts';
 import { isStorable } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
+import { isPlainObject } from '../../../platform/json.ts';
 
 interface ColumnCodec {
   /** Completes the sentence "The column must be …". */
@@ -25,10 +26,6 @@ export const columnTypes: Readonly<Record<ColumnType, ColumnCodec>> = {
     encode: keepIf((value) => isJson(value, limits.extensionJsonDepthMax)),
   },
 };
-
-export function isPlainObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && [Object.prototype, null].includes(Object.getPrototypeOf(value));
-}
 
 function encodeInteger(value: unknown, bits: number): string | undefined {
   const integer = Number.isSafeInteger(value) ? BigInt(value as number) : value;

@@ -1,9 +1,10 @@
 import type { Table } from '../../../../bin/extension.d.ts';
 import { limits } from '../../../config/limits.ts';
-import { isPublic, isPublicOrUnlisted } from '../../content/posts/details.ts';
+import { visibilityNameOf } from '../../content/posts/details.ts';
 import { decodeData } from '../../model/data.ts';
 import type { Changes } from './changes.ts';
-import { columnTypes, isPlainObject } from './column-types.ts';
+import { columnTypes } from './column-types.ts';
+import { isPlainObject } from '../../../platform/json.ts';
 
 /** The columns that Starling adds. A post's row takes its time from `_posts`, because an edit does not include it. */
 export interface Source {
@@ -43,7 +44,7 @@ function* sourcesOf(table: Table, { posts, records }: Changes): Generator<[Sourc
   if (table.from === 'posts') {
     for (const { event, userId } of posts.values()) {
       const { postId: id, text, details } = event;
-      const visibility = isPublic(details) ? 'PUBLIC' : isPublicOrUnlisted(details) ? 'UNLISTED' : 'FOLLOWERS';
+      const visibility = visibilityNameOf(details);
       if (visibility !== 'PUBLIC' && !table.includeNonPublic) continue;
       yield [{ id, user_id: userId, post_id: id }, () => table.map({ id, userId, text, data: decodeData(details?.data), visibility })];
     }
