@@ -1,3 +1,4 @@
+import type { LogEditions } from './editions.ts';
 import type { DomainEvent } from './event-types.ts';
 import type { CommandId, LogId, StreamName } from './ids.ts';
 import type { Position } from './position.ts';
@@ -85,6 +86,9 @@ export interface EventLog {
    * @throws {LogUnavailable} if the status cannot be determined.
    */
   replicas?(): Promise<LogReplicas>;
+
+  /** Replaces the log with a redacted copy while it is in use. Absent if the adapter cannot do that, or the log is read-only. */
+  readonly editions?: LogEditions;
 
   /** Waits for in-flight appends to finish. New appends fail with `LogUnavailable`. */
   close(): Promise<void>;

@@ -1,0 +1,49 @@
+import type { EventLog, RecordedCommit } from './event-log.ts';
+
+// No storage engine reliably removes bytes in place, so erasure replaces the whole log with a redacted copy. An edition is one physical
+// copy of a log. All editions have the same id, and the same number, stream, versions and time for each commit.
+//
+//   begin          creates an empty draft, which no reader or writer of the log can see
+//   append         fills the draft
+//   activate       fences the current edition, copies its remaining commits, and makes the draft the current edition
+//   removeOthers   deletes every edition but the current one
+//
+// After a crash before the fence, the draft is garbage. After the fence, any process that uses the log completes the switch.
+
+export interface LogEditions {
+  /** Returns the size of the current edition in bytes. */
+  size(): Promise<number>;
+  /** Explains to operators why a draft cannot be written now and what to do, for example if a replica is down or space is short. */
+  obstacle(): Promise<string | undefined>;
+  /**
+   * Starts a draft. An earlier draft is deleted, and can no longer be activated even if its writer is still running.
+   * @throws {LogUnavailable}
+   */
+  begin(): Promise<DraftEdition>;
+  /**
+   * Deletes former editions and abandoned drafts, and resolves once no replica has them. It is safe to repeat.
+   * @throws {LogUnavailable} if that cannot be confirmed.
+   */
+  removeOthers(): Promise<void>;
+}
+
+export interface DraftEdition {
+  /** Reads the appended commits back from storage. It rejects appends, and is closed by `activate` and `discard`. */
+  readonly log: EventLog;
+  /** The folder in which another process can open a draft of the embedded log for reading. */
+  readonly directory?: string;
+  /**
+   * Adds the next commits of the log, beginning with commit 1.
+   * @throws {LogCorrupt} if a commit is out of sequence.
+   * @throws {LogUnavailable}
+   */
+  append(commits: readonly RecordedCommit[]): Promise<void>;
+  /**
+   * Copies the commits that the draft lacks unchanged, makes it durable, and switches to it. Appends to the log wait during the switch, and
+   * reads and subscriptions continue in every process. A read that starts afterwards returns the draft's commits.
+   * @throws {LogUnavailable} after which either edition may be the current one. No acknowledged commit is lost.
+   */
+  activate(): Promise<{ readonly pausedMs: number }>;
+  /** Deletes the draft, unless the current edition has been fenced in its favor. It is safe to call at any time. */
+  discard(): Promise<void>;
+}
