@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Icon } from './icon.tsx';
 import type { IconName } from './icon.tsx';
 import { placeMenu } from './place-menu.ts';
@@ -30,12 +30,10 @@ export function Menu({ label, items, buttonClass = 'round-button', children }: M
     container.current?.querySelector('button')?.focus();
   };
 
+  // A deferred effect could move the focus back to the first item after a quick key press has moved it on.
   useLayoutEffect(() => {
-    if (isOpen) placeMenu(container.current!.querySelector('[role=menu]')!, container.current!);
-  }, [isOpen]);
-
-  useEffect(() => {
     if (!isOpen) return;
+    placeMenu(container.current!.querySelector('[role=menu]')!, container.current!);
     buttons()[0]?.focus({ preventScroll: true });
     const closeIfOutside = (event: Event) => {
       if (!container.current?.contains(event.target as Element)) setOpen(false);

@@ -36,6 +36,18 @@ export function lists(stage: () => Stage): void {
     await window.getByRole('feed', { name: 'Home timeline' }).getByText('Low water').waitFor();
   });
 
+  test('a menu has the focus as soon as it opens, so that no key press goes to the wrong item', async () => {
+    await window.follow(`${system.urls[0]}/@tern`);
+    const focusedRole = await button('More options for tern').evaluate(async (opener: HTMLElement) => {
+      const opened = new Promise((resolve) => new MutationObserver(resolve).observe(opener.parentElement!, { childList: true }));
+      opener.click();
+      await opened;
+      return document.activeElement?.role;
+    });
+    expect(focusedRole).toBe('menuitem');
+    await window.keyboard.press('Escape');
+  });
+
   test('creates a list, adds members, receives new posts, and renames and deletes it', async () => {
     for (const { handle } of [gull, tern]) await me.act('follow', `handle: "${handle}"`);
     await tern.post('Not listed');
