@@ -72,6 +72,10 @@ export const contentLimits = {
   moderationWordsBytesMax: 16 * 1024,
   /** Reports that one moderation decision closes. The decision's event lists each of them. */
   reportsPerDecisionMax: 1_000,
+  /** Days within which a moderation decision can be appealed. A limit or suspension can also be appealed for as long as it applies. */
+  appealDays: 30,
+  /** Hours for which a deleted post or direct message can still be reported. */
+  reportDeletedHours: 24,
   /** Hours that a temporary limit or suspension can last. */
   measureHoursMax: 366 * 24,
   /** Minimum characters in a password. Argon2id cannot make a shorter one safe. */

@@ -1,0 +1,150 @@
+import type { EventLog, RecordedCommit } from '../../../events/event-log.ts';
+import { streamOwner, userStreamOf } from '../../../events/ids.ts';
+import type { StreamName } from '../../../events/ids.ts';
+import { groupBy } from '../../../platform/group-by.ts';
+import type { PostId } from '../../model/post-id.ts';
+import type { ReportId } from '../../model/report-id.ts';
+import { appealDeadline, isInAppealPeriod } from '../decisions/appeal-period.ts';
+import { isStrike } from '../decisions/events.ts';
+import type { DecisionId, ModerationDecided } from '../decisions/events.ts';
+import type { ReportMade } from '../reports/events.ts';
+import { findHeldEvents } from './held-events.ts';
+import type { Claim, HeldEvent, ReportedVersions } from './held-events.ts';
+import type { Hold } from './hold.ts';
+
+// Erasure spares the evidence of open reports, and of decisions that are under appeal or can still be appealed. A granted appeal restores
+// no content, so nothing else is held. Memory use grows with the number of moderation cases, not with the log.
+
+export interface Holds {
+  /** Returns the holds that keep a personal field of an event from being erased. */
+  keeping(commit: number, index: number, field: string): readonly Hold[];
+  /** Returns the hold of a report or appeal that was committed after the tracked commits. */
+  placedBy(commit: RecordedCommit): Hold | undefined;
+}
+
+interface OpenReport extends ReportedVersions {
+  readonly hold: Hold;
+}
+
+/** A decision against a post or message whose appeal, if any, has not been decided. */
+interface Strike {
+  readonly postId: PostId;
+  readonly commit: number;
+  readonly at: number;
+  readonly until: number | null;
+  /** The reports that were open at the time. */
+  readonly reports: readonly ReportedVersions[];
+  isAppealed: boolean;
+}
+
+interface Account {
+  readonly strikes: Map<DecisionId, Strike>;
+  limitedBy?: DecisionId | null;
+  suspendedBy?: DecisionId | null;
+}
+
+/** Derives the holds from the commits of a log, without the read models. */
+export class HoldTracker {
+  readonly #now: number;
+  readonly #reports = new Map<ReportId, OpenReport>();
+  /** The same reports, by the id of their post or account. */
+  readonly #cases = new Map<string, Set<OpenReport>>();
+  readonly #accounts = new Map<StreamName, Account>();
+
+  /** Appeal deadlines are evaluated at `now`. */
+  constructor(now: number) {
+    this.#now = now;
+  }
+
+  /** Call this for every commit, in log order. */
+  apply(commit: RecordedCommit): void {
+    const account = this.#accounts.get(commit.stream);
+    for (const event of commit.events) {
+      if (event.type === 'ReportMade') this.#open(event, commit);
+      if (event.type === 'ReportClosed') this.#close(event.reportId);
+      if (event.type === 'ModerationDecided') this.#decide(event, commit);
+      if (account === undefined) continue;
+      const appealed = event.type === 'AppealMade' && account.strikes.get(event.decisionId);
+      if (appealed) appealed.isAppealed = true;
+      if (event.type === 'AppealAnswered') account.strikes.delete(event.decisionId);
+      if (event.type === 'AccountUnlimited') account.limitedBy = null;
+      if (event.type === 'AccountRestored') account.suspendedBy = null;
+      // Deleting an account withdraws its appeals. Reports about it stay open.
+      if (event.type === 'AccountDeleted') this.#accounts.delete(commit.stream);
+    }
+  }
+
+  /** Locates the evidence, by reading the streams of the users whom a hold concerns. */
+  async finish(log: Pick<EventLog, 'read'>, signal: AbortSignal): Promise<Holds> {
+    const found: HeldEvent[][] = [];
+    for (const [userId, claims] of groupBy(this.#claims(), ({ hold }) => hold.userId))
+      found.push(await findHeldEvents(log.read(userStreamOf(userId)), claims, signal));
+    const byCommit = groupBy(found.flat(), ({ commit }) => commit);
+    return {
+      keeping: (commit, index, field) =>
+        byCommit.get(commit)?.flatMap((held) => (held.index === index && (held.field ?? field) === field ? held.hold : [])) ?? [],
+      placedBy: (commit) => this.#placedBy(commit),
+    };
+  }
+
+  #open(event: ReportMade, { commit }: RecordedCommit): void {
+    const report = { hold: holdOfReport(event), commit, versions: event.versions };
+    const subject = event.postId ?? event.userId;
+    this.#reports.set(event.reportId, report);
+    this.#cases.set(subject, (this.#cases.get(subject) ?? new Set<OpenReport>()).add(report));
+  }
+
+  #close(id: ReportId): void {
+    const report = this.#reports.get(id);
+    if (report === undefined) return;
+    this.#reports.delete(id);
+    const subject = report.hold.postId ?? report.hold.userId;
+    const open = this.#cases.get(subject)!;
+    open.delete(report);
+    if (open.size === 0) this.#cases.delete(subject);
+  }
+
+  #decide({ decisionId, postId, measures, until, reportIds }: ModerationDecided, { stream, commit, time }: RecordedCommit): void {
+    if (isStrike(measures)) {
+      const account: Account = this.#accounts.get(stream) ?? { strikes: new Map() };
+      this.#accounts.set(stream, account);
+      if (measures.includes('LIMIT')) account.limitedBy = decisionId;
+      if (measures.includes('SUSPEND')) account.suspendedBy = decisionId;
+      if (postId !== null) {
+        const reports = [...(this.#cases.get(postId) ?? [])];
+        account.strikes.set(decisionId, { postId, commit, at: time, until, reports, isAppealed: false });
+      }
+    }
+    for (const id of reportIds) this.#close(id);
+  }
+
+  *#claims(): Iterable<Claim> {
+    for (const open of this.#cases.values()) {
+      const reports = [...open];
+      for (const { hold, commit } of reports) yield { hold, commit, reports };
+    }
+    for (const [stream, { strikes, limitedBy, suspendedBy }] of this.#accounts)
+      for (const [id, { postId, commit, reports, isAppealed, at, until }] of strikes) {
+        const subject = { id, userId: streamOwner(stream)!, postId };
+        const times = { at, until, isInEffect: id === limitedBy || id === suspendedBy };
+        const deadline = appealDeadline(times);
+        if (isAppealed) yield { hold: { kind: 'open-appeal', ...subject }, commit, reports };
+        else if (isInAppealPeriod(times, this.#now))
+          yield { hold: { kind: 'appeal-period', ...subject, ...(deadline !== null && { until: deadline }) }, commit, reports };
+      }
+  }
+
+  #placedBy({ stream, events }: RecordedCommit): Hold | undefined {
+    for (const event of events) {
+      if (event.type === 'ReportMade') return holdOfReport(event);
+      if (event.type !== 'AppealMade') continue;
+      const strike = this.#accounts.get(stream)?.strikes.get(event.decisionId);
+      if (strike) return { kind: 'open-appeal', id: event.decisionId, userId: streamOwner(stream)!, postId: strike.postId };
+    }
+    return undefined;
+  }
+}
+
+function holdOfReport({ reportId, userId, postId }: ReportMade): Hold {
+  return { kind: 'open-report', id: reportId, userId, ...(postId && { postId }) };
+}
