@@ -34,6 +34,7 @@ export const bookkeepingTables: readonly string[] = [
   'starling.checkpoints',
   'starling.leases',
   'starling.migrations',
+  'starling.row_migration',
   'starling.state_origin',
 ];
 

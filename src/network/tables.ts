@@ -8,6 +8,7 @@ import { statisticsProjection } from '../projections/statistics/projection.ts';
 import { features } from './registry.ts';
 import { inWriteOrder } from '../projections/tables/write-order.ts';
 import type { StateTableSql } from '../projections/migrate.ts';
+import { rowMigrationTable } from './model/row-migration/freeze.ts';
 
 const tables = inWriteOrder(features.flatMap((feature) => feature.tables ?? []));
 
@@ -25,4 +26,8 @@ export const networkProjection = createProjection({
 export const projections: NonEmpty<Projection> = [networkProjection, statisticsProjection];
 
 /** The SQL that creates the tables outside the log. */
-export const stateMigrations: readonly StateTableSql[] = [stateOriginTable, ...features.flatMap(({ state }) => state?.migrations ?? [])];
+export const stateMigrations: readonly StateTableSql[] = [
+  stateOriginTable,
+  rowMigrationTable,
+  ...features.flatMap(({ state }) => state?.migrations ?? []),
+];

@@ -44,6 +44,7 @@ import { shareReads, createReadModel } from '../network/read-model.ts';
 import { Dashboard } from '../network/reporting/dashboard/dashboard.ts';
 import { createSources } from '../network/reporting/trackers/sources/sources.ts';
 import { createTrackerStore } from '../network/reporting/trackers/store.ts';
+import { startRowMigrations } from '../network/row-migrations.ts';
 import { projections } from '../network/tables.ts';
 import { readSiteKey } from '../platform/disk/site-key-file.ts';
 import { createSiteKey } from '../platform/site-key.ts';
@@ -162,6 +163,7 @@ async function start(
     stack.push('registration mode', await startRegistrationSync(services.registrationMode, ports));
     if (extension) stack.push('required extension', await registerRule(extension, { ...ports, projections }));
     stack.push('migration of default visibilities', startVisibilityMigration(services));
+    stack.push('migration of legacy rows', startRowMigrations(services));
     stack.push('ends of mutes', startMuteExpiry(services));
     stack.push('ends of polls', startPollExpiry(services));
     stack.push('ends of measures', startMeasureExpiry(services));

@@ -2,8 +2,10 @@ import type { EventOf } from '../../events/event-types.ts';
 import type { Api, Resolvers } from '../../gateway/graphql/schema.ts';
 import type { StateTableSql } from '../../projections/migrate.ts';
 import type { AfterBatchHook } from '../../projections/tables/create-projection.ts';
+import type { NetworkServices } from './context.ts';
 import type { Exporter } from './export/exporter.ts';
 import type { PublicEvent } from './public-event.ts';
+import type { RowMigration } from './row-migration/row-migration.ts';
 import type { StateTable } from './state-table.ts';
 import type { ReadModelTable } from './table.ts';
 
@@ -24,6 +26,8 @@ export interface FeatureParts {
   readonly afterBatch?: readonly AfterBatchHook[];
   /** Tables outside the log, for secrets and for state that is not worth an event. List a table after the tables that it references. */
   readonly state?: { readonly migrations: readonly StateTableSql[]; readonly tables: readonly StateTable[] };
+  /** Moves the settings that earlier versions kept in state tables into the log. */
+  readonly rowMigrations?: readonly RowMigration<NetworkServices>[];
   /** The resolvers for the feature's `schema.graphql`. Only gateways load them. */
   readonly resolvers?: () => Promise<{ readonly resolvers: Resolvers | readonly Resolvers[] } & Pick<Api, 'typeResolvers'>>;
   /** The data that this feature adds to a user's archive. */

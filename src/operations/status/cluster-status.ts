@@ -3,6 +3,7 @@ import type { Clock } from '../../platform/clock.ts';
 import type { Config } from '../../config/config.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { missingExtensionWarnings } from '../../network/extension/rule/requirement.ts';
+import { rowMigrationWarnings } from '../../network/row-migrations.ts';
 import { stateLossWarnings } from '../../network/state-loss.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { readProjectionStatuses } from '../../projections/runner/statuses.ts';
@@ -84,6 +85,7 @@ export async function readClusterStatus(
         ...findExtensionTableWarnings(extensionTables),
         ...dependencyFailures.map(describeFailure),
         ...(database ? await stateLossWarnings(database) : []),
+        ...(database ? await rowMigrationWarnings(database) : []),
       ],
       log: logStatus,
       nodes,

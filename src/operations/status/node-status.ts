@@ -7,6 +7,7 @@ import { readDependencyFailures } from '../../network/instance/health/table.ts';
 import type { DependencyFailure } from '../../network/instance/health/table.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import { missingExtensionWarnings } from '../../network/extension/rule/requirement.ts';
+import { rowMigrationWarnings } from '../../network/row-migrations.ts';
 import { stateLossWarnings } from '../../network/state-loss.ts';
 import type { Node } from '../../node/node.ts';
 import { readStatuses, withoutOptional } from '../../node/read-side.ts';
@@ -127,6 +128,7 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
       ...findExtensionTableWarnings(extensionTables),
       ...dependencyFailures.map(describeFailure),
       ...(node.readSide ? await stateLossWarnings(node.readSide.database) : []),
+      ...(node.readSide ? await rowMigrationWarnings(node.readSide.database) : []),
     ],
     node: {
       id: node.id,

@@ -1,0 +1,21 @@
+import { waitForLogTail } from '../read-your-writes.ts';
+import type { MigrationServices, RowMigration } from './row-migration.ts';
+
+/**
+ * Moves the frozen rows of some keys into the log.
+ * @throws the first failure, after migrating the other keys. The rows of a failed key remain.
+ */
+export async function migrateKeys<Services extends MigrationServices>(
+  services: Services,
+  { record, clear }: RowMigration<Services>,
+  keys: readonly string[],
+): Promise<void> {
+  // `record` may consult the read model.
+  await waitForLogTail(services);
+  const outcomes = await Promise.allSettled(keys.map((key) => record(services, key)));
+  // Queries depend on the rows until the read model has the events.
+  await waitForLogTail(services);
+  await services.database.query({ text: clear, values: [keys.filter((_, index) => outcomes[index]!.status === 'fulfilled')] });
+  const failure = outcomes.find((outcome) => outcome.status === 'rejected');
+  if (failure) throw failure.reason;
+}

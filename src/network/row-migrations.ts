@@ -1,0 +1,76 @@
+import { repeat } from '../platform/repeat.ts';
+import type { Queryable } from '../projections/postgres/database.ts';
+import type { NetworkServices } from './model/context.ts';
+import { freezeRows } from './model/row-migration/freeze.ts';
+import { migrateKeys } from './model/row-migration/migrate-keys.ts';
+import type { RowMigration } from './model/row-migration/row-migration.ts';
+import { isUpgraded } from './model/row-migration/write-setting.ts';
+import { features } from './registry.ts';
+
+// Runs the migrations of all features. `model/row-migration/row-migration.ts` describes the phases.
+
+const migrations = features.flatMap(({ rowMigrations = [] }) => rowMigrations);
+
+/** The keys of a batch are recorded concurrently, and share the database pool with requests. */
+const keysPerBatch = 50;
+const upgradePollMs = 1_000;
+const retryMs = 5_000;
+
+/** Describes the settings that exist only in the database so far. The list is empty once the migration is complete. */
+export async function pendingRowMigrations(db: Queryable): Promise<string[]> {
+  // No node of this version has opened the database yet, so it may lack the tables and columns.
+  if ((await db.query({ text: `select where to_regclass('starling.row_migration') is null` })).length > 0) {
+    const isEmpty = (await db.query({ text: `select where to_regnamespace('starling') is null` })).length > 0;
+    return isEmpty ? [] : migrations.map(({ description }) => description);
+  }
+  const pending: string[] = [];
+  for (const { description, selectKeys } of migrations)
+    if ((await db.query({ text: `select from (${selectKeys}) legacy limit 1` })).length > 0) pending.push(description);
+  return pending;
+}
+
+export async function rowMigrationWarnings(db: Queryable): Promise<string[]> {
+  const pending = await pendingRowMigrations(db);
+  if (pending.length === 0) return [];
+  return [
+    `some settings are not in the event log yet, and would be lost with the database: ${pending.join('; ')}. ` +
+      "A gateway migrates them once every node runs this version. If this warning remains after that, check the gateway's log",
+  ];
+}
+
+/** Migrates in the background, and ends when no rows are left. Returns a function that stops it sooner. */
+export function startRowMigrations(services: NetworkServices): () => Promise<void> {
+  const failure = 'could not migrate settings from the database to the event log; retrying every few seconds';
+  const stop = repeat(services, { firstMs: 0, intervalMs: retryMs, failure }, async (signal) => {
+    if (!isUpgraded(services)) return upgradePollMs;
+    await freezeRows(services.database);
+    const pending = await pendingRowMigrations(services.database);
+    if (pending.length === 0) return void stop();
+    // After an upgrade, the read models are rebuilt first.
+    const tail = await services.logTail();
+    if (tail && !(await services.caughtUp.waitFor(['network'], tail, upgradePollMs, true))) return upgradePollMs;
+    const failures: unknown[] = [];
+    for (const migration of migrations) failures.push(...(await migrateAll(services, migration, signal)));
+    if (failures.length > 0) throw failures[0];
+    if (!signal.aborted) services.logger.info({ settings: pending }, 'migrated settings from the database to the event log');
+    return upgradePollMs;
+  });
+  return stop;
+}
+
+/** Returns the failures instead of throwing them, so that one bad row cannot hold up the others. */
+async function migrateAll(services: NetworkServices, migration: RowMigration<NetworkServices>, signal: AbortSignal): Promise<unknown[]> {
+  const failures: unknown[] = [];
+  let after: string[] = [];
+  while (!signal.aborted) {
+    const rows = await services.database.query<{ key: string }>({
+      text: `select distinct key from (${migration.selectKeys}) legacy ${after.length > 0 ? 'where key > $1' : ''} order by key limit ${keysPerBatch}`,
+      values: after,
+    });
+    if (rows.length === 0) break;
+    const keys = rows.map(({ key }) => key);
+    await migrateKeys(services, migration, keys).catch((error: unknown) => failures.push(error));
+    after = keys.slice(-1);
+  }
+  return failures;
+}
