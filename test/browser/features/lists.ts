@@ -38,12 +38,12 @@ export function lists(stage: () => Stage): void {
 
   test('a menu has the focus as soon as it opens, so that no key press goes to the wrong item', async () => {
     await window.follow(`${system.urls[0]}/@tern`);
-    const focusedRole = await button('More options for tern').evaluate(async (opener: HTMLElement) => {
-      const opened = new Promise((resolve) => new MutationObserver(resolve).observe(opener.parentElement!, { childList: true }));
+    await button('More options for tern').waitFor();
+    const focusedRole = await window.evaluate(`new Promise((resolve) => {
+      const opener = document.querySelector('[aria-label="More options for tern"]');
+      new MutationObserver(() => resolve(document.activeElement.role)).observe(opener.parentElement, { childList: true });
       opener.click();
-      await opened;
-      return document.activeElement?.role;
-    });
+    })`);
     expect(focusedRole).toBe('menuitem');
     await window.keyboard.press('Escape');
   });

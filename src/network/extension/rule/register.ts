@@ -4,9 +4,9 @@ import { repeat } from '../../../platform/repeat.ts';
 import type { LoadedExtension } from '../module/load.ts';
 import { extensionEvents } from './events.ts';
 import { changeRequirement, readRequirement } from './requirement.ts';
-import type { RequirementPorts } from './requirement.ts';
+import type { SystemStreamPorts } from '../../model/system-stream.ts';
 
-interface Ports extends RequirementPorts {
+interface Ports extends SystemStreamPorts {
   readonly cluster: Pick<ClusterView, 'understands'>;
   readonly logger: Logger;
 }
