@@ -125,7 +125,10 @@ function decodeEvent(row: unknown, types: EventTypes, commit: number, index: num
   return definition.fits(fields) ? definition.fromFields(fields) : fail(`(${type}) has fields of the wrong shape`);
 }
 
-function definitionOf(type: EventType, types: EventTypes): Omit<EventDefinition<DomainEvent, readonly unknown[]>, 'personal'> {
+function definitionOf(
+  type: EventType,
+  types: EventTypes,
+): Omit<EventDefinition<DomainEvent, readonly unknown[]>, 'personal' | 'redaction'> {
   return types[type];
 }
 

@@ -1,8 +1,9 @@
 import type { RunId } from './ids.ts';
 import type { RegisteredAs } from '../platform/registered.ts';
+import type { Redaction } from './redaction.ts';
 
 /** An event in a user's stream. Its subject is the user who owns the stream. */
-export type UserEvent = RegisteredAs<'event', never> | CommandNoted;
+export type UserEvent = RegisteredAs<'event', never> | CommandNoted | EventErased;
 /** An event in the `runs` stream. */
 export type RunEvent = RunStarted | RunEnded;
 export type DomainEvent = UserEvent | RunEvent;
@@ -26,8 +27,10 @@ export interface EventDefinition<Event extends { readonly type: string }, Fields
    * Nodes advertise the generation that they support, and an event is not written until every node can read it.
    */
   readonly generation: number;
-  /** The fields that contain personal data. A log copy with `--forget` erases them for deleted accounts and posts. */
+  /** The fields that contain personal data. `redaction` must cover each of them. */
   readonly personal: readonly Exclude<keyof Event, 'type'>[];
+  /** How this event is erased, and whose content it ends. */
+  readonly redaction?: Redaction<Event> | undefined;
   /**
    * Returns the oldest version that can represent this particular event. The event is written as that version, so that older nodes can
    * still read it. The fields must be the same in both versions, so the upcasters pass them through unchanged.
@@ -40,7 +43,7 @@ export interface EventDefinition<Event extends { readonly type: string }, Fields
   fromFields(fields: Fields): Event;
   /**
    * Functions that convert the fields of an older version to the next version, keyed by the older version. Document when and why each
-   * version was superseded. Never remove an upcaster, because the log is never rewritten.
+   * version was superseded. Never remove an upcaster, because old logs and backups still need it.
    */
   readonly upcasters?: { readonly [version: number]: (fields: readonly unknown[]) => readonly unknown[] };
 }
@@ -65,11 +68,13 @@ export function defineIdEvent<Event extends { readonly type: string }>(
   type: Event['type'],
   field: Exclude<keyof Event, 'type'> & string,
   generation: number,
+  redaction?: Redaction<Event>,
 ): EventDefinition<Event, [string]> {
   return {
     version: 1,
     generation,
     personal: [],
+    redaction,
     toFields: (event) => [event[field] as string],
     fits: isOneId,
     fromFields: ([id]) => ({ type, [field]: id }) as unknown as Event,
@@ -87,6 +92,7 @@ export type RunEnded = { readonly type: 'RunEnded'; readonly runId: RunId; reado
 /** The events that the engine itself writes. */
 export const engineEvents = {
   CommandNoted: defineEmptyEvent<CommandNoted>('CommandNoted', 1),
+  EventErased: defineIdEvent<EventErased>('EventErased', 'erasedType', 5),
 
   RunStarted: defineEvent<RunStarted, [RunId, string]>({
     version: 1,
@@ -110,12 +116,20 @@ export const engineEvents = {
 /** Records a command that was accepted but changed nothing, so that a retry with the same id is still recognized. */
 export type CommandNoted = { readonly type: 'CommandNoted' };
 
+/** Takes the place of an erased event. Statistics count it as its former type, and other readers ignore it. */
+export type EventErased = { readonly type: 'EventErased'; readonly erasedType: string };
+
 /** Defines an event without fields. */
-export function defineEmptyEvent<Event extends { readonly type: string }>(type: Event['type'], generation: number) {
+export function defineEmptyEvent<Event extends { readonly type: string }>(
+  type: Event['type'],
+  generation: number,
+  redaction?: Redaction<Event>,
+) {
   return defineEvent<Event, []>({
     version: 1,
     generation,
     personal: [],
+    redaction,
     toFields: () => [],
     fits: (fields) => fields.length === 0,
     fromFields: () => ({ type }) as Event,

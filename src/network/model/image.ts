@@ -49,3 +49,8 @@ export function isWithinMediaLimits(images: readonly Image[]): boolean {
     images.length <= limits.mediaPerPostMax && images.every(({ description = '' }) => description.length <= limits.mediaDescriptionBytesMax)
   );
 }
+
+/** Keeps the random id, so that a redacted log produces the same `picture_uses` rows. The sweeper finds the files to delete by them. */
+export const eraseImage = ({ id }: Image): Image => ({ id, width: 1, height: 1, animated: false, blurhash: '' });
+
+export const isErasedImage = ({ blurhash }: Image): boolean => blurhash === '';

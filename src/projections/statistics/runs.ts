@@ -44,7 +44,12 @@ export function assignEventsToRuns(commits: readonly RecordedCommit[], before: R
     for (const [index, event] of events.entries()) {
       if (event.type === 'RunStarted') run = event.runId;
       else if (event.type !== 'RunEnded' && run !== undefined)
-        found.push({ run, type: event.type, time, place: packEventPosition(commit, index) });
+        found.push({
+          run,
+          type: event.type === 'EventErased' ? (event.erasedType as EventType) : event.type,
+          time,
+          place: packEventPosition(commit, index),
+        });
     }
   }
   return found;

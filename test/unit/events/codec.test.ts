@@ -407,6 +407,10 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PostDeleted",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
     recordedOf({ type: 'PostDeleted', postId }),
   ],
+  EventErased: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["EventErased",1,"PostLiked"]]]`,
+    recordedOf({ type: 'EventErased', erasedType: 'PostLiked' }),
+  ],
   CommandNoted: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["CommandNoted",1]]]`,
     recordedOf({ type: 'CommandNoted' }),
@@ -650,6 +654,7 @@ describe('the codec', () => {
       PostPinned: [],
       PostUnpinned: [],
       CommandNoted: [],
+      EventErased: [],
       MessageSent: ['text', 'media', 'contentWarning'],
       MessageLiked: [],
       MessageUnliked: [],

@@ -9,6 +9,7 @@ import { isPostHistory } from '../posts/history.ts';
 import type { PostDetails } from '../posts/details.ts';
 import type { PostHistory, PostRow } from '../../model/post-row.ts';
 import type { PostId } from '../../model/post-id.ts';
+import { eraseContent, postImagesKey, postKey, removedImagesRule } from '../posts/redaction.ts';
 
 /** Contains the complete new content, not a diff. */
 export type PostEdited = {
@@ -34,6 +35,17 @@ export const editEvents = {
       (details?.poll ?? details?.data ?? history) ? { version: 2, generation: 5 } : { version: 1, generation: 4 },
     upcasters: { 1: (fields) => fields },
     personal: ['text', 'details', 'formerHandles'],
+    redaction: {
+      ends: postImagesKey,
+      rules: [
+        {
+          fields: ['text', 'details', 'formerHandles'],
+          until: postKey,
+          redact: ({ details, formerHandles: _handles, ...edit }) => ({ ...edit, ...eraseContent(details) }),
+        },
+        removedImagesRule(),
+      ],
+    },
     toFields: ({ postId, number, text, details = null, formerHandles = null, history }) =>
       history ? [postId, number, text, details, formerHandles, history] : [postId, number, text, details, formerHandles],
     fits: ([postId, number, text, details, handles, ...rest]) =>

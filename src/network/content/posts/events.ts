@@ -7,6 +7,7 @@ import type { PostHistory } from '../../model/post-row.ts';
 import { isPublicOrUnlisted, isPostDetails } from './details.ts';
 import type { PostDetails } from './details.ts';
 import { isPostHistory } from './history.ts';
+import { eraseContent, postKey, removedImagesRule, votesKey } from './redaction.ts';
 
 export type PostCreated = {
   readonly type: 'PostCreated';
@@ -33,6 +34,12 @@ export const postEvents = {
     version: 4,
     generation: 5,
     personal: ['text', 'details'],
+    redaction: {
+      rules: [
+        { fields: ['text', 'details'], until: postKey, redact: ({ details, ...post }) => ({ ...post, ...eraseContent(details) }) },
+        removedImagesRule(),
+      ],
+    },
     oldest({ details, history }) {
       if (history !== undefined || details?.data !== undefined) return { version: 4, generation: 5 };
       if (details === undefined) return { version: 1, generation: 1 };
@@ -69,6 +76,7 @@ export const postEvents = {
     version: 2,
     generation: 3,
     personal: [],
+    redaction: { ends: (event) => [postKey(event), votesKey(event)] },
     oldest: ({ byOperator }) => (byOperator ? { version: 2, generation: 3 } : { version: 1, generation: 1 }),
     toFields: (event) => [event.postId, ...operatorField(event)],
     fits: ([postId, ...rest]) => isId(postId) && isOperatorField(rest),

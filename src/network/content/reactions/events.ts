@@ -16,8 +16,8 @@ export const reactionEvents = {
   PostUnliked: defineReactionEvent<PostUnliked>('PostUnliked'),
   PostReposted: defineReactionEvent<PostReposted>('PostReposted'),
   RepostUndone: defineReactionEvent<RepostUndone>('RepostUndone'),
-  PostBookmarked: defineIdEvent<PostBookmarked>('PostBookmarked', 'postId', 2),
-  BookmarkRemoved: defineIdEvent<BookmarkRemoved>('BookmarkRemoved', 'postId', 2),
+  PostBookmarked: defineIdEvent<PostBookmarked>('PostBookmarked', 'postId', 2, { placeholder: true }),
+  BookmarkRemoved: defineIdEvent<BookmarkRemoved>('BookmarkRemoved', 'postId', 2, { placeholder: true }),
 };
 
 function defineReactionEvent<Event extends PostLiked | PostUnliked | PostReposted | RepostUndone>(type: Event['type']) {
@@ -25,6 +25,7 @@ function defineReactionEvent<Event extends PostLiked | PostUnliked | PostReposte
     version: 1,
     generation: 2,
     personal: [],
+    redaction: { placeholder: true },
     toFields: ({ postId, authorId }) => [postId, authorId],
     fits: (fields) => fields.length === 2 && fields.every(isId),
     fromFields: ([postId, authorId]) => ({ type, postId, authorId }) as Event,

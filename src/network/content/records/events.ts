@@ -13,11 +13,17 @@ export type RecordCreated = RecordKey & {
 
 export type RecordDeleted = RecordKey & { readonly type: 'RecordDeleted'; readonly recordId: RecordId };
 
+const contentKey = ({ recordId }: { readonly recordId: RecordId }) => `record ${recordId}`;
+
 export const recordEvents = {
   RecordCreated: defineEvent<RecordCreated, [RecordId, string, string, PostId | null, DataJson | null]>({
     version: 1,
     generation: 5,
     personal: ['key', 'data'],
+    redaction: {
+      rules: [{ fields: ['key', 'data'], until: contentKey, redact: ({ data: _data, ...record }) => ({ ...record, key: '' }) }],
+      placeholder: true,
+    },
     toFields: ({ recordId, collection, key, postId = null, data = null }) => [recordId, collection, key, postId, data],
     fits: ([recordId, collection, key, postId, data, ...rest]) =>
       isId(recordId) &&
@@ -40,6 +46,7 @@ export const recordEvents = {
     version: 1,
     generation: 5,
     personal: ['key'],
+    redaction: { ends: contentKey, rules: [{ fields: ['key'], until: contentKey, endsItself: true }], placeholder: true },
     toFields: ({ recordId, collection, key }) => [recordId, collection, key],
     fits: ([recordId, collection, key, ...rest]) => isId(recordId) && isId(collection) && isText(key) && rest.length === 0,
     fromFields: ([recordId, collection, key]) => ({ type: 'RecordDeleted', recordId, collection, key }),

@@ -21,8 +21,8 @@ export const threadEvents = {
     fits: ([postId, rule, ...rest]) => isId(postId) && parseReplyRule(rule) !== undefined && rest.length === 0,
     fromFields: ([postId, rule]) => ({ type: 'AnswerRuleChanged', postId, rule }),
   }),
-  AnswerHidden: defineIdEvent<PostEvent<'AnswerHidden'>>('AnswerHidden', 'postId', 4),
-  AnswerUnhidden: defineIdEvent<PostEvent<'AnswerUnhidden'>>('AnswerUnhidden', 'postId', 4),
-  ThreadLeft: defineIdEvent<PostEvent<'ThreadLeft'>>('ThreadLeft', 'postId', 4),
-  ThreadRejoined: defineIdEvent<PostEvent<'ThreadRejoined'>>('ThreadRejoined', 'postId', 4),
+  AnswerHidden: defineIdEvent<PostEvent<'AnswerHidden'>>('AnswerHidden', 'postId', 4, { placeholder: true }),
+  AnswerUnhidden: defineIdEvent<PostEvent<'AnswerUnhidden'>>('AnswerUnhidden', 'postId', 4, { placeholder: true }),
+  ThreadLeft: defineIdEvent<PostEvent<'ThreadLeft'>>('ThreadLeft', 'postId', 4, { placeholder: true }),
+  ThreadRejoined: defineIdEvent<PostEvent<'ThreadRejoined'>>('ThreadRejoined', 'postId', 4, { placeholder: true }),
 };

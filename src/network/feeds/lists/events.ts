@@ -30,6 +30,8 @@ export type WithTitle<Type> = { readonly type: Type; readonly listId: ListId; re
 export type WithMember<Type> = { readonly type: Type; readonly listId: ListId; readonly memberId: UserId };
 type ListDeleted = { readonly type: 'ListDeleted'; readonly listId: ListId };
 
+const titleKey = ({ listId }: { readonly listId: ListId }) => `list title ${listId}`;
+
 export const listEvents = {
   ListCreated: defineTitleEvent('ListCreated'),
   ListRenamed: defineTitleEvent('ListRenamed'),
@@ -41,7 +43,7 @@ export const listEvents = {
     fits: ([listId, replyPolicy, ...rest]) => isId(listId) && parseReplyPolicy(replyPolicy) !== undefined && rest.length === 0,
     fromFields: ([listId, replyPolicy]) => ({ type: 'ListReplyPolicyChanged', listId, replyPolicy }),
   }),
-  ListDeleted: defineIdEvent<ListDeleted>('ListDeleted', 'listId', 4),
+  ListDeleted: defineIdEvent<ListDeleted>('ListDeleted', 'listId', 4, { ends: titleKey }),
   ListMemberAdded: defineMemberEvent('ListMemberAdded'),
   ListMemberRemoved: defineMemberEvent('ListMemberRemoved'),
 };
@@ -53,6 +55,7 @@ function defineTitleEvent<const Type extends string>(type: Type) {
     version: 1,
     generation: 4,
     personal: ['title'],
+    redaction: { ends: titleKey, rules: [{ fields: ['title'], until: titleKey }] },
     toFields: ({ listId, title }) => [listId, title],
     fits: ([listId, title, ...rest]) => isId(listId) && isText(title) && rest.length === 0,
     fromFields: ([listId, title]) => ({ type, listId, title }),
@@ -64,6 +67,7 @@ function defineMemberEvent<const Type extends string>(type: Type) {
     version: 1,
     generation: 4,
     personal: [],
+    redaction: { placeholder: true },
     toFields: ({ listId, memberId }) => [listId, memberId],
     fits: (fields) => fields.length === 2 && fields.every(isId),
     fromFields: ([listId, memberId]) => ({ type, listId, memberId }),

@@ -12,14 +12,16 @@ export type UserUnmuted = { readonly type: 'UserUnmuted'; readonly mutedId: User
 export type MuteTimed = { readonly type: 'MuteTimed'; readonly mutedId: UserId; readonly until: number };
 
 export const blockEvents = {
+  // Blocks get no placeholder, because they explain the other user's follows and messages.
   UserBlocked: defineIdEvent<UserBlocked>('UserBlocked', 'blockedId', 2),
   UserUnblocked: defineIdEvent<UserUnblocked>('UserUnblocked', 'blockedId', 2),
-  UserMuted: defineIdEvent<UserMuted>('UserMuted', 'mutedId', 2),
-  UserUnmuted: defineIdEvent<UserUnmuted>('UserUnmuted', 'mutedId', 2),
+  UserMuted: defineIdEvent<UserMuted>('UserMuted', 'mutedId', 2, { placeholder: true }),
+  UserUnmuted: defineIdEvent<UserUnmuted>('UserUnmuted', 'mutedId', 2, { placeholder: true }),
   MuteTimed: defineEvent<MuteTimed, [UserId, number]>({
     version: 1,
     generation: 4,
     personal: [],
+    redaction: { placeholder: true },
     toFields: ({ mutedId, until }) => [mutedId, until],
     fits: ([mutedId, until, ...rest]) => isId(mutedId) && Number.isSafeInteger(until) && rest.length === 0,
     fromFields: ([mutedId, until]) => ({ type: 'MuteTimed', mutedId, until }),

@@ -3,8 +3,9 @@ import { isOperatorField, operatorField } from '../../model/operator-flag.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { isImage } from '../../model/image.ts';
+import { eraseImage, isImage } from '../../model/image.ts';
 import type { Image } from '../../model/image.ts';
+import { type RedactionRule, wholeStream } from '../../../events/redaction.ts';
 
 export type UserRegistered = {
   readonly type: 'UserRegistered';
@@ -34,11 +35,33 @@ export type RecoveryCodeMade = { readonly type: 'RecoveryCodeMade'; readonly cod
 /** Also recorded when a code is revoked. */
 export type RecoveryCodeUsed = { readonly type: 'RecoveryCodeUsed' };
 
+const profileFields = ['name', 'bio', ...profileImageKinds] as const;
+
+const passwordKey = () => 'password';
+const recoveryCodeKey = () => 'recovery code';
+const profileKey = (field: (typeof profileFields)[number]) => `profile ${field}`;
+
+/** An erased field stays present, because `profile_changes` records which fields each event changed. */
+const profileRules = profileFields.map((field): RedactionRule<ProfileChanged> => ({
+  fields: [field],
+  until: () => profileKey(field),
+  redact(event) {
+    const value = event[field];
+    return value ? { ...event, [field]: typeof value === 'string' ? '' : eraseImage(value) } : event;
+  },
+}));
+
 export const accountEvents = {
   UserRegistered: defineEvent<UserRegistered, [Handle, string, string]>({
     version: 1,
     generation: 1,
     personal: ['name', 'passwordHash'],
+    redaction: {
+      rules: [
+        { fields: ['name'], until: () => profileKey('name') },
+        { fields: ['passwordHash'], until: passwordKey },
+      ],
+    },
     toFields: (event) => [event.handle, event.name, event.passwordHash],
     fits: ([handle, name, passwordHash, ...rest]) => isId(handle) && isText(name) && isText(passwordHash) && rest.length === 0,
     fromFields: ([handle, name, passwordHash]) => ({ type: 'UserRegistered', handle, name, passwordHash }),
@@ -47,7 +70,8 @@ export const accountEvents = {
   ProfileChanged: defineEvent<ProfileChanged, [string | null, string | null, ProfileImages?]>({
     version: 2,
     generation: 4,
-    personal: ['name', 'bio', ...profileImageKinds],
+    personal: profileFields,
+    redaction: { ends: (event) => profileFields.filter((field) => event[field] !== undefined).map(profileKey), rules: profileRules },
     oldest: (event) => (profileImagesOf(event) ? { version: 2, generation: 4 } : { version: 1, generation: 2 }),
     toFields(event) {
       const [name, bio, changed] = [event.name ?? null, event.bio ?? null, profileImagesOf(event)];
@@ -69,6 +93,7 @@ export const accountEvents = {
     version: 2,
     generation: 3,
     personal: ['passwordHash'],
+    redaction: { ends: passwordKey, rules: [{ fields: ['passwordHash'], until: passwordKey }] },
     oldest: ({ byOperator, keptSession }) =>
       byOperator || keptSession !== undefined ? { version: 2, generation: 3 } : { version: 1, generation: 2 },
     // `byOperator` and `keptSession` share a field, because a change by an operator preserves no session.
@@ -87,11 +112,12 @@ export const accountEvents = {
     version: 1,
     generation: 4,
     personal: ['codeHash'],
+    redaction: { ends: recoveryCodeKey, rules: [{ fields: ['codeHash'], until: recoveryCodeKey }] },
     toFields: (event) => [event.codeHash],
     fits: (fields) => fields.length === 1 && isText(fields[0]),
     fromFields: ([codeHash]) => ({ type: 'RecoveryCodeMade', codeHash }),
   }),
-  RecoveryCodeUsed: defineEmptyEvent<RecoveryCodeUsed>('RecoveryCodeUsed', 4),
+  RecoveryCodeUsed: defineEmptyEvent<RecoveryCodeUsed>('RecoveryCodeUsed', 4, { ends: recoveryCodeKey }),
 
   SessionsEnded: defineEmptyEvent<SessionsEnded>('SessionsEnded', 3),
   AccountSuspended: defineEmptyEvent<AccountSuspended>('AccountSuspended', 3),
@@ -101,6 +127,7 @@ export const accountEvents = {
     version: 1,
     generation: 3,
     personal: [],
+    redaction: { ends: wholeStream },
     toFields: operatorField,
     fits: isOperatorField,
     fromFields: ([byOperator]) => ({ type: 'AccountDeleted', ...(byOperator && { byOperator }) }),

@@ -8,6 +8,7 @@ export const externalUserEvents = {
     version: 1,
     generation: 5,
     personal: ['externalId'],
+    redaction: { rules: [{ fields: ['externalId'] }] },
     toFields: ({ externalId }) => [externalId],
     fits: (fields) => fields.length === 1 && isText(fields[0]),
     fromFields: ([externalId]) => ({ type: 'ExternalIdLinked', externalId }),

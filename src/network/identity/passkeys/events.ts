@@ -14,11 +14,14 @@ export interface Passkey {
 export type PasskeyAdded = { readonly type: 'PasskeyAdded' } & Passkey;
 export type PasskeyRemoved = { readonly type: 'PasskeyRemoved'; readonly keyId: string };
 
+const passkeyKey = ({ keyId }: Pick<Passkey, 'keyId'>) => `passkey ${keyId}`;
+
 export const passkeyEvents = {
   PasskeyAdded: defineEvent<PasskeyAdded, [string, string, string, string, string]>({
     version: 1,
     generation: 4,
     personal: ['credentialId', 'publicKey', 'name'],
+    redaction: { rules: [{ fields: ['credentialId', 'publicKey', 'name'], until: passkeyKey }], placeholder: true },
     toFields: (event) => [event.keyId, event.credentialId, event.publicKey, event.domain, event.name],
     fits: ([keyId, ...texts]) => isId(keyId) && texts.length === 4 && texts.every(isText),
     fromFields: ([keyId, credentialId, publicKey, domain, name]) => ({
@@ -30,5 +33,5 @@ export const passkeyEvents = {
       name,
     }),
   }),
-  PasskeyRemoved: defineIdEvent<PasskeyRemoved>('PasskeyRemoved', 'keyId', 4),
+  PasskeyRemoved: defineIdEvent<PasskeyRemoved>('PasskeyRemoved', 'keyId', 4, { ends: passkeyKey, placeholder: true }),
 };

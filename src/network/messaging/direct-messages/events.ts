@@ -4,7 +4,7 @@ import { isTimedId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { isImage } from '../../model/image.ts';
+import { eraseImage, isImage } from '../../model/image.ts';
 import type { Image } from '../../model/image.ts';
 import { postTime } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
@@ -31,12 +31,27 @@ export type MessageDeleted = { readonly type: 'MessageDeleted'; readonly message
 export type MessageLiked = { readonly type: 'MessageLiked'; readonly messageId: MessageId; readonly senderId: UserId };
 export type MessageUnliked = { readonly type: 'MessageUnliked'; readonly messageId: MessageId };
 
+const messageKey = ({ messageId }: { readonly messageId: MessageId }) => `message ${messageId}`;
+
 export const messageEvents = {
   // Version 2 may have details after the images.
   MessageSent: defineEvent<MessageSent, [MessageId, readonly UserId[], string, ...(Image | MessageDetails)[]]>({
     version: 2,
     generation: 5,
     personal: ['text', 'media', 'contentWarning'],
+    redaction: {
+      rules: [
+        {
+          fields: ['text', 'media', 'contentWarning'],
+          until: messageKey,
+          redact: ({ media, contentWarning: _warning, ...message }) => ({
+            ...message,
+            text: '',
+            ...(media && { media: media.map(eraseImage) }),
+          }),
+        },
+      ],
+    },
     oldest: (event) => (pickMessageDetails(event) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
     toFields(event) {
       const details = pickMessageDetails(event);
@@ -55,18 +70,19 @@ export const messageEvents = {
     upcasters: { 1: (fields) => fields },
   }),
 
-  MessageDeleted: defineIdEvent<MessageDeleted>('MessageDeleted', 'messageId', 4),
+  MessageDeleted: defineIdEvent<MessageDeleted>('MessageDeleted', 'messageId', 4, { ends: messageKey }),
 
   MessageLiked: defineEvent<MessageLiked, [MessageId, UserId]>({
     version: 1,
     generation: 5,
     personal: [],
+    redaction: { placeholder: true },
     toFields: ({ messageId, senderId }) => [messageId, senderId],
     fits: (fields) => fields.length === 2 && fields.every(isId),
     fromFields: ([messageId, senderId]) => ({ type: 'MessageLiked', messageId, senderId }),
   }),
 
-  MessageUnliked: defineIdEvent<MessageUnliked>('MessageUnliked', 'messageId', 5),
+  MessageUnliked: defineIdEvent<MessageUnliked>('MessageUnliked', 'messageId', 5, { placeholder: true }),
 };
 
 /** Picks the details out of an event or command. Returns undefined if it has none. */

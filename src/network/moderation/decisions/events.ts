@@ -65,6 +65,7 @@ export const moderationEvents = {
     // Version 1 could not remove avatars or header images.
     upcasters: { 1: (fields) => fields },
     personal: ['words'],
+    redaction: { keepBecause: 'the moderation record outlives the account' },
     toFields: (event) => [event.decisionId, event.by, event.postId, event.measures, event.rule, event.words, event.until, event.reportIds],
     fits: ([decisionId, by, postId, measures, rule, words, until, reportIds, ...rest]) =>
       Array.isArray(reportIds) &&
@@ -83,6 +84,7 @@ export const moderationEvents = {
     version: 1,
     generation: 4,
     personal: ['words'],
+    redaction: { rules: [{ fields: ['words'] }] },
     toFields: ({ by, words }) => [by, words],
     fits: ([by, words, ...rest]) => isId(by) && isText(words) && rest.length === 0,
     fromFields: ([by, words]) => ({ type: 'NoteMade', by, words }),
@@ -92,6 +94,7 @@ export const moderationEvents = {
     version: 1,
     generation: 4,
     personal: ['words'],
+    redaction: { rules: [{ fields: ['words'] }] },
     toFields: ({ decisionId, words }) => [decisionId, words],
     fits: ([decisionId, words, ...rest]) => isId(decisionId) && isText(words) && rest.length === 0,
     fromFields: ([decisionId, words]) => ({ type: 'AppealMade', decisionId, words }),
@@ -101,6 +104,7 @@ export const moderationEvents = {
     version: 1,
     generation: 4,
     personal: ['words'],
+    redaction: { keepBecause: 'the moderation record outlives the account' },
     toFields: ({ decisionId, by, granted, words }) => [decisionId, by, granted, words],
     fits: ([decisionId, by, granted, words, ...rest]) =>
       isId(decisionId) && isId(by) && typeof granted === 'boolean' && isText(words) && rest.length === 0,

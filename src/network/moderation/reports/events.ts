@@ -27,6 +27,7 @@ export const reportEvents = {
     generation: 5,
     oldest: ({ versions }) => (versions === undefined ? { version: 1, generation: 3 } : { version: 2, generation: 5 }),
     personal: ['reason'],
+    redaction: { keepBecause: 'deleting an account must not remove reports' },
     toFields: ({ reportId, userId, postId, reason, versions }) =>
       versions === undefined
         ? [reportId, userId, postId ?? null, reason]

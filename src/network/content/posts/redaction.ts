@@ -1,0 +1,39 @@
+import type { RedactionRule } from '../../../events/redaction.ts';
+import { eraseImage, isErasedImage } from '../../model/image.ts';
+import type { PostContent } from './events.ts';
+import type { PostDetails } from './details.ts';
+
+type OfPost = Pick<PostContent, 'postId'>;
+type Content = Pick<PostContent, 'text' | 'details'>;
+
+/** Every version of a post. The edit history shows former versions, so only a deletion ends them. */
+export const postKey = ({ postId }: OfPost) => `post ${postId}`;
+
+export const postImagesKey = ({ postId }: OfPost) => `images ${postId}`;
+
+/** Votes are in the voters' streams. */
+export const votesKey = ({ postId }: OfPost) => ({ global: `votes ${postId}` });
+
+/** Returns what remains of a deleted version. Without its visibility, a thread would show everyone that there was a reply. */
+export function eraseContent({ visibility, media }: PostDetails = {}): Content {
+  const details = { ...(visibility !== undefined && { visibility }), ...(media && { media: media.map(eraseImage) }) };
+  return Object.keys(details).length > 0 ? { text: '', details } : { text: '' };
+}
+
+/** Whether this version of a post has been erased. Any other version has text, data or an image. */
+export function isErasedPost({ text, details }: Content): boolean {
+  return text === '' && details?.data === undefined && (details?.media ?? []).every(isErasedImage);
+}
+
+/** The edit history shows only the images that a post still has, so the others are erased from its former versions. */
+export function removedImagesRule<Event extends PostContent>(): Omit<RedactionRule<Event>, 'fields'> & { fields: ['details'] } {
+  return {
+    fields: ['details'],
+    until: postImagesKey,
+    items: ({ details }) => details?.media?.map(({ id }) => id) ?? [],
+    redact: (event, id) => ({
+      ...event,
+      details: { ...event.details, media: event.details?.media?.map((image) => (image.id === id ? eraseImage(image) : image)) },
+    }),
+  };
+}
