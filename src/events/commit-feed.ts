@@ -14,6 +14,8 @@ export interface CommitFeed {
   publish(entries: readonly SizedCommit[]): void;
   /** Implements `EventLog.subscribe`. */
   subscribe(after: Position | 'start', signal: AbortSignal): AsyncIterable<readonly RecordedCommit[]>;
+  /** Call this when the stored commits have been replaced by another edition. */
+  clearCache(): void;
   /** Ends every subscription. */
   close(): void;
 }
@@ -33,7 +35,7 @@ export interface CommitFeedOptions {
  * one needs no decoding.
  */
 export function createCommitFeed({ logId, readCommits, poll, ...options }: CommitFeedOptions): CommitFeed {
-  const newest = createNewestCommits();
+  let newest = createNewestCommits();
   /** Wake-up callbacks of the subscriptions that are waiting for the next commit. */
   const waiting = new Set<() => void>();
   const closing = new AbortController();
@@ -56,7 +58,7 @@ export function createCommitFeed({ logId, readCommits, poll, ...options }: Commi
   }
 
   async function* subscribe(after: Position | 'start', signal: AbortSignal): AsyncGenerator<readonly RecordedCommit[]> {
-    if (poll) last = poll.last();
+    if (poll && !closing.signal.aborted) last = poll.last();
     let next = after === 'start' ? 1 : commitAfter(after, logId, last);
     while (!signal.aborted && !closing.signal.aborted) {
       if (next > last) {
@@ -84,6 +86,9 @@ export function createCommitFeed({ logId, readCommits, poll, ...options }: Commi
       wakeAll();
     },
     subscribe,
+    clearCache() {
+      newest = createNewestCommits();
+    },
     close() {
       closing.abort();
       wakeAll();

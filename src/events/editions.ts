@@ -1,3 +1,4 @@
+import { LogCorrupt } from './event-log.ts';
 import type { EventLog, RecordedCommit } from './event-log.ts';
 
 // No storage engine reliably removes bytes in place, so erasure replaces the whole log with a redacted copy. An edition is one physical
@@ -46,4 +47,19 @@ export interface DraftEdition {
   activate(): Promise<{ readonly pausedMs: number }>;
   /** Deletes the draft, unless the current edition has been fenced in its favor. It is safe to call at any time. */
   discard(): Promise<void>;
+}
+
+/**
+ * Checks that a commit can take the place of `original`, the next commit that a draft lacks.
+ * @throws {LogCorrupt}
+ */
+export function assertReplaces(copy: RecordedCommit, original: RecordedCommit | undefined): void {
+  if (copy.commit !== original?.commit) throw new LogCorrupt(`commit ${copy.commit} is not the next commit of the draft`);
+  const isSame =
+    copy.stream === original.stream &&
+    copy.firstVersion === original.firstVersion &&
+    copy.predecessor === original.predecessor &&
+    copy.time === original.time &&
+    copy.events.length === original.events.length;
+  if (!isSame) throw new LogCorrupt(`commit ${copy.commit} must have the same stream, versions and time in the draft as in the log`);
 }

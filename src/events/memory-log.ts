@@ -3,6 +3,7 @@ import { createCommitFeed } from './commit-feed.ts';
 import { elementsFrom, takeBatch } from './batches.ts';
 import type { SizedCommit } from './batches.ts';
 import { encodeCommit, toRecordedCommit } from './codec.ts';
+import { createMemoryEditions } from './memory-editions.ts';
 import { LogUnavailable, WrongExpectedVersion, assertSameLog } from './event-log.ts';
 import { assertSize, assertWellFormed, headAfter, headsOf, buildChain, isExpected } from './stream-chain.ts';
 import type { EventLog, ExpectedVersion, NewCommit, NonEmpty, StreamHead } from './event-log.ts';
@@ -23,14 +24,19 @@ export interface MemoryLogOptions {
 export function createMemoryLog(options: MemoryLogOptions): EventLog {
   const { eventTypes } = options;
   const id = options.id ?? newLogId(options.random);
+  const namespace = options.namespace ?? newNamespace(options.random);
   const all: SizedCommit[] = [];
   const streams = new Map<StreamName, SizedCommit[]>();
   const heads = new Map<StreamName, StreamHead>();
   const feed = createCommitFeed({ logId: id, last: 0, readCommits: (from) => takeBatch(elementsFrom(all, from - 1)) });
   let closed = false;
 
-  function appendAll(stream: StreamName, expected: ExpectedVersion, commits: NonEmpty<NewCommit>): NonEmpty<StreamHead> {
+  function assertOpen(): void {
     if (closed) throw new LogUnavailable('the log is closed');
+  }
+
+  function appendAll(stream: StreamName, expected: ExpectedVersion, commits: NonEmpty<NewCommit>): NonEmpty<StreamHead> {
+    assertOpen();
     for (const commit of commits) assertWellFormed(stream, commit);
     const before = heads.get(stream);
     if (!isExpected(expected, before)) throw new WrongExpectedVersion(stream);
@@ -51,8 +57,20 @@ export function createMemoryLog(options: MemoryLogOptions): EventLog {
 
   return {
     id,
-    namespace: options.namespace ?? newNamespace(options.random),
+    namespace,
     dense: true,
+
+    editions: createMemoryEditions({
+      commits: all,
+      createEmpty: () => createMemoryLog({ ...options, id, namespace }),
+      assertOpen,
+      replace(commits) {
+        // `streams` and the reads in progress share these entries.
+        for (const recorded of commits)
+          Object.assign(all[recorded.commit - 1]!, { recorded, bytes: encodeCommit(recorded, eventTypes).length });
+        feed.clearCache();
+      },
+    }),
 
     async append(stream, expected, commit) {
       const [head] = appendAll(stream, expected, [commit]);

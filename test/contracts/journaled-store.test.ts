@@ -293,6 +293,7 @@ describe('a journaled store', () => {
       fitsInArea: () => true,
       hasSpace: () => true,
       append: () => Promise.reject(new AppendOutcomeUnknown('input/output error')),
+      clear: () => Promise.resolve(),
       switchArea: () => {},
       close: () => Promise.resolve(),
     };

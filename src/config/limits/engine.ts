@@ -6,6 +6,8 @@ export const engineLimits = {
   commitBytesMax: 512 * 1024,
   /** Appends queued for the disk. Further appends are rejected, so that the queue cannot exhaust memory. */
   appendsWaitingMax: 65_536,
+  /** Erasure abandons its copy of the embedded log when less disk space than this is free, so that appends can continue. */
+  draftFreeBytesMin: 128 * 1024 * 1024,
   /** Space reserved in a JetStream message for the subject and the fencing header. */
   jetStreamHeaderBytes: 1_024,
 

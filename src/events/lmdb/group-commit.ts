@@ -1,4 +1,5 @@
 import { limits } from '../../config/limits.ts';
+import { Semaphore } from '../../platform/semaphore.ts';
 import { toRecordedCommit } from '../codec.ts';
 import { AppendOutcomeUnknown, LogUnavailable, WrongExpectedVersion } from '../event-log.ts';
 import { assertSize, assertWellFormed, headsOf, buildChain, isExpected } from '../stream-chain.ts';
@@ -42,12 +43,15 @@ export interface GroupCommit {
   append(stream: StreamName, expected: ExpectedVersion, commits: NonEmpty<NewCommit>): Promise<NonEmpty<StreamHead>>;
   /** @throws {LogUnavailable} if the log is closed, or has stopped after a write with an unknown outcome. */
   assertRunning(): void;
+  /** Runs `work` between two groups, while appends wait in the queue. If it throws `AppendOutcomeUnknown`, the log stops. */
+  pause(work: () => Promise<void>): Promise<void>;
   /** Rejects new appends, and resolves when the queue is empty. */
   close(): Promise<void>;
 }
 
 export function createGroupCommit({ logId, eventTypes, headOf, write, onWritten, ...options }: GroupCommitOptions): GroupCommit {
   const queue = new AppendQueue();
+  const writeLock = new Semaphore(1);
   let lastOnDisk = options.last;
   let state: 'idle' | 'gathering' | 'writing' = 'idle';
   /** Set once the log no longer accepts appends. */
@@ -86,10 +90,12 @@ export function createGroupCommit({ logId, eventTypes, headOf, write, onWritten,
 
   function gather(): void {
     state = 'gathering';
-    setImmediate(() => void writeGroup());
+    setImmediate(() => void writeLock.run(writeGroup));
   }
 
   async function writeGroup(): Promise<void> {
+    // A failure during a pause has already rejected the appends.
+    if (queue.isEmpty) return scheduleNext();
     state = 'writing';
     const group = queue.nextGroup();
     const commits = group.flatMap((append) => append.commits);
@@ -130,6 +136,14 @@ export function createGroupCommit({ logId, eventTypes, headOf, write, onWritten,
   return {
     assertRunning,
     append: (stream, expected, commits) => new Promise((resolve, reject) => enqueue(stream, expected, commits, { resolve, reject })),
+    pause: (work) =>
+      writeLock.run(async () => {
+        assertRunning();
+        await work().catch((error: unknown) => {
+          if (error instanceof AppendOutcomeUnknown) failAll(0, error);
+          throw error;
+        });
+      }),
     close() {
       stopReason ??= 'the log is closed';
       closed ??= new Promise((resolve) => {

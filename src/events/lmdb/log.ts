@@ -11,8 +11,13 @@ import type { EventLog, ExpectedVersion } from '../event-log.ts';
 import { newLogId, newNamespace } from '../ids.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import { isFull, toOpenError } from './failures.ts';
-import { createJournaledStore } from './journal/journaled-store.ts';
-import { createReadOnlyStore, recoverFrom } from './journal/recovery.ts';
+import { assertLmdbFile } from './check-file.ts';
+import { cleanUpAfterCrash, createEditionFiles } from './editions/files.ts';
+import { followEditions } from './editions/follow.ts';
+import { createWritableLog } from './editions/writable-log.ts';
+import type { LogAndStore, LogPorts } from './editions/writable-log.ts';
+import type { Journal } from './journal/journal.ts';
+import { recoverFrom } from './journal/recovery.ts';
 import { openJournal, readJournal } from './journal/journal.ts';
 import { decodeHead } from './format.ts';
 import { openLmdbStore } from './store.ts';
@@ -68,10 +73,11 @@ export async function openLmdbLog(options: LmdbLogOptions): Promise<LmdbEventLog
   const path = join(directory, logFileName);
   if (!readOnly) await createDirectory(directory);
   const describeNew = () => ({ id: newLogId(random), namespace: newNamespace(random) });
-  const store = await openWithJournal({ directory, eventTypes, path, readOnly, logger, describeNew }, clock);
+  const file = { directory, eventTypes, path, readOnly, logger, describeNew };
+  const ports = { clock, logger, ...(metrics && { metrics }), ...(onStopped && { onStopped }) };
+  const { log, store } = await (readOnly ? openReader(file, ports) : openWriter(file, ports));
   try {
     rejectUnfinishedCopy(store.descriptor, path);
-    const log = createStoredLog(store, { readOnly, clock, logger, ...(metrics && { metrics }), ...(onStopped && { onStopped }) });
     logger.info({ logId: log.id, commits: store.last(), directory, readOnly }, 'event log open');
     return {
       ...log,
@@ -137,23 +143,40 @@ export async function openLmdbImport(options: Omit<LmdbLogOptions, 'readOnly'> &
   }
 }
 
-async function openWithJournal(options: LmdbStoreOptions, clock: Clock): Promise<LmdbStore> {
-  const { directory, readOnly, logger } = options;
-  const path = join(directory, journalFileName);
-  const store = readOnly ? await openLmdbStore(options) : await openWithoutJournal(options);
+async function openReader(options: LmdbStoreOptions, ports: LogPorts): Promise<LogAndStore> {
+  const { directory, path } = options;
+  let store: LmdbStore | undefined;
   try {
-    if (readOnly) return createReadOnlyStore(store, () => readJournal(path, store.id));
-    const journal = await openJournal(path, { logId: store.id, clock });
-    await syncPath(directory);
-    return createJournaledStore(store, journal, { clock, logger });
+    await assertLmdbFile(path, true);
+    store = followEditions(options, (id) => readJournal(join(directory, journalFileName), id));
+    return { store, log: createStoredLog(store, { ...ports, readOnly: true }) };
   } catch (error) {
-    await store.close();
+    await store?.close();
+    throw await toOpenError(error, directory);
+  }
+}
+
+async function openWriter(options: LmdbStoreOptions, ports: LogPorts): Promise<LogAndStore> {
+  const { directory } = options;
+  const table = await openWithoutJournal(options);
+  let journal: Journal | undefined;
+  try {
+    journal = await openJournal(join(directory, journalFileName), { logId: table.id, clock: ports.clock });
+    await syncPath(directory);
+    return createWritableLog({ table, journal, files: createEditionFiles(options, table.descriptor) }, ports);
+  } catch (error) {
+    await journal?.close();
+    await table.close();
     throw await toOpenError(error, directory);
   }
 }
 
 /** Opens only the table, after recovering any commits from the journal. */
 async function openWithoutJournal(options: LmdbStoreOptions): Promise<LmdbStore> {
+  // This comes first, because an abandoned draft may occupy the space that recovery needs.
+  await cleanUpAfterCrash(options).catch(async (error: unknown) => {
+    throw await toOpenError(error, options.directory);
+  });
   const store = await openLmdbStore(options);
   try {
     await recoverFrom(readJournal(join(options.directory, journalFileName), store.id), store);

@@ -5,6 +5,7 @@ import type { StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import type { EventTypes } from '../event-types.ts';
 import type { Logger } from '../../platform/logger.ts';
+import { createInFlight } from '../../platform/in-flight.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 import { assertFreeSpace, toOpenError, toWriteError } from './failures.ts';
 import { assertLmdbFile } from './check-file.ts';
@@ -41,7 +42,7 @@ export interface CommitStore {
 
 export interface LmdbStoreOptions {
   readonly eventTypes: EventTypes;
-  /** The directory that contains `path`. */
+  /** The log's directory, which contains `path`. */
   readonly directory: string;
   readonly path: string;
   /** If true, the file is neither created nor modified. */
@@ -71,30 +72,56 @@ export async function openLmdbStore(options: LmdbStoreOptions): Promise<LmdbStor
   try {
     await assertLmdbFile(path, readOnly);
     // Check that the lock table is writable, because LMDB would crash otherwise.
-    if (!readOnly) await (await openFile(`${path}-lock`, 'a', 0o600)).close();
-    // Without `overlappingSync: false` a write resolves when it is visible, which is before it is on disk.
-    env = open({ path, noSubdir: true, readOnly, overlappingSync: false, eventTurnBatching: false, maxDbs: 4 });
-    return await openTables(env, options);
+    if (!readOnly) await (await openFile(lockFileOf(path), 'a', 0o600)).close();
+    env = openEnvironment(path, readOnly);
+    const tables = openTables(env);
+    if (!readOnly && tables.aboutTable?.get('log') === undefined) await putDescriptor(tables, options.describeNew(), directory);
+    return createStore(tables, options);
   } catch (error) {
     await env?.close();
     throw await toOpenError(error, directory);
   }
 }
 
-async function openTables(
-  env: RootDatabase,
-  { directory, path, readOnly, logger, describeNew, eventTypes }: LmdbStoreOptions,
-): Promise<LmdbStore> {
+/** Opens a file synchronously. It must be known to be an intact LMDB file (see `assertLmdbFile`). */
+export function openForReading(options: LmdbStoreOptions): LmdbStore {
+  const env = openEnvironment(options.path, true);
+  try {
+    return createStore(openTables(env), options);
+  } catch (error) {
+    void env.close();
+    throw error;
+  }
+}
+
+/** Returns the path of the lock table, through which the processes that use a file share its readers and its latest transaction. */
+export function lockFileOf(path: string): string {
+  return `${path}-lock`;
+}
+
+function openEnvironment(path: string, readOnly: boolean): RootDatabase {
+  // Without `overlappingSync: false` a write resolves when it is visible, which is before it is on disk.
+  return open({ path, noSubdir: true, readOnly, overlappingSync: false, eventTurnBatching: false, maxDbs: 4 });
+}
+
+type Tables = ReturnType<typeof openTables>;
+
+function openTables(env: RootDatabase) {
   // Despite its type, this returns undefined if the table is missing from a read-only file.
   const aboutTable = env.openDB<unknown, string>('about', { encoding: 'json' }) as Database<unknown, string> | undefined;
   const commits = env.openDB<Uint8Array, Uint8Array>('commits', { encoding: 'binary', keyEncoding: 'binary' });
   const heads = env.openDB<Uint8Array, StreamName>('heads', { encoding: 'binary' });
+  return { env, aboutTable, commits, heads };
+}
 
-  const writeDescriptor = async (descriptor: LogDescriptor) => {
-    await aboutTable?.put('log', serializeDescriptor(descriptor));
-    await syncPath(directory);
-  };
-  if (!readOnly && aboutTable?.get('log') === undefined) await writeDescriptor(describeNew());
+async function putDescriptor({ aboutTable }: Tables, descriptor: LogDescriptor, directory: string): Promise<void> {
+  await aboutTable?.put('log', serializeDescriptor(descriptor));
+  await syncPath(directory);
+}
+
+function createStore(tables: Tables, { directory, path, logger, eventTypes }: LmdbStoreOptions): LmdbStore {
+  const { env, aboutTable, commits, heads } = tables;
+  const backups = createInFlight();
   const descriptor = parseDescriptor(aboutTable?.get('log'), path);
 
   /** Always reads the latest value, because another process may be writing. */
@@ -137,7 +164,7 @@ async function openTables(
     descriptor,
     path,
     last,
-    writeDescriptor,
+    writeDescriptor: (changed) => putDescriptor(tables, changed, directory),
     commit(number) {
       // Return a view into the library's buffer, which may be longer than the value. A copy would cost as much as the lookup.
       const value = commits.getBinaryFast(commitKey(number));
@@ -161,12 +188,16 @@ async function openTables(
         throw failure;
       }
     },
-    async backup(to, copy = (file) => env.backup(file, true)) {
+    async backup(to, copy = (file) => backups.add(env.backup(file, true))) {
       await copy(to);
       await chmod(to, 0o600);
       await syncPath(to);
     },
-    close: () => env.close(),
+    async close() {
+      // A backup reads the memory map on another thread.
+      if (backups.count > 0) await backups.drained();
+      await env.close();
+    },
   };
 }
 

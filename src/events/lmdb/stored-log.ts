@@ -33,8 +33,14 @@ export interface StoredLogOptions {
   readonly onStopped?: (error: Error) => void;
 }
 
+export interface StoredLog extends EventLog {
+  readonly pauseAppends: GroupCommit['pause'];
+  /** Drops everything that was cached from the store. Call this during a pause, after the store has switched to another edition. */
+  reload(): void;
+}
+
 /** Implements `EventLog` on a store, using group commit for appends, the head index for reads, and a commit feed for subscriptions. */
-export function createStoredLog(store: CommitStore, { readOnly, clock, logger, metrics, onStopped }: StoredLogOptions): EventLog {
+export function createStoredLog(store: CommitStore, { readOnly, clock, logger, metrics, onStopped }: StoredLogOptions): StoredLog {
   const { id } = store;
   let ends = readEnds(store);
 
@@ -144,6 +150,14 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
 
     subscribe: (after, signal) => feed.subscribe(after, signal),
 
+    pauseAppends: appends.pause,
+
+    reload() {
+      // The buffered heads must go too. A flush in progress would overwrite the new index with older heads.
+      ends = readEnds(store);
+      feed.clearCache();
+    },
+
     close() {
       closed ??= close();
       return closed;
@@ -175,11 +189,11 @@ function readEnds(store: CommitStore) {
   return { last, tail, heads: loadStreamHeads(store, last) };
 }
 
-function* readEach(store: CommitStore, commits: Iterable<number>) {
+export function* readEach(store: CommitStore, commits: Iterable<number>) {
   for (const commit of commits) yield readStored(store, commit);
 }
 
-function* numbers(from: number, to: number): Generator<number> {
+export function* numbers(from: number, to: number): Generator<number> {
   for (let commit = from; commit <= to; commit += 1) yield commit;
 }
 

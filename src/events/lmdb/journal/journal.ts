@@ -27,6 +27,8 @@ export interface Journal {
   append(commits: StoredCommits): Promise<void>;
   /** Switches to the other area. All its commits must already be synced to the table. */
   switchArea(): void;
+  /** Overwrites both areas with zeros. All their commits must already be synced to the table. */
+  clear(): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -96,6 +98,10 @@ export async function openJournal(path: string, options: { readonly logId: LogId
       area = 1 - area;
       used = 0;
     },
+    clear() {
+      used = 0;
+      return fillWithZeros(file);
+    },
     close: () => file.close(),
   };
 }
@@ -105,12 +111,16 @@ async function writeAll(file: FileHandle, bytes: Buffer, at: number): Promise<vo
   for (let done = 0; done < bytes.length;) done += (await file.write(bytes, done, bytes.length - done, at + done)).bytesWritten;
 }
 
+async function fillWithZeros(file: FileHandle): Promise<void> {
+  await writeAll(file, Buffer.alloc(areas.length * journalAreaBytes), 0);
+  await file.sync();
+}
+
 /** Writes every byte, even of an existing file: a copied file may be sparse, or share copy-on-write blocks with another file. */
 async function openPreallocated(path: string): Promise<FileHandle> {
   const file = await open(path, constants.O_RDWR | constants.O_CREAT, 0o600);
   try {
-    await writeAll(file, Buffer.alloc(areas.length * journalAreaBytes), 0);
-    await file.sync();
+    await fillWithZeros(file);
     return file;
   } catch (error) {
     await file.close();

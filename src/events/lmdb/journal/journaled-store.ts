@@ -22,12 +22,17 @@ export const journalRetryMs = 5_000;
 /** How long commits accumulate in the journal before they are flushed in one transaction. */
 export const journalFlushDelayMs = 100;
 
+export interface JournaledStore extends LmdbStore {
+  /** Moves all commits to the table, and erases them from the journal. No write may be in progress. */
+  emptyJournal(): Promise<void>;
+}
+
 /** Puts a journal in front of the underlying store, `table`. */
 export function createJournaledStore(
   table: LmdbStore,
   journal: Journal,
   { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
-): LmdbStore {
+): JournaledStore {
   const areas = new JournalAreas(table, journal);
   const closing = new AbortController();
   let last = table.last();
@@ -81,6 +86,10 @@ export function createJournaledStore(
       last = group.at(-1)!.recorded.commit;
       if (!areas.isEmpty && !areas.fatalError) flushing ??= flushAll();
       return true;
+    },
+    async emptyJournal() {
+      await areas.flushUpTo(last);
+      await journal.clear();
     },
     async backup(path, copy) {
       await areas.flushUpTo(last);
