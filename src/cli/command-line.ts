@@ -38,6 +38,10 @@ export const commands: Readonly<Record<string, { readonly summary: string; load(
     load: async () => (await import('./commands/invitation.ts')).group,
   },
   webhook: { summary: 'resend or skip webhook events', load: async () => (await import('./commands/webhook.ts')).group },
+  outbound: {
+    summary: 'let a recovered system send email, Web Push and webhooks',
+    load: async () => (await import('./commands/outbound.ts')).group,
+  },
   extension: { summary: "remove an extension's rule and tables", load: async () => (await import('./commands/extension.ts')).group },
   unlock: { summary: 'clear all login lockouts', load: () => import('./commands/unlock.ts') },
   load: { summary: 'run a load test against a running server', load: () => import('./commands/load.ts') },

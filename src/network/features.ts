@@ -5,6 +5,7 @@ export { deliveryFeature } from './instance/delivery/feature.ts';
 export { healthFeature } from './instance/health/feature.ts';
 export { mailFeature } from './instance/mail/feature.ts';
 export { mediaFeature } from './instance/media/feature.ts';
+export { outboundFeature } from './instance/outbound/feature.ts';
 export { rateLimitsFeature } from './instance/rate-limits/feature.ts';
 
 export { accountsFeature } from './identity/accounts/feature.ts';

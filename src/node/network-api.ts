@@ -34,6 +34,7 @@ import { startMail } from '../network/instance/mail/mail.ts';
 import { startImages } from '../network/instance/media/images.ts';
 import { startRebuildingUploads } from '../network/instance/media/rebuild-uploads.ts';
 import { startSweeper } from '../network/instance/media/sweeper.ts';
+import { createOutboundGate } from '../network/instance/outbound/gate.ts';
 import { startRateLimiter } from '../network/instance/rate-limits/limiter.ts';
 import { MessageWatchers } from '../network/messaging/direct-messages/watchers.ts';
 import type { NetworkServices } from '../network/model/context.ts';
@@ -102,10 +103,11 @@ async function start(
     follower: requirement,
   });
   stack.push('timelines', close);
-  const mail = startMail({ ...ports, about, health, findAddresses }, config);
+  const outbound = createOutboundGate(ports.log);
+  const mail = startMail({ ...ports, outbound, about, health, findAddresses }, config);
   stack.push('mail', () => mail.close());
   const readMarkers = createReadMarkers(database);
-  const webPush = startWebPush({ ...ports, about, health, siteKey, readMarkers }, config.pushServices);
+  const webPush = startWebPush({ ...ports, outbound, about, health, siteKey, readMarkers }, config.pushServices);
   stack.push('Web Push', () => webPush.close());
   const images = await startImages({ ...ports, health }, config);
   stack.push('pictures', () => images.close());
@@ -153,7 +155,7 @@ async function start(
   stack.push('popular users and hashtags', () => preloading);
   if (config.webhook) {
     const { startWebhook } = await import('../network/reporting/webhooks/worker.ts');
-    stack.push('webhook', await startWebhook({ ...ports, eventFeed, health, projections }, config.webhook));
+    stack.push('webhook', await startWebhook({ ...ports, outbound, eventFeed, health, projections }, config.webhook));
   }
   if (siblings.isFirst) {
     await applyOperatorChanges(services);

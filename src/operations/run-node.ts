@@ -2,6 +2,7 @@ import { ConfigError } from '../config/config.ts';
 import type { Config } from '../config/config.ts';
 import type { Role } from '../config/settings.ts';
 import type { Logger } from '../platform/logger.ts';
+import { outboundWarnings } from '../network/instance/outbound/gate.ts';
 import { detectStateLoss } from '../network/state-loss.ts';
 import type { Node } from '../node/node.ts';
 import { loadSavedSessions } from './backup/saved-sessions.ts';
@@ -42,6 +43,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
       await loadSavedSessions(opened, database, logger);
       await loadCopiedTables(opened, database, config.databaseUrl !== undefined);
       await detectStateLoss(database, log, logger);
+      if (roles.includes('gateway')) for (const warning of await outboundWarnings(log)) logger.warn({}, warning);
       const { updateUpgradeExemption } = await import('../network/instance/rate-limits/upgrade.ts');
       const circumstances = { ratesAreSet: config.rates !== undefined, hasMediaStore: await exists(opened.inside('media/incoming')) };
       await updateUpgradeExemption({ database, log, eventTypes, clock: systemClock }, circumstances).catch((error: unknown) =>

@@ -20,6 +20,7 @@ import { readAll } from '../support/whole-log.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
 import { extensionStream } from '../../src/network/extension/rule/events.ts';
+import { outboundStream } from '../../src/network/instance/outbound/events.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const digestOf = (text: string) => hash('sha256', text, 'base64url');
@@ -46,6 +47,8 @@ test('data from every feature stays consistent through a backup, a restore and l
     time: Date.now(),
     events: [{ type: 'RequiredExtensionChanged', name: null }],
   });
+  const block = await system.node.log.append(outboundStream, 'no-stream', { time: Date.now(), events: [{ type: 'OutboundBlocked' }] });
+  await system.node.log.append(outboundStream, block, { time: Date.now(), events: [{ type: 'OutboundAllowed' }] });
   const used = new Set<string>((await readAll(system.node.log)).flatMap(({ events }) => events.map(({ type }) => type)));
   expect(Object.entries(eventTypes).flatMap(([type, { generation }]) => (generation >= 4 && !used.has(type) ? type : []))).toEqual([]);
   const before = await inspect(system, token);

@@ -45,6 +45,15 @@ export async function openAppendingImport(log: EventLog, { setUnfinished, keepsP
     keepsPositions,
     count: () => count,
     last: async () => existing.last,
+    async *read() {
+      let remaining = count;
+      if (remaining === 0) return;
+      for await (const batch of log.subscribe('start', new AbortController().signal)) {
+        yield* batch;
+        remaining -= batch.length;
+        if (remaining <= 0) return;
+      }
+    },
     begin: () => setUnfinished(true),
     async append(commits) {
       for (const commit of commits) await append(commit);

@@ -23,6 +23,8 @@ export interface LogImport {
   count(): number;
   /** The last copied commit, as stored in the target. */
   last(): Promise<RecordedCommit | undefined>;
+  /** Reads the commits that have been copied so far. */
+  read(): AsyncIterable<RecordedCommit>;
   /** Marks the target as unfinished. */
   begin(): Promise<void>;
   /**

@@ -43,6 +43,9 @@ export function createStoredImport(store: ImportStore, source: SourceLog): LogIm
     keepsPositions: source.dense,
     count: () => last,
     last: async () => (last === 0 ? undefined : readStored(store, last).recorded),
+    async *read() {
+      for (let commit = 1; commit <= last; commit++) yield readStored(store, commit).recorded;
+    },
     begin: () => store.writeDescriptor({ ...descriptor, copyOf: source.id, copyUnfinished: true }),
     async append(commits) {
       const group = commits.map(next);

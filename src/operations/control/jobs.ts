@@ -17,6 +17,7 @@ const jobs: Readonly<Record<JobName, () => Promise<Job<unknown>>>> = {
   'export-user': async () => (await import('../admin/export.ts')).exportJob,
   unlock: async () => (await import('../admin/login.ts')).unlockJob,
   'seek-webhook': async () => (await import('../admin/webhook.ts')).seekWebhookJob,
+  'allow-outbound': async () => (await import('../admin/outbound.ts')).allowOutboundJob,
   'remove-extension': async () => (await import('../admin/extension.ts')).removeExtensionJob,
   'list-users': async () => (await import('../admin/users.ts')).listUsersJob,
   'create-user': async () => (await import('../admin/users.ts')).createUserJob,

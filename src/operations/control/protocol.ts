@@ -18,6 +18,7 @@ export const jobNames = [
   'export-user',
   'unlock',
   'seek-webhook',
+  'allow-outbound',
   'remove-extension',
   'list-users',
   'create-user',

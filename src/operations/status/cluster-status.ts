@@ -2,6 +2,7 @@ import { watchMembers } from '../../actors/cluster/watch-members.ts';
 import type { Clock } from '../../platform/clock.ts';
 import type { Config } from '../../config/config.ts';
 import type { Logger } from '../../platform/logger.ts';
+import { outboundWarnings } from '../../network/instance/outbound/gate.ts';
 import { missingExtensionWarnings } from '../../network/extension/rule/requirement.ts';
 import { rowMigrationWarnings } from '../../network/row-migrations.ts';
 import { stateLossWarnings } from '../../network/state-loss.ts';
@@ -80,6 +81,7 @@ export async function readClusterStatus(
       healthy: problems.length === 0,
       problems,
       warnings: [
+        ...(await outboundWarnings(log)),
         ...(await missingExtensionWarnings(log, members)),
         ...findReplicaWarnings(logStatus),
         ...findExtensionTableWarnings(extensionTables),

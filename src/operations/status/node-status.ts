@@ -6,6 +6,7 @@ import { describeFailure } from '../../network/instance/health/describe.ts';
 import { readDependencyFailures } from '../../network/instance/health/table.ts';
 import type { DependencyFailure } from '../../network/instance/health/table.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
+import { outboundWarnings } from '../../network/instance/outbound/gate.ts';
 import { missingExtensionWarnings } from '../../network/extension/rule/requirement.ts';
 import { rowMigrationWarnings } from '../../network/row-migrations.ts';
 import { stateLossWarnings } from '../../network/state-loss.ts';
@@ -123,6 +124,7 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
     healthy: problems.length === 0,
     problems,
     warnings: [
+      ...(await outboundWarnings(node.log)),
       ...(await missingExtensionWarnings(node.log, node.membership.members())),
       ...findReplicaWarnings(log),
       ...findExtensionTableWarnings(extensionTables),

@@ -1,5 +1,6 @@
 import { runsStream, userIdOf, streamOwner, userStreamOf } from '../../events/ids.ts';
 import { siteStream } from '../../network/instance/about/events.ts';
+import { outboundStream } from '../../network/instance/outbound/events.ts';
 import { extensionStream } from '../../network/extension/rule/events.ts';
 import { registrationStream } from '../../network/identity/registration/events.ts';
 import { webhookStream } from '../../network/reporting/webhooks/events.ts';
@@ -42,6 +43,8 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
       return before !== event.runId && 'ends a run that is not open';
     }
     if (event.type === 'WebhookCheckpointed') return stream !== webhookStream && 'is outside the webhook stream';
+    if (event.type === 'OutboundBlocked' || event.type === 'OutboundAllowed')
+      return stream !== outboundStream && 'is outside the outbound stream';
     if (event.type === 'SiteDescribed') return stream !== siteStream && 'is outside the site stream';
     if (event.type === 'RegistrationModeChanged') return stream !== registrationStream && 'is outside the registration stream';
     if (event.type === 'RequiredExtensionChanged') return stream !== extensionStream && 'is outside the extension stream';

@@ -15,6 +15,7 @@ import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { DecisionId } from '../../../src/network/moderation/decisions/events.ts';
 import type { ReportId } from '../../../src/network/model/report-id.ts';
 import { limits } from '../../../src/config/limits.ts';
+import { outboundStream } from '../../../src/network/instance/outbound/events.ts';
 
 const userId = '5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10' as UserId;
 const otherId = '9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21' as UserId;
@@ -110,6 +111,14 @@ const version1: Record<
   WebhookCheckpointed: [
     `[1,"webhook",3,8,1763700000123,null,[["WebhookCheckpointed",1,"01a1b2c3000000000000000700000badcafe"]]]`,
     { ...recordedOf({ type: 'WebhookCheckpointed', cursor: '01a1b2c3000000000000000700000badcafe' }), stream: webhookStream },
+  ],
+  OutboundBlocked: [
+    `[1,"outbound",3,8,1763700000123,null,[["OutboundBlocked",1]]]`,
+    { ...recordedOf({ type: 'OutboundBlocked' }), stream: outboundStream },
+  ],
+  OutboundAllowed: [
+    `[1,"outbound",3,8,1763700000123,null,[["OutboundAllowed",1]]]`,
+    { ...recordedOf({ type: 'OutboundAllowed' }), stream: outboundStream },
   ],
   RequiredExtensionChanged: [
     `[1,"extension",3,8,1763700000123,null,[["RequiredExtensionChanged",1,"running"]]]`,
@@ -621,6 +630,8 @@ describe('the codec', () => {
       WebhookCheckpointed: [],
       RegistrationModeChanged: [],
       RequiredExtensionChanged: [],
+      OutboundBlocked: [],
+      OutboundAllowed: [],
       PrivacyChosen: [],
       PostCreated: ['text', 'details'],
       PostDeleted: [],

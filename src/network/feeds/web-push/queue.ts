@@ -1,4 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
+import { positionParameter } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
 import { limits } from '../../../config/limits.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
@@ -64,4 +66,13 @@ export async function cleanUp(database: Queryable): Promise<number> {
     text: `delete from starling.push_subscriptions mine using starling.sessions where sessions.token_hash = mine.token_hash and ${hasSessionEnded}`,
   });
   return expired.length;
+}
+
+/** Empties the queue, and skips the events up to `tail` that have not been queued yet. */
+export async function discardPushes(database: Queryable, tail: Position): Promise<void> {
+  await database.query({
+    text: 'insert into starling.push_checkpoints values ($1, $2) on conflict (log_id) do update set place = excluded.place',
+    values: [tail.logId, positionParameter(tail)],
+  });
+  await database.query({ text: 'delete from starling.pushes' });
 }

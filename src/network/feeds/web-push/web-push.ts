@@ -22,6 +22,7 @@ import type { QueuedPush } from './queue.ts';
 import type { PushSender } from './send.ts';
 import { readKeys } from './keys.ts';
 import type { PushNotifier } from '../../model/push-notifier.ts';
+import type { OutboundGate } from '../../instance/outbound/gate.ts';
 
 // Every gateway turns new events into rows of a shared queue (collect.ts), and sends the rows that it leases. The content is read at send
 // time (message.ts), so blocks and deletions also apply to queued notifications. If a crash causes a duplicate, it has the same tag and
@@ -39,6 +40,7 @@ interface Ports extends Pick<Reads, 'readMarkers'>, OutcomePorts, Pick<GatewaySe
   readonly siteKey: SiteKey | undefined;
   readonly log: EventLog;
   readonly about: AboutSite;
+  readonly outbound: OutboundGate;
 }
 
 const readModelWaitMs = 1_000;

@@ -2,6 +2,7 @@ import { settlesWithin } from '../../../platform/clock.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import { createLogLimiter } from '../../../platform/log-limiter.ts';
 import type { AttemptResult, DeliveryQueue, Lease } from './queue.ts';
+import type { OutboundGate } from '../outbound/gate.ts';
 
 /** How one kind of job is sent. */
 export interface Channel<Payload> {
@@ -34,7 +35,7 @@ const leaseMarginMs = 30_000;
 const stopGraceMs = 2_000;
 
 export function startDeliveryWorker<Payload>(
-  { clock, logger }: Pick<GatewayServices, 'clock' | 'logger'>,
+  { clock, logger, outbound }: Pick<GatewayServices, 'clock' | 'logger'> & { readonly outbound: OutboundGate },
   channel: Channel<Payload>,
 ): DeliveryWorker {
   const { queue, concurrency, timeoutMs } = channel;
@@ -54,7 +55,7 @@ export function startDeliveryWorker<Payload>(
       woken = new AbortController();
       try {
         isActive = await channel.prepare(stopping.signal);
-        if (isActive) await startDueJobs();
+        if (isActive && (await outbound.isOpen())) await startDueJobs();
       } catch (error) {
         if (isActive) logError(error);
       }

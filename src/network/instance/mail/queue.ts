@@ -49,3 +49,8 @@ export async function countWaiting(db: Queryable): Promise<number> {
   const [row] = await db.query<{ count: number }>({ text: 'select count(*)::integer from starling.mails where expires_at > now()' });
   return row!.count;
 }
+
+/** Empties the queue, and returns the number of emails in it. */
+export async function discardMails(db: Queryable): Promise<number> {
+  return (await db.query({ text: 'delete from starling.mails returning 1' })).length;
+}

@@ -10,9 +10,11 @@ import { countWaiting, defineMailQueue, markAddress } from './queue.ts';
 import type { QueuedMail } from './queue.ts';
 import type { SmtpFailure } from './smtp-failure.ts';
 import { deliver } from './smtp.ts';
+import type { OutboundGate } from '../outbound/gate.ts';
 
 export interface SenderPorts extends Pick<GatewayServices, 'database' | 'clock' | 'logger' | 'metrics'> {
   readonly health: DependencyHealth;
+  readonly outbound: OutboundGate;
 }
 
 /** Sends queued emails, one at a time on each gateway. */

@@ -9,12 +9,14 @@ import { releaseLease, takeLease } from './queries.ts';
 import { startSender } from './sender.ts';
 import type { Sender, SenderPorts } from './sender.ts';
 import { measureLag } from './status.ts';
+import type { OutboundGate } from '../../instance/outbound/gate.ts';
 
 // Gateways compete for a lease, and its holder runs the sender. This is not a projection, because a replay would resend everything. Nor does
 // it use the delivery queue, whose jobs are unordered: the event log already is the queue.
 
 export interface WebhookPorts extends SenderPorts {
   readonly random: Random;
+  readonly outbound: OutboundGate;
   readonly siblings?: Siblings;
 }
 
@@ -34,6 +36,7 @@ export async function startWebhook(ports: WebhookPorts, settings: WebhookSetting
   let cancelExpiry: (() => void) | undefined;
 
   async function renew(): Promise<void> {
+    if (!(await ports.outbound.isOpen())) return;
     // A gateway that is cut off from the log must leave the lease to one that can read it.
     await log.tail();
     const expiresAt = clock.monotonicMs() + limits.webhookLeaseMs;

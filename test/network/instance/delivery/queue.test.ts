@@ -117,7 +117,7 @@ test('a probe that is discarded lets the next job probe', async () => {
 async function workUntil(query: string, channel: Pick<Channel<object>, 'queue' | 'attempt'>): Promise<void> {
   const clock = createManualClock();
   const worker = startDeliveryWorker(
-    { clock, logger: silentLogger },
+    { clock, logger: silentLogger, outbound: { isOpen: async () => true } },
     { concurrency: 1, timeoutMs: 5_000, prepare: async () => true, ...channel },
   );
   onTestFinished(() => worker.stop());

@@ -21,6 +21,7 @@ import { startReceiver, webhookSecret } from '../../../support/webhook-receiver.
 import type { WebhookReceiver, WebhookRequest } from '../../../support/webhook-receiver.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
+import { createOutboundGate } from '../../../../src/network/instance/outbound/gate.ts';
 
 // The system has no webhook. Each test starts its own workers, so that it can choose their settings and clocks.
 
@@ -79,7 +80,17 @@ async function startWorker(settings: RawSettings = {}, offsetMs = 0) {
   const [eventFeed, health] = [openEventFeed(shared), startDependencyHealth(shared)];
   const cluster = { understands: () => true };
   const stop = await startWebhook(
-    { ...node, database, eventFeed, health, clock, cluster, projections, logger: { ...silentLogger, warn } },
+    {
+      ...node,
+      outbound: createOutboundGate(node.log),
+      database,
+      eventFeed,
+      health,
+      clock,
+      cluster,
+      projections,
+      logger: { ...silentLogger, warn },
+    },
     readConfig({ ...receiver.settings, ...settings }, {}).webhook!,
   );
   onTestFinished(async () => {

@@ -1,0 +1,28 @@
+import { allowOutboundJob } from '../../operations/admin/outbound.ts';
+import { counted } from '../../text/counted.ts';
+import { existingSystem, jsonOption, printResult, systemSettings } from '../command.ts';
+import type { CommandGroup, CommandModule } from '../command.ts';
+
+const summary = 'Let a recovered system send email, Web Push notifications and webhooks.';
+
+const allow: CommandModule = {
+  spec: {
+    ...systemSettings,
+    name: 'outbound allow',
+    summary,
+    options: jsonOption,
+    notes: [
+      'A system from "starling recover" sends nothing until you run this command. Stop the original system first. The command needs no restart, and cannot be undone.',
+      'Emails and Web Push notifications from before this command are discarded. The webhook receives all events since the recovery, unless you first run "starling webhook seek now".',
+    ],
+  },
+  async run(args, context) {
+    const result = await context.doJob(allowOutboundJob, {}, await existingSystem(args, { logLevel: 'warn' }));
+    const sentence = result.wasBlocked
+      ? `Email, Web Push and webhooks are now allowed. Discarded ${counted(result.discardedEmails, 'waiting email')} and all waiting Web Push notifications.`
+      : 'Email, Web Push and webhooks are already allowed.';
+    return printResult(args, context, result, sentence);
+  },
+};
+
+export const group: CommandGroup = { name: 'outbound', summary, actions: { allow } };
