@@ -51,8 +51,17 @@ const selectRowsToUndo = `
     union ${selectRelations('UserUnmuted', 'mutes', 'muter', 'muted')}
   ) rows limit ${rowsPerStep}`;
 
-const deleteSomeNotifications = `delete from schema.notifications where ctid = any(array(
-  select ctid from schema.notifications where recipient = $1 limit ${rowsPerStep})) returning 1`;
+const deleteSome = (table: string, condition: string) => `delete from schema.${table} where ctid = any(array(
+  select ctid from schema.${table} where ${condition} limit ${rowsPerStep})) returning 1`;
+
+const deleteSomeNotifications = deleteSome('notifications', 'recipient = $1');
+
+/** Undoing an action leaves these rows behind. They must go too, because erasure replaces the events that created them. */
+const deleteSomeTraces = `with
+  reactions as (${deleteSome('notifications', 'actor = $1 and undone')}),
+  follows as (${deleteSome('notifications', 'about = $1 and not undone')}),
+  reposts as (${deleteSome('entries', 'owner_id = $1 and reposted')})
+  table reactions union all table follows union all table reposts`;
 
 function toUndoEvent({ type, about, author_id: authorId }: UndoRow): UserEvent {
   const post = { postId: about as PostId, authorId: authorId! };
@@ -90,7 +99,10 @@ export function accountCleanup(tables: readonly Table[]): CleanUp {
       await applyRemovals(session, schema, tables, events);
       // Pipeline this statement instead of waiting for its result, to avoid delaying other users' events.
       if (rows.length > 0) await runAll(session, [statement('notifications of leaving', deleteSomeNotifications, user)]);
-      else if ((await query('notifications of leaving', deleteSomeNotifications, user)).length === 0)
+      else if (
+        (await query('notifications of leaving', deleteSomeNotifications, user)).length === 0 &&
+        (await query('traces of leaving', deleteSomeTraces, user)).length === 0
+      )
         await query('gone', `update schema.absences set state = 'gone' where user_id = $1`, user);
       return true;
     },

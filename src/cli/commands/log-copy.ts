@@ -70,7 +70,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
   const job: JobContext = { signal: interrupts.signal, report: display.show };
   const { log: original, dense } = await openLogToRead(source, ports);
   try {
-    const redacted = args.switches.has('forget') ? await redactDeleted(original, job) : undefined;
+    const redacted = args.switches.has('forget') ? await redactDeleted(original, job, clock.now()) : undefined;
     const log = redacted ?? original;
     let upTo = (await log.tail())?.position;
     if (!args.switches.has('verify-only')) {

@@ -1,5 +1,6 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import type { UserId } from '../../events/ids.ts';
+import type { Hold } from '../../network/moderation/holds/hold.ts';
 
 /** Selects the deletions whose content is erased. */
 export interface ErasureScope {
@@ -11,18 +12,7 @@ export interface ErasureScope {
   readonly now: number;
 }
 
-/** A reason to keep deleted content. */
-export interface Hold {
-  readonly kind: 'open-report' | 'open-appeal' | 'appeal-period';
-  /** The id of the report or the moderation decision. */
-  readonly id: string;
-  /** The owner of the content. */
-  readonly userId: UserId;
-  /** The post or direct message. It is absent if the hold concerns the account. */
-  readonly postId?: string;
-  /** The end of an appeal period, in milliseconds since the epoch. */
-  readonly until?: number;
-}
+export type { Hold };
 
 /** What to erase from a log. */
 export interface ErasurePlan {
@@ -39,6 +29,4 @@ export interface ErasurePlan {
   hasImage(id: string, owner: UserId | undefined): boolean;
   /** Returns a hold that a commit after the cutoff places on content that this plan erases. */
   lateHold(commit: RecordedCommit): Hold | undefined;
-  /** Removes the plan's temporary files. */
-  close(): Promise<void>;
 }

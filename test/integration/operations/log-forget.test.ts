@@ -35,7 +35,7 @@ async function fill(log: EventLog): Promise<void> {
   await writer.post(1, 1, 'kept #tag');
   const stream = userStreamOf(writer.userId(1));
   const details = { contentWarning: 'secret warning' };
-  const metadata = { commandId: 'c 1' as CommandId, fingerprint: 'secretprint' };
+  const metadata = { commandId: 'secret id' as CommandId, fingerprint: 'secretprint' };
   const events = [{ type: 'PostCreated', postId: postIdOf(2), text: 'secret text #secret_tag', details }] as const;
   await log.append(stream, await log.head(stream), { time: 1_700_000_100_000, events, metadata });
   const otherWriter = createWriter(log);
@@ -53,7 +53,7 @@ async function fill(log: EventLog): Promise<void> {
   await log.append(stream, await log.head(stream), { time: 1_700_000_300_000, events: [{ type: 'PostDeleted', postId: postIdOf(2) }] });
   await append({ type: 'PostDeleted', postId: postIdOf(3) });
   await append({ type: 'AccountDeleted' });
-  await writer.post(3, 4, 'evidence of 3');
+  await writer.post(3, 4, 'secret post of a reported account');
   await writer.post(4, 5, 'evidence of 4');
   await writer.post(4, 6, 'secret post that nobody has reported');
   await writer.post(4, 7, 'secret of a closed report');
@@ -90,7 +90,7 @@ describe('log copy --forget', () => {
     onTestFinished(() => source.close());
     await fill(source);
     const target = await openLmdbImport({ eventTypes, directory: to, source, ...ports });
-    await copyLog(await redactDeleted(source, quiet), target, quiet);
+    await copyLog(await redactDeleted(source, quiet, Date.now()), target, quiet);
     await target.close();
     const copied = await openLmdbLog({ eventTypes, directory: to, ...ports });
     onTestFinished(() => copied.close());
@@ -99,12 +99,9 @@ describe('log copy --forget', () => {
     expect(await readAllFiles(from)).toContain('secret text');
     const copy = await readAllFiles(to);
     expect(copy).not.toContain('secret');
-    for (const kept of ['evidence of 3', 'evidence of 4', 'evidence of 5']) expect(copy).toContain(kept);
+    for (const kept of ['evidence of 4', 'evidence of 5']) expect(copy).toContain(kept);
     expect(copied.id).toBe(source.id);
-    const structureOf = ({ commit, stream, firstVersion, predecessor, time, metadata, events }: RecordedCommit) => {
-      const ids = events.map((event) => [event.type, 'postId' in event && event.postId]);
-      return { commit, stream, firstVersion, predecessor, time, commandId: metadata?.commandId, ids };
-    };
+    const structureOf = ({ metadata: _metadata, events, ...commit }: RecordedCommit) => ({ ...commit, events: events.length });
     expect(after.map(structureOf)).toEqual(before.map(structureOf));
 
     // Both logs produce the same read models.
@@ -115,11 +112,8 @@ describe('log copy --forget', () => {
     }
     for (const { schema, tables } of bothProjections)
       for (const { name: table } of tables) {
-        if (table === 'users') continue;
         expect(await digestTable(redacted.database, schema, table)).toEqual(await digestTable(original.database, schema, table));
       }
-    const kept = { text: 'select * from network5.users where handle = $1', values: ['user_1'] };
-    expect(await redacted.database.query(kept)).toEqual(await original.database.query(kept));
   });
 });
 
@@ -153,7 +147,7 @@ test('--forget keeps alt text only for visible or reported images, and produces 
     expect(all.filter((n) => text.includes(image(n).description))).toEqual(kept);
   }
   await expectInCopy(writer.log, all);
-  const redacted = await redactDeleted(writer.log, quiet);
+  const redacted = await redactDeleted(writer.log, quiet, Date.now());
   await expectInCopy(redacted, [1, 3, 5]);
   const digests = [];
   for (const log of [writer.log, redacted]) {

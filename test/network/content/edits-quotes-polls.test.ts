@@ -100,7 +100,7 @@ test('edits are validated and idempotent, and concurrent edits are merged', asyn
   expect(await edit(post, 'text: "more" commandId: "once"')).toBe('command-id-reused');
   await ada.act('deletePost', `id: "${post.id}"`);
   expect([await edit(post, once), await edit(post, 'text: "more"')]).toEqual([undefined, 'post-not-found']);
-  expect(JSON.stringify(await commitsOf(await redactDeleted(system.node.log, context)))).not.toContain('secret');
+  expect(JSON.stringify(await commitsOf(await redactDeleted(system.node.log, context, Date.now())))).not.toContain('secret');
 });
 
 test('an edit notifies newly mentioned users and, once, those who shared the post, but not users who were already mentioned', async () => {

@@ -73,7 +73,7 @@ async function casesOf(handle: string, fields = '', caller = 'mod') {
 }
 
 async function logAfterErasure(): Promise<string> {
-  const log = await redactDeleted(system.node.log, quiet);
+  const log = await redactDeleted(system.node.log, quiet, Date.now());
   let text = '';
   for await (const batch of readCommits(log, 'start', (await log.tail())!.position.commit, quiet.signal)) text += JSON.stringify(batch);
   return text;

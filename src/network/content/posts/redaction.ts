@@ -3,7 +3,7 @@ import { eraseImage, isErasedImage } from '../../model/image.ts';
 import type { PostContent } from './events.ts';
 import type { PostDetails } from './details.ts';
 
-type OfPost = Pick<PostContent, 'postId'>;
+type OfPost = { readonly postId: string };
 type Content = Pick<PostContent, 'text' | 'details'>;
 
 /** Every version of a post. The edit history shows former versions, so only a deletion ends them. */

@@ -7,6 +7,7 @@ import type { PostContent } from '../../content/posts/events.ts';
 import { createdAtOf } from '../../content/posts/history.ts';
 import type { RecordCreated } from '../../content/records/events.ts';
 import type { HiddenReason } from './layout.ts';
+import { isErasedPost } from '../../content/posts/redaction.ts';
 
 /** The net effect of consecutive events, provided that deletions are applied last. */
 export class Changes {
@@ -55,10 +56,11 @@ function addEvent(changes: Changes, event: DomainEvent, userId: UserId, time: nu
   if (event.type === 'PostCreated') {
     const createdAt = new Date(createdAtOf(event.postId, event.history, time));
     changes.newPosts.push({ id: event.postId, user_id: userId, created_at: createdAt, is_public: isPublic(event.details) });
-    changes.posts.set(event.postId, { event, userId });
+    // An erased post is deleted later in the log, so `map` need not see it.
+    if (!isErasedPost(event)) changes.posts.set(event.postId, { event, userId });
   } else if (event.type === 'PostEdited') {
     changes.editedPosts.add(event.postId);
-    changes.posts.set(event.postId, { event, userId });
+    if (!isErasedPost(event)) changes.posts.set(event.postId, { event, userId });
   } else if (event.type === 'PostDeleted') {
     changes.deletedPosts.add(event.postId);
     changes.posts.delete(event.postId);

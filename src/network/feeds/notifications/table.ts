@@ -24,7 +24,7 @@ export const notifications = readModelTable({
   },
   key: ['recipient', 'kind', 'actor', 'about'],
   uniqueIndexes: { notifications_by_place: '(recipient, place)' },
-  indexes: { notifications_about: '(about)' },
+  indexes: { notifications_about: '(about)', notifications_undone: '(actor) where undone' },
   addedBy: {
     UserFollowed: ({ followeeId }, { user, time }) => ({ notified_at: time, undone: false, ...keyOf(followeeId, 'FOLLOW', user, user) }),
     PostLiked: ({ postId, authorId }, { user, time }) =>
@@ -45,7 +45,7 @@ export const notifications = readModelTable({
   // A like or repost that is recorded after the post's deletion notifies nobody.
   unless: [
     wasDeleted('new.recipient'),
-    `new.kind in ('LIKE', 'REPOST') and not exists (select from schema.posts where posts.id = new.about)`,
+    `new.kind in ('LIKE', 'REPOST') and not exists (select from schema.posts where posts.id = new.about and not (closed and new.kind = 'REPOST'))`,
   ],
   changedBy: {
     UserFollowed: ({ followeeId }, { user }) => ({ undone: false, ...keyOf(followeeId, 'FOLLOW', user, user) }),

@@ -2,7 +2,7 @@ import { readModelTable } from '../../model/table.ts';
 
 // These tables record removals, which the other tables do not retain. A client that resumes a subscription needs them to catch up.
 
-/** Every post and repost that has ever existed. Rows contain no text, and remain after the entry is removed. */
+/** Every post and repost that has ever existed, except the reposts of deleted accounts. Rows contain no text. */
 export const entries = readModelTable({
   name: 'entries',
   columns: {
@@ -17,6 +17,7 @@ export const entries = readModelTable({
   key: ['post_id', 'place'],
   indexes: {
     entries_ended: '(owner_id, ended) where ended is not null',
+    entries_reposted_by: '(owner_id) where reposted',
     posts_ended: '(ended) where not reposted and ended is not null',
   },
   addedBy: {
@@ -58,7 +59,7 @@ export const endedRelations = readModelTable({
     UserUnmuted: (_, { user }) => ({ user_id: user }),
   },
   appendedByReplay: true,
-  onAccountDeletion: { keepBecause: 'it holds only log positions' },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
 /** The positions at which an account's status changed. Such a change can affect every timeline. */

@@ -31,7 +31,7 @@ export type MessageDeleted = { readonly type: 'MessageDeleted'; readonly message
 export type MessageLiked = { readonly type: 'MessageLiked'; readonly messageId: MessageId; readonly senderId: UserId };
 export type MessageUnliked = { readonly type: 'MessageUnliked'; readonly messageId: MessageId };
 
-const messageKey = ({ messageId }: { readonly messageId: MessageId }) => `message ${messageId}`;
+export const messageKey = ({ messageId }: { readonly messageId: string }) => `message ${messageId}`;
 
 export const messageEvents = {
   // Version 2 may have details after the images.

@@ -136,7 +136,7 @@ test('rows depend neither on batch boundaries nor on content that "log copy --fo
   const database = await postgres.createDatabase();
   const tables: typeof running = {
     ...running,
-    // An erased post has no data, so it gets a row here that the original did not.
+    // An erased post has no data, so it must not reach this table.
     plain: { from: 'posts', columns: { text: 'text' }, map: ({ text, data }) => (data ? null : { text }) },
   };
   const anySteps = fc.array(anyStep, { minLength: 80, maxLength: 120 });
@@ -152,7 +152,7 @@ test('rows depend neither on batch boundaries nor on content that "log copy --fo
     const expected = await build(log, [Infinity]);
     expect(await build(log, [1])).toEqual(expected);
     expect(await build(log, batchSizes)).toEqual(expected);
-    expect(await build(await redactDeleted(log, job), batchSizes)).toEqual(expected);
+    expect(await build(await redactDeleted(log, job, Date.now()), batchSizes)).toEqual(expected);
   });
   await fc.assert(property, { numRuns: 8, endOnFailure: true });
 });

@@ -98,7 +98,7 @@ test('a direct reply keeps its content warning, which is erased with the message
   expect(await query(ann, `message(id: "${id}") { contentWarning }`)).toEqual({ contentWarning: 're: film' });
   expect(await exportMessages(ben)).toMatchObject([{ contentWarning: 're: film' }]);
   await app(ben).delete(`statuses/${id}`);
-  expect(JSON.stringify(await readAll(await redactDeleted(system.node.log, job)))).not.toContain('re: film');
+  expect(JSON.stringify(await readAll(await redactDeleted(system.node.log, job, Date.now())))).not.toContain('re: film');
 });
 
 test('a direct reply reveals its parent only to readers who may see the parent', async () => {

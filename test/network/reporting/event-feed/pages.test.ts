@@ -195,7 +195,7 @@ describe('a cursor', () => {
     await append(ann, post('regret'));
     await append(ann, { type: 'PostDeleted', postId });
     const [created, deleted] = (await read()).events;
-    Object.assign(log, await redactDeleted(stored, quietJob));
+    Object.assign(log, await redactDeleted(stored, quietJob, Date.now()));
     expect((await read()).events[0]).toMatchObject({ id: created!.id, data: { text: '' } });
     expect((await read({ after: created!.id })).events).toEqual([deleted]);
   });
