@@ -72,8 +72,9 @@ async function casesOf(handle: string, fields = '', caller = 'mod') {
   return cases.filter(({ person }: { person: { handle: string } }) => person.handle === handle);
 }
 
+/** Erases as if every appeal period had ended. */
 async function logAfterErasure(): Promise<string> {
-  const log = await redactDeleted(system.node.log, quiet, Date.now());
+  const log = await redactDeleted(system.node.log, quiet, Infinity);
   let text = '';
   for await (const batch of readCommits(log, 'start', (await log.tail())!.position.commit, quiet.signal)) text += JSON.stringify(batch);
   return text;

@@ -50,7 +50,8 @@ const relate = async (user: UserClient, mutation: string, other: UserClient) => 
   await user.act(mutation, `handle: "${other.handle}"`),
   system.caughtUp()
 );
-const logAfterErasure = async () => JSON.stringify(await readAll(await redactDeleted(system.node.log, quiet, Date.now())));
+/** Erases as if every appeal period had ended. */
+const logAfterErasure = async () => JSON.stringify(await readAll(await redactDeleted(system.node.log, quiet, Infinity)));
 
 /** Returns the message with its `conversationId`, or the error code. */
 async function send(from: UserClient, to: readonly { handle: string }[] | string, text: string, more: object = {}) {
