@@ -15,6 +15,8 @@ export type FeedEvent<Type extends keyof EventData = keyof EventData> = {
     readonly userId: string;
     /** That user's id in your product, or null if they had none at the time. */
     readonly externalId: string | null;
+    /** True if deleted or replaced content has been erased from the event. An empty value may then not be the original one. */
+    readonly redacted?: boolean;
   };
 }[Type];
 

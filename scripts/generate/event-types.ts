@@ -8,6 +8,10 @@ export const envelopeFields: PublicFields = {
   position: ['string', 'Pass it as `atLeast` to a query that must reflect the event.'],
   userId: ['string', 'The user who acted, or whom a moderator acted on.'],
   externalId: ['string | null', "That user's id in your product, or null if they had none at the time."],
+  redacted: [
+    'boolean | undefined',
+    'True if deleted or replaced content has been erased from the event. An empty value may then not be the original one.',
+  ],
 };
 
 /** Several stored events can share one public type. */

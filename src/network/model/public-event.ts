@@ -31,6 +31,7 @@ export type PublicFields = Readonly<Record<string, readonly [type: keyof FieldTy
 /** The possible types of a field, by their spelling in TypeScript. An undefined field is omitted. */
 interface FieldTypes {
   boolean: boolean;
+  'boolean | undefined': boolean | undefined;
   string: string;
   'string | null': string | null;
   'string | undefined': string | undefined;

@@ -1,4 +1,6 @@
 import { userStreamOf } from '../../events/ids.ts';
+import { isRedacted } from '../../events/redaction.ts';
+import { BitSet } from '../../platform/collections/bit-set.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
 import type { RecordedResponse } from './records.ts';
@@ -19,6 +21,7 @@ export async function createAcknowledgedCheck(
   sorting: SortContext,
 ): Promise<Check> {
   const commands = createSorter<Effect | Response>(sorting);
+  const redacted = new BitSet();
   const facts = { answers: 0, accepted: 0 };
   for await (const { userId, commandId, outcome, position, type } of responses) {
     sorting.signal.throwIfAborted();
@@ -30,6 +33,8 @@ export async function createAcknowledgedCheck(
 
   function check(command: string, { outcome, at, type }: Response, effects: readonly Effect[], order: number): void {
     const description = `${type} ${command}`;
+    // Erasure removes the command id, so only the position can be confirmed.
+    if (effects.length === 0 && at && redacted.has(at[0])) return;
     if (effects.length === 0) return outcome === 'accepted' ? findings.addFault('acknowledgedMissing', description, order) : undefined;
     const where = effects.map(([commit]) => commit).join(' and ');
     if (effects.length > 1) findings.addFault('acknowledgedTwice', `${description}: in commits ${where}`, order);
@@ -40,7 +45,8 @@ export async function createAcknowledgedCheck(
 
   return {
     visit({ commit, stream, metadata, events }) {
-      if (metadata) commands.add(`${metadata.commandId} of ${stream}`, commit, [commit, events.length - 1]);
+      if (metadata && isRedacted({ metadata })) redacted.add(commit);
+      else if (metadata) commands.add(`${metadata.commandId} of ${stream}`, commit, [commit, events.length - 1]);
     },
     async finish() {
       await commands.drain('acknowledged commands', (command) => {

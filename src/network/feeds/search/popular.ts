@@ -10,6 +10,8 @@ const cachedMax = 10_000;
 
 /** A refresh scans the whole table. The alternative, an index on the counts, would slow down every follow and post. */
 const cacheTtlMs = 10 * 60_000;
+/** Older rows are not served even once, because they may contain hashtags and names that have been erased. */
+const staleMsMax = 60 * 60_000;
 
 /** Each word is preceded by a space, so that a prefix match is a substring search. */
 const mostFollowed = `
@@ -54,6 +56,7 @@ class CachedRows<Row> {
   #rows: readonly Row[] | undefined;
   #reading: Promise<readonly Row[]> | undefined;
   #readAt = -Infinity;
+  #loadedAt = -Infinity;
 
   constructor(read: () => Promise<readonly Row[]>, clock: Clock) {
     this.#read = read;
@@ -61,9 +64,13 @@ class CachedRows<Row> {
   }
 
   async get(): Promise<readonly Row[]> {
+    if (this.#clock.monotonicMs() - this.#loadedAt >= staleMsMax) this.#rows = undefined;
     if (this.#clock.monotonicMs() - this.#readAt >= cacheTtlMs) {
       this.#readAt = this.#clock.monotonicMs();
-      this.#reading = this.#read().then((rows) => (this.#rows = rows));
+      this.#reading = this.#read().then((rows) => {
+        this.#loadedAt = this.#clock.monotonicMs();
+        return (this.#rows = rows);
+      });
       this.#reading.catch(() => (this.#readAt = -Infinity));
     }
     return this.#rows ?? this.#reading!;

@@ -669,6 +669,7 @@ export interface ObjectTypes {
     readonly data?: object | string | number | boolean | null;
     readonly deleted: boolean;
     readonly edits: ReadonlyArray<Source<'PostVersion'>>;
+    readonly erased: boolean;
     readonly handle: string;
     readonly isMessage: boolean;
     readonly isQuote: boolean;
@@ -692,6 +693,7 @@ export interface ObjectTypes {
     readonly externalId?: string | null;
     readonly id: string;
     readonly position: Position;
+    readonly redacted: boolean;
     readonly time: number;
     readonly type: string;
     readonly userId: string;
@@ -1298,12 +1300,14 @@ export interface ObjectTypes {
   };
   RecordEntry: {
     readonly appeal?: AppealState | null;
+    readonly appealDeadline?: number | null;
     readonly appealable: boolean;
     readonly at: number;
     readonly by?: string | null;
     readonly decisionId?: string | null;
     readonly handle: string;
     readonly id: string;
+    readonly isStrike: boolean;
     readonly kind: RecordKind;
     readonly measures: ReadonlyArray<Measure>;
     readonly people?: number | null;

@@ -3,6 +3,7 @@ import type { RecordedCommit } from '../../../events/event-log.ts';
 import type { EventType } from '../../../events/event-types.ts';
 import type { LogId, StreamName } from '../../../events/ids.ts';
 import { formatPosition } from '../../../events/position.ts';
+import { isRedacted } from '../../../events/redaction.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
 import type { PublicEvent, PublicEventContext } from '../../model/public-event.ts';
 import type { Cursors, Point } from './cursor.ts';
@@ -91,6 +92,7 @@ export class PageBuilder {
     const externalId = externalIdAt(owner, commit.commit);
     const position = formatPosition({ logId, commit: commit.commit, index });
     const head = `{"id":"${cursors.format(match)}","type":"${declaration.type}","time":"${toIsoTime(commit.time)}","position":"${position}`;
-    return `${head}","userId":"${owner.userId}","externalId":${externalId ? JSON.stringify(externalId) : 'null'},"data":${JSON.stringify(data)}}`;
+    const flag = isRedacted(commit) ? ',"redacted":true' : '';
+    return `${head}","userId":"${owner.userId}","externalId":${externalId ? JSON.stringify(externalId) : 'null'},"data":${JSON.stringify(data)}${flag}}`;
   }
 }

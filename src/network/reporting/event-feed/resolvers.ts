@@ -16,6 +16,7 @@ export const resolvers = {
 
   FeedEvent: {
     time: ({ time }) => Date.parse(time),
+    redacted: ({ redacted }) => redacted ?? false,
     position: ({ position }) => parsePosition(position)!,
   },
 } satisfies Resolvers;

@@ -23,6 +23,7 @@ export interface FeedEvent {
   readonly userId: string;
   readonly externalId: string | null;
   readonly data: Record<string, unknown>;
+  readonly redacted?: true;
 }
 
 type EventItem = LiveItem & { readonly events: FeedEvent };
