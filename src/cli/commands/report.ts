@@ -68,7 +68,10 @@ function describe(report: ListedReport): string[] {
   const account = `${user ?? 'a deleted user'}${userDeleted ? ' (account deleted)' : ''}`;
   const kind = report.isMessage ? 'message' : 'post';
   const subject = postId === null ? account : `a ${kind} by ${account}`;
-  const text = postText === null ? `(deleted) ${sanitizeLine(deletedText ?? '')}`.trim() : sanitizeLine(postText).trim() || '(none)';
+  const text =
+    postText === null
+      ? `(${report.erased ? 'erased' : 'deleted'}) ${sanitizeLine(deletedText ?? '')}`.trim()
+      : sanitizeLine(postText).trim() || '(none)';
   const post = postId === null ? [] : [`  ${kind.padEnd(8)} ${postId}`, `  text     ${text}`];
   return [
     `${id}  ${closedAt === null ? 'open' : `closed ${formatMinute(closedAt)} UTC`}`,

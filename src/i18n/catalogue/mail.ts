@@ -41,6 +41,22 @@ export const mailTexts = {
     ja: '詳しくはアカウントの状態のページをご覧ください。',
     ar: 'يمكنك الاطلاع على التفاصيل في صفحة حالة حسابك:',
   },
+  'mail.moderation.appealPeriod': {
+    en: 'You can appeal within {days} days.',
+    de: 'Du kannst innerhalb von {days} Tagen Einspruch erheben.',
+    es: 'Puedes apelar en un plazo de {days} días.',
+    fr: 'Tu peux contester cette décision dans un délai de {days} jours.',
+    ja: '異議申し立ては{days}日以内に行えます。',
+    ar: 'يمكنك الاعتراض خلال {days} يومًا.',
+  },
+  'mail.moderation.restrictionPeriod': {
+    en: 'You can appeal within {days} days, and after that for as long as the restriction applies.',
+    de: 'Du kannst innerhalb von {days} Tagen Einspruch erheben, danach noch so lange, wie die Maßnahme gilt.',
+    es: 'Puedes apelar en un plazo de {days} días y, después, mientras siga vigente la restricción.',
+    fr: 'Tu peux contester cette décision dans un délai de {days} jours, puis tant que la restriction s’applique.',
+    ja: '異議申し立ては{days}日以内に行えます。その後も、処分が続いている間は申し立てられます。',
+    ar: 'يمكنك الاعتراض خلال {days} يومًا، وبعد ذلك ما دام القيد ساريًا.',
+  },
   'mail.moderation.appeal': {
     en: 'To see the details or appeal this decision, open your account status page:',
     de: 'In deinem Kontostatus findest du die Einzelheiten und kannst Einspruch erheben:',

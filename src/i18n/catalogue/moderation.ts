@@ -267,6 +267,14 @@ export const moderationTexts = {
     ja: '投稿を表示',
     ar: 'عرض المنشور',
   },
+  'moderation.erased': {
+    en: 'This content has been erased.',
+    de: 'Dieser Inhalt wurde endgültig gelöscht.',
+    es: 'Este contenido se ha borrado definitivamente.',
+    fr: 'Ce contenu a été définitivement effacé.',
+    ja: 'この内容は完全に消去されました。',
+    ar: 'مُحي هذا المحتوى نهائيًا.',
+  },
   'moderation.postData': {
     en: 'Data from the app',
     de: 'Daten aus der App',

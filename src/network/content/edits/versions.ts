@@ -8,7 +8,7 @@ import type { PostId } from '../../model/post-id.ts';
 import type { Attachment } from '../../instance/media/urls.ts';
 import type { PostRow } from '../../model/post-row.ts';
 
-// Earlier versions of a post exist only in the log. Nothing is stored twice, and `log copy --forget` erases them along with the post.
+// Earlier versions of a post exist only in the log. Nothing is stored twice, and erasure removes them along with the post.
 
 interface Sources {
   readonly database: Queryable;

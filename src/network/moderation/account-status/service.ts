@@ -1,3 +1,4 @@
+import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
@@ -11,11 +12,13 @@ import { fail, toResult } from '../../model/result.ts';
 import type { IdempotentInput, Result } from '../../model/result.ts';
 import { findAccount } from '../decisions/accounts.ts';
 import type { ModeratedAccount } from '../decisions/accounts.ts';
+import { isInAppealPeriod } from '../decisions/appeal-period.ts';
 import { parseDecisionId } from '../decisions/events.ts';
 import { requireModerationText } from '../decisions/input.ts';
 import { notifyStaff } from '../decisions/notify.ts';
+import { isUncontestedStrike } from '../record/entry.ts';
 import type { RecordEntry } from '../record/entry.ts';
-import { readNotices, readUnreadNotices } from '../record/queries.ts';
+import { findDecision, readNotices, readUnreadNotices } from '../record/queries.ts';
 import { findPassOwner, storePass } from './passes.ts';
 import { advanceReadMarker, readOwnReports, readUnreadCount } from './queries.ts';
 import type { OwnReport } from './queries.ts';
@@ -77,6 +80,12 @@ export async function appealDecision(context: Context, input: AppealInput): Prom
   const words = requireModerationText(input.words);
   const decisionId = parseDecisionId(input.decisionId);
   if (decisionId === undefined) return fail('cannot-appeal', 'decisionId');
+  // Actors have no clock. An appeal that was already made still reaches the actor, which recognizes a retry.
+  const decision = await findDecision(context.services.database, userId, decisionId);
+  if (decision && isUncontestedStrike(decision) && !isInAppealPeriod(decision, context.services.clock.now())) {
+    const message = serverMessage('error.appealTooLate', { days: limits.appealDays });
+    return { ok: false, error: { code: 'cannot-appeal', message, field: ['decisionId'] } };
+  }
   const reply = await sendCommand(context, { type: 'Appeal', decisionId, words }, input.commandId, userId);
   if (reply.accepted && !reply.repeated) await notifyStaff(context.services, 'appeals.pending', [userId]);
   return toResult(reply, 'decisionId');

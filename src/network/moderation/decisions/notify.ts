@@ -1,3 +1,4 @@
+import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import type { NetworkServices } from '../../model/context.ts';
@@ -22,6 +23,7 @@ export async function notifyUser(
   const { kind, measures, rule, words } = notice;
   if (kind === 'DECISION' && measures?.length === 0) return;
   const canAppeal = kind === 'DECISION' && isStrike(measures ?? []);
+  const restricts = measures?.some((measure) => measure === 'LIMIT' || measure === 'SUSPEND');
   await notify(services, [user], {
     path: 'standing',
     headline: (t) => headlineOf(notice, t),
@@ -30,6 +32,9 @@ export async function notifyUser(
       headline,
       ...(rule ? [t('moderationLog.rule', { rule })] : []),
       ...(words ? [t('mail.moderation.message', { message: words })] : []),
+      ...(canAppeal
+        ? [t(restricts ? 'mail.moderation.restrictionPeriod' : 'mail.moderation.appealPeriod', { days: limits.appealDays })]
+        : []),
       t(canAppeal ? 'mail.moderation.appeal' : 'mail.moderation.details'),
     ],
   });

@@ -6,15 +6,17 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { readVersions } from '../../content/edits/versions.ts';
 import type { DataJson } from '../../model/data.ts';
 import { live } from '../../model/live-schema.ts';
+import { isErasedImage } from '../../model/image.ts';
 import type { Image } from '../../model/image.ts';
 import { isPublicOrUnlisted } from '../../content/posts/details.ts';
+import { isErasedPost } from '../../content/posts/redaction.ts';
 import { postTime } from '../../model/post-id.ts';
 import type { PostDetails } from '../../content/posts/details.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 
-// Evidence is read from the event log, so editing or deleting a post cannot destroy it.
+// Evidence is read from the event log, so editing or deleting a post cannot destroy it. Erasure can, once no hold applies.
 
 export interface EvidenceServices {
   readonly database: Queryable;
@@ -44,6 +46,7 @@ export interface Evidence {
   readonly authorId: UserId;
   readonly handle: Handle;
   readonly deleted: boolean;
+  readonly erased: boolean;
   readonly isPrivate?: boolean;
   readonly isMessage?: true;
   readonly createdAt: number;
@@ -74,13 +77,15 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
   const edits = await readVersions(sources, id, null, cutoff.shown);
   const versions = edits.length > 0 ? edits : [{ ...details, text: event.text }];
   const shown = versions[0]!;
-  const text = [shown.text, ...(versions.find(({ poll }) => poll)?.poll?.options ?? [])].join('\n○ ');
+  const erased = isErasedVersion(shown);
+  const text = erased ? '' : [shown.text, ...(versions.find(({ poll }) => poll)?.poll?.options ?? [])].join('\n○ ');
   // The images of a deleted post are retained only while a report is open.
   const pictures = found.deleted && !found.reported ? [] : await collectImages(sources, id, versions, cutoff);
   return {
     ...found,
     postId: id,
     cutoff,
+    erased,
     quotedId: details?.quote?.postId,
     isPrivate: !isPublicOrUnlisted(details),
     createdAt: postTime(id, time),
@@ -101,7 +106,7 @@ async function collectImages(
 ): Promise<Image[]> {
   const later = history === null || history === shown ? [] : (await readVersions(sources, id, null, history)).slice(0, -versions.length);
   const all = [versions[0]!, ...later].flatMap(({ media = [] }) => media);
-  return all.filter((image, index) => all.findIndex((other) => other.id === image.id) === index);
+  return all.filter((image, index) => !isErasedImage(image) && all.findIndex((other) => other.id === image.id) === index);
 }
 
 /** Finds a message only if it was reported, and reveals nothing else of its conversation. */
@@ -115,11 +120,13 @@ async function findReportedMessage(sources: EvidenceServices, id: PostId): Promi
   const event = found && (await readEventAt(sources, found.place));
   if (found === undefined || event?.type !== 'MessageSent') return undefined;
   const { text, time: createdAt, media = [] } = event;
-  const pictures = found.deleted && !found.waits ? [] : media;
+  const erased = isErasedContent(event);
+  const pictures = erased || (found.deleted && !found.waits) ? [] : media;
   return {
     ...found,
     postId: id,
     cutoff: cutoffAt(null),
+    erased,
     isMessage: true,
     isPrivate: true,
     createdAt,
@@ -143,6 +150,15 @@ export async function findRelated(sources: EvidenceServices, post: Evidence, id:
 }
 
 export const isPubliclyReadable = ({ deleted, isPrivate }: Evidence): boolean => !deleted && !isPrivate;
+
+export const isErasedVersion = (version: PostDetails & { readonly text: string }): boolean =>
+  isErasedPost({ text: version.text, details: version });
+
+/** Whether the event is an erased message, or an erased version of a post. */
+export function isErasedContent(event: DomainEvent): boolean {
+  if (event.type === 'MessageSent') return isErasedVersion(event);
+  return (event.type === 'PostCreated' || event.type === 'PostEdited') && isErasedPost(event);
+}
 
 export async function readEventAt(
   { evidenceLog: log }: EvidenceServices,

@@ -3,8 +3,8 @@ import type { PostVersion } from '../../content/edits/versions.ts';
 import type { Context } from '../../model/context.ts';
 import type { Case } from '../decisions/case.ts';
 import type { Measure } from '../decisions/events.ts';
-import { cutoffAt, findEvidence, isPubliclyReadable } from './posts.ts';
-import type { Evidence } from './posts.ts';
+import { cutoffAt, findEvidence, isErasedVersion, isPubliclyReadable } from './posts.ts';
+import type { Evidence, EvidenceServices } from './posts.ts';
 import { findReportCutoff } from './report-cutoff.ts';
 
 // Moderators may read the version of a post that was reported, or that action was taken against. Beyond that, their role gives them no access to
@@ -29,22 +29,37 @@ export async function findCaseEvidence(context: Context, { userId, postId }: Cas
 }
 
 /** The post or message of an entry in the moderation record, or undefined if the viewer may not read it. */
-export async function findRecordEvidence(context: Context, entry: RecordedAction): Promise<Evidence | undefined> {
+export function findRecordEvidence(context: Context, entry: RecordedAction): Promise<Evidence | undefined> {
+  return findActionEvidence(context.services, entry, (post) => isReadableNow(post, context));
+}
+
+/** Without `isReadable`, this returns only what the entry itself gives access to. */
+export async function findActionEvidence(
+  services: EvidenceServices,
+  entry: RecordedAction,
+  isReadable?: (post: Evidence) => Promise<boolean>,
+): Promise<Evidence | undefined> {
   const { id: place, postId, userDeleted, measures } = entry;
   if (postId === null || userDeleted) return undefined;
-  const reported = await findReportCutoff(context.services.database, entry, place);
-  const post = await findEvidence(context.services, postId, reported ?? cutoffAt(place));
+  const reported = await findReportCutoff(services.database, entry, place);
+  const post = await findEvidence(services, postId, reported ?? cutoffAt(place));
   if (post === undefined || reported) return post;
   // A decision that merely names a deleted post must not bring its text back.
   const existedAtDecision = !post.deletedPlace || BigInt(post.deletedPlace) >= BigInt(place);
-  return (measures.length > 0 && existedAtDecision) || (await isReadableNow(post, context)) ? post : undefined;
+  return (measures.length > 0 && existedAtDecision) || (await isReadable?.(post)) ? post : undefined;
 }
 
 /** The versions of an edited post, newest first, without images. The edit history of a followers-only post needs a report. */
-export async function listEvidenceVersions({ services }: Context, { postId, isPrivate, cutoff }: Evidence): Promise<PostVersion[]> {
+export async function listEvidenceVersions(
+  { services }: { readonly services: EvidenceServices },
+  { postId, isPrivate, cutoff }: Evidence,
+): Promise<PostVersion[]> {
   if (isPrivate && cutoff.firstVersion === undefined) return [];
   const versions = withPolls(await readVersions(services, postId, null, cutoff.history));
-  return versions.slice(0, versions.length - (cutoff.firstVersion ?? 0)).map((version) => toPostVersion(version, {}));
+  return versions
+    .slice(0, versions.length - (cutoff.firstVersion ?? 0))
+    .filter((version) => !isErasedVersion(version))
+    .map((version) => toPostVersion(version, {}));
 }
 
 /** Whether a decision would add a followers-only post to the record that the viewer is not allowed to read. */

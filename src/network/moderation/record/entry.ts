@@ -1,6 +1,7 @@
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
+import { isInAppealPeriod } from '../decisions/appeal-period.ts';
 import { isStrike } from '../decisions/events.ts';
 import type { DecisionId, Measure } from '../decisions/events.ts';
 
@@ -23,8 +24,19 @@ export interface RecordEntry {
   readonly appeal: 'OPEN' | 'GRANTED' | 'DECLINED' | null;
   /** True for a command-line suspension that has ended. */
   readonly isLifted: boolean;
+  /** True while the account is limited or suspended because of this decision. */
+  readonly isInEffect: boolean;
 }
 
-export function isAppealable({ decisionId, measures, appeal, isLifted }: RecordEntry): boolean {
+export function isAppealable(entry: RecordEntry, now: number): boolean {
+  return isUncontestedStrike(entry) && !entry.userDeleted && isInAppealPeriod(entry, now);
+}
+
+/** Whether the decision counts against the user. */
+export function countsAsStrike(entry: RecordEntry): boolean {
+  return isUncontestedStrike(entry) || entry.appeal === 'OPEN' || entry.appeal === 'DECLINED';
+}
+
+export function isUncontestedStrike({ decisionId, measures, appeal, isLifted }: RecordEntry): boolean {
   return decisionId !== null && isStrike(measures) && appeal === null && !isLifted;
 }

@@ -4,8 +4,8 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { admissionKinds } from '../../identity/registration/events.ts';
 import { live } from '../../model/live-schema.ts';
 import { commandLineDecisionId } from '../decisions/events.ts';
-import type { DecisionId } from '../decisions/events.ts';
-import { isDeleted } from '../../visibility/accounts-sql.ts';
+import type { DecisionId, Measure } from '../decisions/events.ts';
+import { isDeleted, isLimited } from '../../visibility/accounts-sql.ts';
 import type { RecordEntry } from './entry.ts';
 
 const later = `from ${live}.mod_record later
@@ -17,6 +17,13 @@ const appealStatusSql = `select case later.kind when 'APPEAL_GRANTED' then 'GRAN
   ${later} and entry.kind = 'DECISION' and later.kind like 'APPEAL%' and later.place < all (select later.place ${later} and later.kind = 'DECISION')
   order by later.place desc limit 1`;
 
+const isLatestTo = (measure: Measure): string => `'${measure}' = any(entry.measures) and not exists (select from ${live}.mod_record later
+  where later.user_id = entry.user_id and later.place > entry.place and '${measure}' = any(later.measures))`;
+
+/** A limit or suspension belongs to the latest decision that imposed it. */
+const isInEffect = `((${isLatestTo('LIMIT')} and ${isLimited('entry.user_id')})
+  or (${isLatestTo('SUSPEND')} and exists (select from ${live}.absences where absences.user_id = entry.user_id and state = 'suspended')))`;
+
 /** Newest first. `where` can refer to `entry`, and to `users` for the affected account. */
 function read(db: Queryable, where: string, values: readonly unknown[], count: number): Promise<RecordEntry[]> {
   return db.query({
@@ -24,7 +31,8 @@ function read(db: Queryable, where: string, values: readonly unknown[], count: n
         (select handle from ${live}.users where id = by_id) as by, decision_id as "decisionId",
         coalesce(entry.post_id, reports.post_id) as "postId", measures, rule, words, until::float8, people::float8, (${appealStatusSql}) as appeal,
         coalesce(decision_id, '') = '${commandLineDecisionId}' and not exists (
-          select from ${live}.absences where (absences.user_id, absences.place) = (entry.user_id, entry.place)) as "isLifted"
+          select from ${live}.absences where (absences.user_id, absences.place) = (entry.user_id, entry.place)) as "isLifted",
+        ${isInEffect} as "isInEffect"
       from ${live}.mod_record entry left join ${live}.reports on reports.id = report_id
         join ${live}.users on users.id = coalesce(reports.user_id, entry.user_id)
       where ${where} order by entry.place desc limit ${count}`,
@@ -63,6 +71,11 @@ export async function readUnreadNotices(db: Queryable, user: UserId): Promise<Re
 
 export async function findDecision(db: Queryable, user: UserId, id: DecisionId): Promise<RecordEntry | undefined> {
   return (await read(db, `entry.user_id = $1 and decision_id = $2 and kind = 'DECISION'`, [user, id], 1))[0];
+}
+
+/** The decisions about posts and messages before a log position, newest first. */
+export function readPostDecisions(db: Queryable, before: string): Promise<RecordEntry[]> {
+  return read(db, `kind = 'DECISION' and entry.post_id is not null and entry.place < $1`, [before], limits.pageSizeMax);
 }
 
 export async function findLastDecision(db: Queryable, user: UserId): Promise<RecordEntry | undefined> {

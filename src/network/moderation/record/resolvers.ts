@@ -1,6 +1,7 @@
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
+import { appealDeadline } from '../decisions/appeal-period.ts';
 import { findRecordEvidence } from '../evidence/service.ts';
-import { isAppealable } from './entry.ts';
+import { countsAsStrike, isAppealable, isUncontestedStrike } from './entry.ts';
 import type { RecordEntry } from './entry.ts';
 
 declare module '../../model/graphql/sources.ts' {
@@ -12,6 +13,8 @@ declare module '../../model/graphql/sources.ts' {
 export const resolvers = {
   RecordEntry: {
     post: (entry, _, context) => findRecordEvidence(context, entry),
-    appealable: isAppealable,
+    isStrike: countsAsStrike,
+    appealable: (entry, _, { services }) => isAppealable(entry, services.clock.now()),
+    appealDeadline: (entry) => (isUncontestedStrike(entry) ? appealDeadline(entry) : null),
   },
 } satisfies Resolvers;

@@ -1,5 +1,6 @@
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
+import type { MessageId } from '../../messaging/direct-messages/events.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { ReportId } from '../../model/report-id.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
@@ -62,6 +63,14 @@ export async function readReports(
     text: `select count(*) filter (where closed_at is null) as open, count(closed_at) as closed from ${live}.reports`,
   });
   return { reports, open: Number(counts!.open), closed: Number(counts!.closed) };
+}
+
+export async function isMessageDeleted(db: Queryable, id: MessageId): Promise<boolean> {
+  const found = await db.query({
+    text: `select from ${live}.messages where id = $1 and not ${isDeleted('messages.sender')}`,
+    values: [id],
+  });
+  return found.length === 0;
 }
 
 export async function findReport(db: Queryable, id: ReportId): Promise<ReportRow | undefined> {

@@ -9,8 +9,10 @@ import { fail } from '../../model/result.ts';
 import type { Failure } from '../../model/result.ts';
 import { findEvidence } from '../evidence/posts.ts';
 import type { MakeReport } from './commands.ts';
+import { explainUnreportable } from './deleted-content.ts';
 import { reportEvents } from './events.ts';
 import { findPastAccess } from './past-access.ts';
+import { isMessageDeleted } from './queries.ts';
 
 /** With the handle of its `author`, a post can be reported even if the reporter can no longer see it. */
 export type ReportTarget =
@@ -27,15 +29,21 @@ export async function findSubject(target: ReportTarget, context: Context): Promi
     const userId = await findActiveOrSuspended(target.handle, context);
     return userId ? { userId } : fail('user-not-found', 'handle');
   }
-  if ('messageId' in target) {
-    const id = parseMessageId(target.messageId);
-    const userId = id && (await findSentMessage(context.services.database, viewerOf(context), id))?.sender;
-    return id && userId ? { userId, postId: asReported(id) } : fail('message-not-found', 'messageId');
-  }
+  if ('messageId' in target) return findMessageSubject(target.messageId, context);
   return (await findPostSubject(target.postId, target.author, context)) ?? fail('post-not-found', 'postId');
 }
 
-async function findPostSubject(id: string, author: string | null, context: Context): Promise<Subject | undefined> {
+async function findMessageSubject(text: string, context: Context): Promise<Subject | Failure> {
+  const { services } = context;
+  const id = parseMessageId(text);
+  const sent = id && (await findSentMessage(services.database, viewerOf(context), id));
+  if (!id || !sent) return fail('message-not-found', 'messageId');
+  const message = (await isMessageDeleted(services.database, id)) && (await explainUnreportable(services, id, sent.place));
+  if (message) return { ok: false, error: { code: 'message-not-found', message, field: ['messageId'] } };
+  return { userId: sent.sender, postId: asReported(id) };
+}
+
+async function findPostSubject(id: string, author: string | null, context: Context): Promise<Subject | Failure | undefined> {
   const visible = await findPost(id, context);
   if (visible) {
     const subject = { userId: visible.author.id, postId: visible.id };
@@ -45,7 +53,9 @@ async function findPostSubject(id: string, author: string | null, context: Conte
   const post = postId && author && (await findEvidence(context.services, postId));
   if (!post || post.isMessage || post.handle !== parseHandleInput(author)) return undefined;
   const subject = { userId: post.authorId, postId };
-  return post.isPrivate ? withReadableVersions(subject, context) : subject;
+  const readable = post.isPrivate ? await withReadableVersions(subject, context) : subject;
+  const message = readable && post.deleted && (await explainUnreportable(context.services, postId, post.place));
+  return message ? { ok: false, error: { code: 'post-not-found', message, field: ['postId'] } } : readable;
 }
 
 /** Limits the report of a followers-only post to the versions that the viewer could read. Returns undefined if they never had access. */

@@ -5,7 +5,7 @@ import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
-import { Time } from '../../../ui/time.tsx';
+import { fullTime, Time } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { discardAllDrafts } from '../../model/outbox.ts';
@@ -18,6 +18,7 @@ import { suspensionPass } from '../../model/suspension-pass.ts';
 import { unreadNotices } from '../../model/unread.ts';
 import { Handle, PlainText, MessageField } from '../evidence/text.tsx';
 import { RecordEntry } from '../record/entry.tsx';
+import type { Entry } from '../record/operations.generated.ts';
 import type { AccountStatusQuery } from './operations.generated.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import { markNoticesReadMutation, deleteSuspendedAccountMutation, appealMutation, accountStatusQuery } from './operations.generated.ts';
@@ -54,6 +55,7 @@ function AccountStatus({ standing, reload }: { readonly standing: AccountStatusQ
       <p class="mod-hint">{suspended ? t('accountStatus.suspended') : statusText}</p>
       {history.map((entry) => (
         <RecordEntry key={entry.id} entry={entry} where="standing">
+          <AppealPeriod entry={entry} />
           {entry.appealable && entry.decisionId && <AppealButton decisionId={entry.decisionId} reload={reload} />}
         </RecordEntry>
       ))}
@@ -69,6 +71,13 @@ function AccountStatus({ standing, reload }: { readonly standing: AccountStatusQ
       ))}
       {suspended && <SuspendedActions handle={handle} />}
     </div>
+  );
+}
+
+function AppealPeriod({ entry: { appealable, appealDeadline } }: { readonly entry: Entry }) {
+  if (!appealable) return appealDeadline ? <p class="mod-meta">{t('appeals.expired')}</p> : null;
+  return (
+    <p class="mod-meta">{appealDeadline ? t('appeals.deadline', { time: fullTime(appealDeadline) }) : t('appeals.whileRestricted')}</p>
   );
 }
 

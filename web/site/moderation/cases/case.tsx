@@ -54,7 +54,7 @@ export function CasePage({ handle, postId }: CaseTarget) {
 }
 
 function Reported({ person, post, above, quoted, profiles, reports }: Case) {
-  const strikes = person.history.filter(({ appealable, appeal }) => appealable || (appeal && appeal !== 'GRANTED'));
+  const strikes = person.history.filter(({ isStrike }) => isStrike);
   return (
     <>
       <a href={siteUrl(`/@${person.handle}`)}>

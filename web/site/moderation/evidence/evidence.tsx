@@ -46,6 +46,7 @@ export function PostEvidence({ post }: { readonly post: Evidence }) {
         )}
         {post.url && <a href={siteUrl(post.url.slice(post.url.lastIndexOf('/@')))}>{t('moderation.viewPost')}</a>}
       </p>
+      {post.erased && <p class="mod-meta">{t('moderation.erased')}</p>}
       <PlainText text={[post.contentWarning, post.text].filter(Boolean).join('\n')} />
       <PostData data={post.data} />
       {post.edits.length > 0 && (

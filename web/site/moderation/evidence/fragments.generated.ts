@@ -13,6 +13,7 @@ export type Evidence = {
   readonly contentWarning: string | null;
   readonly data: object | string | number | boolean | null;
   readonly deleted: boolean;
+  readonly erased: boolean;
   readonly pictures: ReadonlyArray<{ readonly url: string; readonly description: string | null }>;
   readonly edits: ReadonlyArray<{
     readonly text: string;
@@ -21,7 +22,7 @@ export type Evidence = {
     readonly createdAt: string;
   }>;
 };
-export const evidenceFragment = "fragment Evidence on Evidence{postId isMessage isQuote url handle createdAt text contentWarning data deleted pictures{url description}edits{text contentWarning data createdAt}}";
+export const evidenceFragment = "fragment Evidence on Evidence{postId isMessage isQuote url handle createdAt text contentWarning data deleted erased pictures{url description}edits{text contentWarning data createdAt}}";
 
 export type ModeratedUser = {
   readonly handle: string;

@@ -21,11 +21,13 @@ export type Entry = {
   readonly words: string;
   readonly until: string | null;
   readonly people: number | null;
+  readonly isStrike: boolean;
   readonly appealable: boolean;
+  readonly appealDeadline: string | null;
   readonly appeal: AppealState | null;
   readonly post: Evidence | null;
 };
-export const entryFragment = "fragment Entry on RecordEntry{id at kind handle by decisionId measures rule words until people appealable appeal post{...Evidence}}";
+export const entryFragment = "fragment Entry on RecordEntry{id at kind handle by decisionId measures rule words until people isStrike appealable appealDeadline appeal post{...Evidence}}";
 
 export type RecordQuery = { readonly moderation: { readonly record: ReadonlyArray<Entry> } };
 export const recordQuery = (

@@ -3,7 +3,7 @@ import { parseReportId } from '../../../model/report-id.ts';
 import type { ReportId } from '../../../model/report-id.ts';
 import { toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
-import { readEventAt } from '../../evidence/posts.ts';
+import { isErasedContent, readEventAt } from '../../evidence/posts.ts';
 import { findReport, readReports } from '../queries.ts';
 import type { ReportRow } from '../queries.ts';
 import { decodeData } from '../../../model/data.ts';
@@ -22,6 +22,8 @@ export interface ListReportsInput {
 export interface ListedReport extends Omit<ReportRow, 'postPlace'> {
   /** The reported text of a post that has been deleted since. */
   readonly deletedText: string | null;
+  /** Set if the reported post or message has been erased. */
+  readonly erased?: true;
   /** The reported version's data, if it has any. */
   readonly postData?: Data;
 }
@@ -48,7 +50,7 @@ export async function listReports(caller: CommandLine, input: ListReportsInput):
   for (const { postPlace, ...row } of rows.slice(0, input.count)) {
     const event = postPlace === null ? undefined : await readEventAt(services, postPlace);
     const [text, postData] = [textOf(event), dataOf(event)];
-    const report = { ...row, ...(postData && { postData }) };
+    const report = { ...row, ...(postData && { postData }), ...(event && isErasedContent(event) && { erased: true as const }) };
     reports.push(report.postText === null ? { ...report, deletedText: text } : { ...report, postText: text ?? '', deletedText: null });
   }
   return { reports, open, closed, next: rows.length > reports.length ? reports.at(-1)!.id : null };
@@ -62,7 +64,6 @@ export async function closeReport(
   return toResult(await caller.send(reporterId, { type: 'CloseReport', reportId: id, byOperator: true }), 'id', { changed: true });
 }
 
-/** Null if the text was erased when the log was copied. */
 function textOf(event: DomainEvent | undefined): string | null {
   const hasText = event?.type === 'PostCreated' || event?.type === 'PostEdited' || event?.type === 'MessageSent';
   return hasText && event.text !== '' ? event.text : null;

@@ -1,0 +1,39 @@
+import { limits } from '../../../config/limits.ts';
+import type { DomainEvent } from '../../../events/event-types.ts';
+import { unpackPosition } from '../../../events/position.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
+import type { ServerMessage } from '../../../i18n/server-message.ts';
+import type { NetworkServices } from '../../model/context.ts';
+import { isErasedContent } from '../evidence/posts.ts';
+
+const hourMs = 60 * 60 * 1000;
+
+/**
+ * Explains why a deleted post or message can no longer be reported, or returns undefined if it can. `place` is the position of its creation.
+ * The read models record neither erasure nor the time of a deletion, so this reads the author's stream from there.
+ */
+export async function explainUnreportable(
+  { evidenceLog: log, clock }: Pick<NetworkServices, 'evidenceLog' | 'clock'>,
+  id: string,
+  place: string,
+): Promise<ServerMessage | undefined> {
+  const created = await log.commitAt(unpackPosition(log.id, place));
+  if (created === undefined) return undefined;
+  const hours = limits.reportDeletedHours;
+  for await (const batch of log.read(created.stream, created.firstVersion))
+    for (const { events, time } of batch) {
+      const relevant = events.filter((event) => concerns(event, id));
+      if (relevant.some(isErasedContent)) return serverMessage('error.reportErased');
+      if (relevant.some(isDeletion))
+        return clock.now() - time > hours * hourMs ? serverMessage('error.reportTooLate', { hours }) : undefined;
+    }
+  return undefined;
+}
+
+function concerns(event: DomainEvent, id: string): boolean {
+  return event.type === 'AccountDeleted' || ('postId' in event && event.postId === id) || ('messageId' in event && event.messageId === id);
+}
+
+function isDeletion({ type }: DomainEvent): boolean {
+  return type === 'PostDeleted' || type === 'MessageDeleted' || type === 'AccountDeleted';
+}
