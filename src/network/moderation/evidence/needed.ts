@@ -1,0 +1,42 @@
+import type { Queryable } from '../../../projections/postgres/database.ts';
+import { live } from '../../model/live-schema.ts';
+import type { Case } from '../decisions/case.ts';
+import { isAppealable } from '../record/entry.ts';
+import { readPostDecisions } from '../record/queries.ts';
+import { findEvidence } from './posts.ts';
+import type { Evidence, EvidenceServices } from './posts.ts';
+import { readReportedProfiles } from './profiles.ts';
+import { findReportCutoff } from './report-cutoff.ts';
+import { findActionEvidence, listEvidenceVersions } from './service.ts';
+
+export interface NeededEvidence {
+  readonly description: string;
+  /** Returns everything that moderators see of it. */
+  readonly read: (services: EvidenceServices) => Promise<unknown>;
+}
+
+/** Lists the evidence of the reports that were open just before `place`, and of earlier decisions with an open or possible appeal. */
+export async function* listNeededEvidence(db: Queryable, place: string, now: number): AsyncGenerator<NeededEvidence> {
+  const cases = await db.query<Case & { readonly reportId: string }>({
+    text: `select user_id as "userId", post_id as "postId", min(id::text) as "reportId" from ${live}.reports
+      where place < $1 and (closed_place is null or closed_place >= $1) group by user_id, post_id`,
+    values: [place],
+  });
+  for (const subject of cases) yield { description: `report ${subject.reportId}`, read: (services) => readCase(services, subject, place) };
+
+  for (let page = await readPostDecisions(db, place); page.length > 0; page = await readPostDecisions(db, page.at(-1)!.id))
+    for (const entry of page.filter((each) => each.appeal === 'OPEN' || isAppealable(each, now)))
+      yield {
+        description: `an appeal against decision ${entry.decisionId}`,
+        read: async (services) => withVersions(services, await findActionEvidence(services, entry)),
+      };
+}
+
+async function readCase(services: EvidenceServices, subject: Case, place: string): Promise<unknown> {
+  if (subject.postId === null) return readReportedProfiles(services, subject.userId, Number.MAX_SAFE_INTEGER);
+  return withVersions(services, await findEvidence(services, subject.postId, await findReportCutoff(services.database, subject, place)));
+}
+
+async function withVersions(services: EvidenceServices, post: Evidence | undefined): Promise<unknown> {
+  return post && { post, versions: await listEvidenceVersions({ services }, post) };
+}
