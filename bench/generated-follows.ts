@@ -26,6 +26,7 @@ export function createGeneratedFollows({ users, followsPerUser }: FollowsSize): 
     transaction: (_, work) => work(session),
     listen: () => Promise.reject(new Error('listen is not supported')),
     poolSize: 1,
+    maintain: async () => undefined,
     isBusy: () => false,
     close: () => Promise.resolve(),
   };

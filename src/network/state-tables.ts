@@ -1,3 +1,4 @@
+import { isRevoked } from './identity/accounts/ended-sessions.ts';
 import { features } from './registry.ts';
 
 import type { StateTable } from './model/state-table.ts';
@@ -9,6 +10,7 @@ export const sessionsState: StateTable = {
   onAccountDeletion: 'by-feature',
   owner: 'user_id',
   expiry: 'by-feature',
+  onErasure: { rewriteAfter: (database) => database.query({ text: `delete from starling.sessions where ${isRevoked}` }) },
   dependsOnPositions: true,
 };
 
@@ -24,6 +26,7 @@ export const stateTables: readonly StateTable[] = [
     },
     onAccountDeletion: 'keep',
     expiry: 'by-feature',
+    onErasure: 'rewrite',
   },
   ...features.flatMap(({ state }) => state?.tables ?? []),
 ];

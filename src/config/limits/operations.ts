@@ -76,6 +76,10 @@ export const operationsLimits = {
   tracingCommitsMax: 10_000,
   /** How long a stopping process waits for the collector to accept its last spans. */
   tracingFlushMs: 2_000,
+  /** How long an erasure waits for another PostgreSQL session's transaction or lock. It then fails and names that session. */
+  erasureDatabaseWaitMs: 120_000,
+  /** How long an erasure locks a state table. Tables that take longer to rewrite are copied in the background. */
+  erasureTableLockMs: 1_000,
   /** Timeout for a graceful shutdown. */
   stopTimeoutMs: 20_000,
   /** Nodes per role in `starling cluster`. One machine does not have the cores for more. */

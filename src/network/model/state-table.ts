@@ -1,4 +1,6 @@
-/** Declares how backups, account deletion and retention treat a table that cannot be rebuilt from the log. */
+import type { Database } from '../../projections/postgres/database.ts';
+
+/** Declares how backups, account deletion, retention and erasure treat a table that cannot be rebuilt from the log. */
 export interface StateTable {
   /** Qualified with the schema. */
   readonly name: string;
@@ -20,6 +22,11 @@ export interface StateTable {
   readonly parent?: { readonly table: string; readonly key: string; readonly by: string };
   /** The column by which the cleanup job finds expired rows: a `timestamptz`, or a `bigint` of milliseconds since the epoch. */
   readonly expiry: { readonly timestamp: string } | { readonly epochMs: string } | 'by-feature' | 'never';
+  /**
+   * Deleted rows remain in PostgreSQL's files, so erasure must rewrite every table that can contain personal text. It first applies
+   * `onAccountDeletion` and `expiry`. Use `rewriteAfter` to remove anything else, such as rows whose policy is `by-feature`.
+   */
+  readonly onErasure: 'rewrite' | { readonly rewriteAfter: (database: Database) => Promise<unknown> } | { readonly skipBecause: string };
   /**
    * Set if the rows, or rows that they reference, contain log positions. Such rows become invalid if copying the log changes its positions.
    */

@@ -24,7 +24,8 @@ export async function openTemporaryDirectory(parent = tmpdir()): Promise<DataDir
   };
 }
 
-async function removeOrphans(parent: string): Promise<void> {
+/** Removes the temporary directories of killed processes. */
+export async function removeOrphans(parent = tmpdir()): Promise<void> {
   for (const name of await readdir(parent)) {
     const path = join(parent, name);
     if (name.startsWith(prefix) && (await isOrphan(path).catch(() => false))) await rm(path, { recursive: true, force: true });

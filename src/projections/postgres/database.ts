@@ -47,6 +47,8 @@ export interface Database extends Queryable {
   readonly poolSize: number;
   /** Commits when `work` resolves, rolls back when it throws. */
   transaction<T>(options: TransactionOptions, work: (db: Queryable) => Promise<T>): Promise<T>;
+  /** Runs a statement that cannot be part of a transaction, such as `VACUUM`, with its own timeouts. */
+  maintain(text: string, timeouts: { readonly lockMs: number; readonly statementMs: number }): Promise<void>;
   /**
    * Listens on a channel, and returns a function that stops listening. After `onLost`, notifications may have been missed, and you must
    * listen again.

@@ -69,6 +69,11 @@ export function isMissingTable(cause: unknown): boolean {
   return /^(42P01|3F000)$/.test((cause as Partial<ServerError> | undefined)?.code ?? '');
 }
 
+/** Returns the server's SQLSTATE code, even if the error has been wrapped. */
+export function sqlStateOf(cause: unknown): string | undefined {
+  return (rootCauseOf(cause) as ServerError | undefined)?.code;
+}
+
 /** Unwraps `DatabaseUnavailable` to get the driver's or server's original error. */
 export function rootCauseOf(cause: unknown): Error | undefined {
   if (!(cause instanceof Error)) return undefined;

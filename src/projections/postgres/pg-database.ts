@@ -110,6 +110,21 @@ export async function openDatabase(target: DatabaseTarget, options: DatabaseOpti
     poolSize,
     query: (statement) => withConnections((current) => withClient(current, (client) => run(client, statement, responseTimeoutMs))),
     transaction: (settings, work) => withConnections((current) => inTransaction(current, settings, responseTimeoutMs, work)),
+    maintain: (text, { lockMs, statementMs }) =>
+      withConnections((current) =>
+        withClient(
+          current,
+          async (client, discard) => {
+            try {
+              await run(client, { text: `set lock_timeout = ${lockMs}; set statement_timeout = ${statementMs}` }, responseTimeoutMs);
+              await run(client, { text }, statementMs + responseTimeoutMs);
+            } finally {
+              await run(client, { text: connectionSetupSql(options) }, responseTimeoutMs).catch(discard);
+            }
+          },
+          databaseJobConnectMs,
+        ),
+      ),
     listen: listener.listen,
     isBusy: () => connections.isBusy(),
     async close() {

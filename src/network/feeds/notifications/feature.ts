@@ -17,6 +17,7 @@ export const notificationsFeature: Feature = {
         backup: 'all',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',
+        onErasure: { skipBecause: 'it contains only ids and positions' },
         dependsOnPositions: true,
       },
     ],

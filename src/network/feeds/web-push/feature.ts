@@ -12,6 +12,7 @@ export const webPushFeature: Feature = {
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: 'never',
+        onErasure: { skipBecause: 'it stores nothing about users' },
       },
       {
         name: 'starling.push_subscriptions',
@@ -20,6 +21,7 @@ export const webPushFeature: Feature = {
         onAccountDeletion: 'by-feature',
         parent: { table: 'starling.sessions', key: 'token_hash', by: 'token_hash' },
         expiry: 'by-feature',
+        onErasure: 'rewrite',
         dependsOnPositions: true,
       },
       {
@@ -29,6 +31,7 @@ export const webPushFeature: Feature = {
         onAccountDeletion: 'by-feature',
         parent: { table: 'starling.push_subscriptions', key: 'token_hash', by: 'token_hash' },
         expiry: 'by-feature',
+        onErasure: 'rewrite',
         dependsOnPositions: true,
       },
       {
@@ -37,6 +40,7 @@ export const webPushFeature: Feature = {
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: 'never',
+        onErasure: { skipBecause: 'it stores nothing about users' },
         dependsOnPositions: true,
       },
     ],

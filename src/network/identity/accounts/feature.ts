@@ -23,6 +23,7 @@ export const accountsFeature: Feature<'accounts'> = {
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: 'by-feature',
+        onErasure: { rewriteAfter: (database) => database.query({ text: 'delete from starling.challenges where expires_at <= now()' }) },
         dependsOnPositions: true,
       },
     ],

@@ -13,6 +13,7 @@ export const emailFeature: Feature<'email'> = {
         backup: 'all',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',
+        onErasure: 'rewrite',
       },
     ],
   },

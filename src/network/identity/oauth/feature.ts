@@ -12,6 +12,7 @@ export const oauthFeature: Feature = {
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: 'by-feature',
+        onErasure: 'rewrite',
       },
       {
         name: 'starling.app_tokens',
@@ -19,6 +20,7 @@ export const oauthFeature: Feature = {
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: 'by-feature',
+        onErasure: { skipBecause: 'it stores nothing about users' },
       },
       {
         name: 'starling.code_redemptions',
@@ -26,6 +28,7 @@ export const oauthFeature: Feature = {
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'expires_at' },
+        onErasure: { skipBecause: 'it contains only ids and hashes of random secrets' },
       },
       {
         name: 'starling.app_notes',
@@ -33,6 +36,7 @@ export const oauthFeature: Feature = {
         backup: 'all',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',
+        onErasure: 'rewrite',
       },
     ],
   },

@@ -5,6 +5,9 @@ import { admissionEvents, registrationEvents } from './events.ts';
 import type { RegistrationModeStore } from './mode-store.ts';
 import { registrationTables, originColumns } from './tables.ts';
 
+/** A refused application is kept only so that its applicant can see the refusal at login. */
+const clearRefusedNames = `update starling.applications set name = '', command = command || '{"name": ""}' where state = 'refused' and name <> ''`;
+
 export const registrationFeature: Feature<'registration'> = {
   events: { ...admissionEvents, ...registrationEvents },
   commands: [admissionCommands],
@@ -18,6 +21,7 @@ export const registrationFeature: Feature<'registration'> = {
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: { epochMs: 'expires_at' },
+        onErasure: 'rewrite',
       },
       {
         name: 'starling.applications',
@@ -25,6 +29,7 @@ export const registrationFeature: Feature<'registration'> = {
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: { epochMs: 'expires_at' },
+        onErasure: { rewriteAfter: (database) => database.query({ text: clearRefusedNames }) },
       },
     ],
   },

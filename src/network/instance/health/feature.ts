@@ -11,6 +11,7 @@ export const healthFeature: Feature = {
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'expires_at' },
+        onErasure: 'rewrite',
       },
     ],
   },

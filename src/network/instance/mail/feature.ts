@@ -10,6 +10,7 @@ export const mailsState: StateTable = {
   backup: 'none',
   onAccountDeletion: { deleteBy: 'user_id' },
   expiry: { timestamp: 'expires_at' },
+  onErasure: 'rewrite',
 };
 
 export const mailFeature: Feature<'mail'> = {
@@ -23,6 +24,7 @@ export const mailFeature: Feature<'mail'> = {
         backup: 'none',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: { timestamp: 'expires_at' },
+        onErasure: 'rewrite',
         dependsOnPositions: true,
       },
       {
@@ -31,6 +33,7 @@ export const mailFeature: Feature<'mail'> = {
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'expires_at' },
+        onErasure: 'rewrite',
       },
       mailsState,
     ],

@@ -10,6 +10,7 @@ export const uploadsState: StateTable = {
   backup: 'all',
   onAccountDeletion: 'by-feature',
   expiry: 'by-feature',
+  onErasure: 'rewrite',
 };
 
 export const mediaFeature: Feature<'media'> = {
@@ -23,6 +24,7 @@ export const mediaFeature: Feature<'media'> = {
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'until' },
+        onErasure: { skipBecause: 'it stores nothing about users' },
       },
       uploadsState,
     ],

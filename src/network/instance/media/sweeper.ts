@@ -54,13 +54,14 @@ export async function sweep(
   const { images, database, log, caughtUp, logger, metrics } = ports;
   if (images.storage === undefined) return;
   await images.storage.removeAbandoned();
-  if ((await database.query({ text: 'select from starling.sweeper_rests where until > now()' })).length > 0) return;
+  const isPaused = (await database.query({ text: 'select from starling.sweeper_rests where until > now()' })).length > 0;
+  // A pause only stops marking. An erasure on a node without the media store relies on gateways to delete what it has marked.
+  if (isPaused) return deleteMarked(ports, images.storage.store, signal);
   const [cutoff] = await database.query<{ now: string }>({ text: 'select now()::text' });
   const end = (await log.tail())?.position;
   if (end === undefined || !(await caughtUp.waitFor(['network'], end, limits.caughtUpTimeoutMs, true))) return;
   const spared = await database.transaction({ noTimeout: true }, async (db) => {
-    // Concurrent sweepers could deadlock by locking rows in different orders.
-    await db.query({ text: `select pg_advisory_xact_lock(hashtext('starling.sweeper'))` });
+    await takeSweeperLock(db);
     await updateLeases(db);
     return markForDeletion(db, cutoff!.now, positionParameter(end), sweepMax);
   });
@@ -71,6 +72,11 @@ export async function sweep(
       'not deleting many images whose posts are missing from the read model; if no posts were lost, restart with --sweep-max set to this count',
     );
   await deleteMarked(ports, images.storage.store, signal);
+}
+
+/** Concurrent sweepers could deadlock by locking rows in different orders. */
+export async function takeSweeperLock(db: Queryable): Promise<void> {
+  await db.query({ text: `select pg_advisory_xact_lock(hashtext('starling.sweeper'))` });
 }
 
 /**
@@ -86,7 +92,9 @@ export const isReportedProfileImage = `exists (select from ${live}.reports
  * the evidence.
  */
 const isRetained = `(ended is null or shown_by in (select post_id from ${live}.reports where closed_at is null) or ${isReportedProfileImage})`;
-const isInUse = `exists (select from ${live}.picture_uses where picture_uses.id = uploads.id and ${isRetained})`;
+
+/** SQL condition on an `uploads` row: its files must be kept. */
+export const isInUse = `exists (select from ${live}.picture_uses where picture_uses.id = uploads.id and ${isRetained})`;
 
 /**
  * Updates leases from the read model. An image that is no longer used gets one more lease, so that its owner can delete and redraft a post.

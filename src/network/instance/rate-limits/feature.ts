@@ -20,6 +20,7 @@ export const rateLimitsFeature: Feature<'rateLimits'> = {
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: 'never',
+        onErasure: { skipBecause: 'it stores nothing about users' },
       },
     ],
   },

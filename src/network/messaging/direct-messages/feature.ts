@@ -21,6 +21,7 @@ export const directMessagesFeature: Feature<'directMessages'> = {
         backup: 'all',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',
+        onErasure: { skipBecause: 'it contains only ids and positions' },
         dependsOnPositions: true,
       },
     ],

@@ -13,6 +13,7 @@ export const accountStatusFeature: Feature = {
         backup: 'all',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',
+        onErasure: { skipBecause: 'it contains only ids and positions' },
         dependsOnPositions: true,
       },
       {
@@ -21,6 +22,7 @@ export const accountStatusFeature: Feature = {
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'until' },
+        onErasure: { skipBecause: 'it contains only ids and hashes of random secrets' },
         dependsOnPositions: true,
       },
     ],

@@ -14,6 +14,7 @@ export const casesFeature: Feature<'cases'> = {
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'until' },
+        onErasure: { skipBecause: 'it contains only ids and times' },
       },
     ],
   },

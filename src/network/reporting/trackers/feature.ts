@@ -15,6 +15,7 @@ export const trackersFeature: Feature<'trackers'> = {
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: 'never',
+        onErasure: 'rewrite',
       },
       {
         name: 'trackers.trackers',
@@ -23,6 +24,7 @@ export const trackersFeature: Feature<'trackers'> = {
         onAccountDeletion: 'by-feature',
         owner: 'owner',
         expiry: 'never',
+        onErasure: { rewriteAfter: async (database) => (await import('./deleted-owners.ts')).deleteOrphanedTrackers(database) },
       },
       {
         name: 'trackers.messages',
@@ -31,6 +33,7 @@ export const trackersFeature: Feature<'trackers'> = {
         onAccountDeletion: 'by-feature',
         parent: { table: 'trackers.trackers', key: 'id', by: 'tracker' },
         expiry: 'by-feature',
+        onErasure: 'rewrite',
       },
     ],
   },

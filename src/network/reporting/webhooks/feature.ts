@@ -13,6 +13,7 @@ export const webhooksFeature: Feature<'webhooks'> = {
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: 'never',
+        onErasure: { skipBecause: 'it stores nothing about users' },
         dependsOnPositions: true,
       },
     ],

@@ -60,6 +60,8 @@ const settings: Readonly<Record<string, string>> = {
   log_error_verbosity: 'terse',
   log_min_messages: 'warning',
   log_checkpoints: 'off',
+  // Tells nodes that connect by URL that the whole server belongs to Starling.
+  'starling.embedded': 'on',
 };
 /** Settings that exist only in PostgreSQL 18 and later. */
 const settingsFrom18: Readonly<Record<string, string>> = { io_method: 'sync' };

@@ -8,7 +8,15 @@ import { createManualClock } from '../../../support/manual-clock.ts';
 /** Starts a worker whose every database call fails with `error`. */
 function startFailingWorker(error: Error) {
   const fail = () => Promise.reject(error);
-  const database: Database = { query: fail, transaction: fail, listen: fail, close: fail, poolSize: 1, isBusy: () => false };
+  const database: Database = {
+    query: fail,
+    transaction: fail,
+    listen: fail,
+    maintain: fail,
+    close: fail,
+    poolSize: 1,
+    isBusy: () => false,
+  };
   const clock = createManualClock();
   const logger = { ...silentLogger, debug: vi.fn<() => void>(), warn: vi.fn<() => void>() };
   const worker = startTrackerWorker({ node: 'one', database, clock, logger, retentionDays: 30, findSource: () => undefined });

@@ -1,0 +1,23 @@
+import type { Node } from '../../../node/node.ts';
+import { createPauser } from '../../../platform/throttle.ts';
+import { withoutTimeouts } from '../../../projections/postgres/database.ts';
+import { ScrubBlocked } from '../../../projections/postgres/scrub/waiting.ts';
+import type { ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';
+import type { JobContext } from '../../jobs/context.ts';
+import { JobFailed } from '../../jobs/job-failed.ts';
+import { requireReadSide } from '../../jobs/job.ts';
+
+/** Runs maintenance on the node's database, and reports a blocker as a failure of the job. */
+export async function withScrubPorts<T>(node: Node, { signal }: JobContext, work: (ports: ScrubPorts) => Promise<T>): Promise<T> {
+  const { clock, throttle } = node;
+  try {
+    return await work({
+      database: withoutTimeouts(requireReadSide(node).database),
+      clock,
+      signal,
+      pauseIfDue: createPauser(throttle, clock),
+    });
+  } catch (cause) {
+    throw cause instanceof ScrubBlocked ? new JobFailed(cause.code, cause.message, { cause }) : cause;
+  }
+}
