@@ -3,6 +3,7 @@ import { findBrowser } from '../support/browser.ts';
 import { password } from '../support/lived-in/people.ts';
 import { useModeratedSite } from '../support/moderated-site.ts';
 import type { Member } from '../support/moderated-site.ts';
+import { daysAgo, eraseLog } from '../support/redacted-copy.ts';
 import { userClient } from '../support/user-client.ts';
 import { axeViolations, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
@@ -120,6 +121,19 @@ describe.skipIf((await findBrowser()) === undefined)('moderation and self-protec
     await button(window, 'Take action').click();
     await window.getByText('Choose at least one action.').waitFor();
     expect(await caseOf(site.mod, ben, 'person { history { kind } }')).toEqual({ person: { history: [] } });
+  });
+
+  test('the account status shows appeal deadlines and erased evidence', async () => {
+    const ben = await join();
+    const { id } = await ben.post('Buy now');
+    await daysAgo(31, () => decide(site.mod, ben, 'DELETE', `postId: "${id}"`));
+    for (const measure of ['WARN', 'LIMIT']) await decide(site.mod, ben, measure);
+    await eraseLog(site.system);
+    const window = await open(ben, '/standing');
+    for (const text of ['as long as this restriction applies', 'You can appeal until', 'appeal period has ended', 'has been erased'])
+      await window.getByText(text).waitFor();
+    expect(await button(window, 'Appeal this decision').count()).toBe(2);
+    await inspect(window, 'deadlines');
   });
 
   test('the queue lists requests to join, and appeals that need another reviewer', async () => {

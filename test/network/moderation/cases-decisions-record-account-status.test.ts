@@ -107,7 +107,7 @@ test('reports of one post form one case and send one email; a decision closes th
   const mail = {
     to: ['rude@example.org'],
     subject: 'Starling: Verwarnung · Beitrag gelöscht',
-    text: expect.stringMatching(/Die Moderation von Starling.*Regel: Be kind.*Einspruch erheben:\s+\S+\/standing/s),
+    text: expect.stringMatching(/Die Moderation von Starling.*Regel: Be kind.*innerhalb von 30 Tagen.*Einspruch erheben:\s+\S+\/standing/s),
   };
   expect(await smtp.next('rude@example.org')).toMatchObject(mail);
   expect((await smtp.next('witness@example.org')).text).toContain('have acted');

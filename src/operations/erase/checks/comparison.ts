@@ -1,4 +1,5 @@
 import type { EventLog } from '../../../events/event-log.ts';
+import type { PauseIfDue } from '../../../platform/throttle.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 import type { JobContext } from '../../jobs/context.ts';
 
@@ -13,5 +14,5 @@ export interface Comparison {
   /** The live read models, which must have reached the cutoff. */
   readonly database: Database;
   readonly job: JobContext;
-  readonly pauseIfDue: () => Promise<void> | void;
+  readonly pauseIfDue: PauseIfDue;
 }

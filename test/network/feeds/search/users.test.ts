@@ -42,4 +42,9 @@ test('with very many matches, ranks the viewer’s followees and the most follow
 
   await clock.advance(10 * 60_000);
   await expect.poll(() => firstFor(null), { timeout: 20_000 }).toEqual([777, 999, 900, 901].map(handleOf));
+
+  // Rows that are an hour old may contain erased text, so even the first search waits for new ones.
+  await addFollowers(998, 30);
+  await clock.advance(60 * 60_000);
+  expect(await firstFor(null)).toEqual([777, 998, 999, 900].map(handleOf));
 });

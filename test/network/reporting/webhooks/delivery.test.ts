@@ -14,6 +14,7 @@ import { openDatabase } from '../../../../src/projections/postgres/pg-database.t
 import { findEmbeddedPostgres } from '../../../../src/projections/postgres/embedded/server.ts';
 import { postgresFolder } from '../../../../src/platform/disk/data-directory.ts';
 import { statusOf, untilAlertIs, warningAbout } from '../../../support/dependency-status.ts';
+import { eraseLog } from '../../../support/redacted-copy.ts';
 import { signUp } from '../../../support/user-client.ts';
 import type { UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
@@ -290,4 +291,18 @@ test('seek rejects malformed cursors and those of another log', async () => {
   for (const to of ['yesterday', `01000000${cursor.slice(8)}`, `${cursor.slice(0, -8)}00000000`])
     await expect(seek(to)).rejects.toThrow('is not a cursor of this event log, so nothing was changed');
   expect((await statusOf(system)).webhook).toMatchObject({ cursor, origin: null });
+});
+
+test('retries a pending batch without the content that was erased meanwhile, under a new id', async () => {
+  await ada.act('deletePost', `id: "${(await ada.post('regretted')).id}"`);
+  await post('kept');
+  const held = receiver.holdNext();
+  const worker = await startWorker();
+  const first = await held;
+  await eraseLog(system);
+  first.response.writeHead(500).end();
+  await worker.retry();
+  expect(await receiver.until('kept')).toEqual(['', 'kept']);
+  expect(receiver.accepted[0]!.id).not.toBe(first.id);
+  expect(receiver.accepted[0]!.events[0]).toMatchObject({ id: first.events[0]!.id, redacted: true });
 });
