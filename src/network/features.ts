@@ -15,6 +15,7 @@ export { oauthFeature } from './identity/oauth/feature.ts';
 export { oidcFeature } from './identity/oidc/feature.ts';
 export { passkeysFeature } from './identity/passkeys/feature.ts';
 export { passwordResetFeature } from './identity/password-reset/feature.ts';
+export { postingDefaultsFeature } from './identity/posting-defaults/feature.ts';
 export { privacyFeature } from './identity/privacy/feature.ts';
 export { registrationFeature } from './identity/registration/feature.ts';
 export { rolesFeature } from './identity/roles/feature.ts';
@@ -36,6 +37,7 @@ export { reactionsFeature } from './content/reactions/feature.ts';
 export { recordsFeature } from './content/records/feature.ts';
 export { threadsFeature } from './content/threads/feature.ts';
 
+export { conversationSettingsFeature } from './messaging/conversation-settings/feature.ts';
 export { directMessagesFeature } from './messaging/direct-messages/feature.ts';
 
 export { accountStatusFeature } from './moderation/account-status/feature.ts';

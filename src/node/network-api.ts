@@ -26,7 +26,6 @@ import { isRevoked } from '../network/identity/accounts/ended-sessions.ts';
 import { applyOperatorChanges } from '../network/identity/accounts/issuers.ts';
 import { findAddresses } from '../network/identity/email/queries.ts';
 import { createProvider } from '../network/identity/oidc/provider.ts';
-import { startVisibilityMigration } from '../network/identity/privacy/default-visibility.ts';
 import { createRegistrationModeStore, startRegistrationSync } from '../network/identity/registration/mode-store.ts';
 import { createAbout } from '../network/instance/about/about.ts';
 import { startDependencyHealth } from '../network/instance/health/health.ts';
@@ -164,7 +163,6 @@ async function start(
     if (images.storage) stack.push('rebuild of uploads', startRebuildingUploads(ports, images.storage.store));
     stack.push('registration mode', await startRegistrationSync(services.registrationMode, ports));
     if (extension) stack.push('required extension', await registerRule(extension, { ...ports, projections }));
-    stack.push('migration of default visibilities', startVisibilityMigration(services));
     stack.push('migration of legacy rows', startRowMigrations(services));
     stack.push('ends of mutes', startMuteExpiry(services));
     stack.push('ends of polls', startPollExpiry(services));

@@ -9,7 +9,7 @@ import type { PostRow } from '../../network/model/post-row.ts';
 import { waitForAtLeast } from '../../network/model/read-your-writes.ts';
 import type { UserRow } from '../../network/model/user-row.ts';
 import { getRun } from '../../network/reporting/statistics/service.ts';
-import { findTracked } from '../../network/reporting/trackers/service.ts';
+import { findTracked } from '../../network/reporting/trackers/service/read.ts';
 import type { TrackedMessage, TrackerRow } from '../../network/reporting/trackers/store.ts';
 import type { ProjectionName } from '../../projections/projection.ts';
 import type { RunRow } from '../../projections/statistics/queries.ts';

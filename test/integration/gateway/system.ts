@@ -97,6 +97,7 @@ export async function startSystem(
   const logTail = async () => (await log.tail())?.position;
   const cluster = {
     nodes: membership.members,
+    understands: () => true,
     transport: transport.name,
     eventLog: 'memory',
     projections: () => readProjectionStatuses(database, log, projections),

@@ -9,7 +9,8 @@ import {
   pageConversations,
 } from '../../../network/messaging/direct-messages/service/conversations.ts';
 import type { ListedConversation } from '../../../network/messaging/direct-messages/service/conversations.ts';
-import { archiveConversation, markConversationRead, muteConversation } from '../../../network/messaging/direct-messages/service/markers.ts';
+import { archiveConversation, muteConversation } from '../../../network/messaging/conversation-settings/service.ts';
+import { markConversationRead } from '../../../network/messaging/direct-messages/service/markers.ts';
 import { pageInbox, pageMessages } from '../../../network/messaging/direct-messages/service/read.ts';
 import { deleteMessage, likeMessage, unlikeMessage } from '../../../network/messaging/direct-messages/service/write.ts';
 import type { Context } from '../../../network/model/context.ts';

@@ -10,7 +10,7 @@ import type { Params } from '../transport/params.ts';
 import { orNotFound, invalid, unsupported, notFound } from '../transport/errors.ts';
 import { deriveCommandId, completeWrite } from '../complete-write.ts';
 import { resolveMedia } from './media.ts';
-import { loadPostingDefaults } from './profile.ts';
+import { getPostingDefaults } from '../../../network/identity/posting-defaults/service.ts';
 import { sendDirect } from './send-direct.ts';
 import { editPost } from '../../../network/content/edits/service/edit.ts';
 import type { EditPostInput } from '../../../network/content/edits/service/edit.ts';
@@ -98,6 +98,6 @@ function parsePoll(params: Params) {
 async function resolveVisibility(requested: string | undefined, parent: PostRow | undefined, context: Context) {
   if (requested !== undefined && !visibilities.has(requested)) throw invalid('"visibility" must be public, unlisted, private or direct.');
   if (requested !== undefined || parent?.followersOnly) return visibilities.get(requested) ?? null;
-  const { privacy } = await loadPostingDefaults(context);
+  const { privacy } = await getPostingDefaults(context, { exact: true });
   return privacy === 'public' ? null : visibilities.get(privacy)!;
 }

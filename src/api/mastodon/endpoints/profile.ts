@@ -2,9 +2,9 @@ import { limits } from '../../../config/limits.ts';
 import { setAccountLocked } from '../../../network/graph/follow-requests/service.ts';
 import { ownUserConnection } from '../../../network/graph/relationships/service.ts';
 import { getViewer, updateProfile } from '../../../network/identity/accounts/service/profile.ts';
-import { createAppStateStore } from '../../../network/identity/oauth/app-state.ts';
-import { chooseDefaultVisibility, readDefaultVisibility } from '../../../network/identity/privacy/default-visibility.ts';
-import type { DefaultVisibility } from '../../../network/identity/privacy/events.ts';
+import { choosePostingDefault, getPostingDefaults } from '../../../network/identity/posting-defaults/service.ts';
+import { privacyName } from '../../../network/identity/posting-defaults/setting.ts';
+import type { Privacy, Setting } from '../../../network/identity/posting-defaults/setting.ts';
 import { changePrivacySettings, getPrivacySettings } from '../../../network/identity/privacy/service.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { toAccount } from '../entities/account.ts';
@@ -14,9 +14,6 @@ import type { Params } from '../transport/params.ts';
 import { orNotFound, invalid, unsupported } from '../transport/errors.ts';
 import { completeWrite } from '../complete-write.ts';
 import { imageUploadHandler } from './media.ts';
-
-/** The defaults for an app's composer. */
-const postingDefaults = createAppStateStore<string | boolean | null>('posting');
 
 export const profileRoutes = [
   route('GET accounts/verify_credentials', 'profile', ({ context }) => loadCredentialAccount(context)),
@@ -31,7 +28,7 @@ export const profileRoutes = [
     }),
   ),
   route('GET preferences', 'read:accounts', async ({ context }) => {
-    const defaults = await loadPostingDefaults(context);
+    const defaults = await getPostingDefaults(context);
     return {
       'posting:default:visibility': defaults.privacy,
       'posting:default:sensitive': defaults.sensitive,
@@ -44,11 +41,11 @@ export const profileRoutes = [
 
 export const loadOwnUser = async (context: Context) => orNotFound(await getViewer(context));
 
-async function loadCredentialAccount(context: Context) {
+async function loadCredentialAccount(context: Context, { exact = false } = {}) {
   const user = await loadOwnUser(context);
   const [account, defaults, { notSuggested }, requests] = await Promise.all([
     toAccount(user, context),
-    loadPostingDefaults(context),
+    getPostingDefaults(context, { exact }),
     getPrivacySettings(context),
     ownUserConnection(context, 'requests', { first: limits.pageSizeMax }),
   ]);
@@ -71,37 +68,23 @@ async function loadCredentialAccount(context: Context) {
   };
 }
 
-export async function loadPostingDefaults(context: Context) {
-  const [chosen, { locked }] = await Promise.all([postingDefaults.read(context), context.loaders.relations.load(context.viewerId!)]);
-  const visibility = await readDefaultVisibility(context, locked);
-  return {
-    privacy: visibility === 'followers' ? 'private' : visibility,
-    sensitive: chosen.get('sensitive') ?? false,
-    language: chosen.get('language') ?? null,
-  };
-}
-
 /** Apps send the whole form, so only changed values are applied. */
 async function update({ params, context }: Call) {
   rejectUnsupported(params);
-  const before = await loadCredentialAccount(context);
+  const before = await loadCredentialAccount(context, { exact: true });
   const [locked = before.locked, discoverable = before.discoverable] = [params.flag('locked'), params.flag('discoverable')];
-  const defaults = parseDefaults(params);
+  const { privacy, sensitive, language } = parseDefaults(params);
   const [avatar, header] = [params.text('avatar'), params.text('header')];
   const texts = { name: params.raw('display_name') ?? null, bio: params.raw('note')?.replaceAll('\r\n', '\n') ?? null };
   await completeWrite(context, updateProfile(context, { ...texts, ...(avatar && { avatar }), ...(header && { header }) }));
   if (locked !== before.locked) await completeWrite(context, setAccountLocked(context, { locked }));
   const choices = { notSuggested: !discoverable };
   if (discoverable !== before.discoverable) await completeWrite(context, changePrivacySettings(context, choices));
-  if (defaults.privacy && defaults.privacy !== before.source.privacy) {
-    const visibility = defaults.privacy === 'private' ? 'followers' : (defaults.privacy as DefaultVisibility);
-    await completeWrite(context, chooseDefaultVisibility(context, { visibility, whileLocked: locked }));
-  }
-  for (const name of ['sensitive', 'language'] as const) {
-    const value = defaults[name];
-    if (value !== undefined && value !== before.source[name]) await postingDefaults.set(context, name, value === '' ? null : value);
-  }
-  return loadCredentialAccount(context);
+  const choose = (setting: Setting) => completeWrite(context, choosePostingDefault(context, setting));
+  if (privacy && privacy !== before.source.privacy) await choose({ name: privacyName(locked), value: privacy });
+  if (sensitive !== undefined && sensitive !== before.source.sensitive) await choose({ name: 'sensitive', value: sensitive });
+  if (language !== undefined && language !== before.source.language) await choose({ name: 'language', value: language });
+  return loadCredentialAccount(context, { exact: true });
 }
 
 function parseDefaults(params: Params) {
@@ -109,7 +92,11 @@ function parseDefaults(params: Params) {
   if (visibility && !['public', 'unlisted', 'private'].includes(visibility))
     throw invalid('The default visibility must be public, unlisted or private.');
   if (language && !/^[a-z]{2,3}(?:-\w{2,8})?$/i.test(language)) throw invalid('The language must be a code such as "en".');
-  return { privacy: visibility, sensitive: params.flag('source[sensitive]'), language };
+  return {
+    privacy: visibility as Privacy | undefined,
+    sensitive: params.flag('source[sensitive]'),
+    language: language === '' ? null : language,
+  };
 }
 
 function rejectUnsupported(params: Params): void {

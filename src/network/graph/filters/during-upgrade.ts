@@ -3,6 +3,7 @@ import { limits } from '../../../config/limits.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { ClusterView } from '../../../gateway/context.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Context } from '../../model/context.ts';
 import { toResult } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
@@ -27,10 +28,11 @@ export function fitsWordGroup({ action, contexts, keywords }: Filter): boolean {
 
 export async function saveAsWordGroup(
   context: Context,
+  db: Queryable,
   filter: Filter,
   all: readonly ListedFilter[],
 ): Promise<Result<{ readonly filter: Filter }>> {
-  const { database, clock } = context.services;
+  const { clock } = context.services;
   const before = all.find(({ id }) => id === filter.id);
   if (!before && all.length >= limits.filtersMax) return { ok: false, error: { code: 'too-many-filters', field: [] } };
   const { expiresAt: until } = filter;
@@ -44,13 +46,18 @@ export async function saveAsWordGroup(
   // Muting comes first, so that a rejected word removes nothing.
   const result = await sendAll(context, [...mutes, ...dropped.map(unmute)]);
   if (!result.ok) return result;
-  await saveWordGroup(database, viewerOf(context), filter);
+  await saveWordGroup(db, viewerOf(context), filter);
   return { ...result, filter: { ...filter, contexts: filterContexts, keywords } };
 }
 
-export async function deleteUnconverted(context: Context, filter: ListedFilter, all: readonly ListedFilter[]): Promise<Result> {
+export async function deleteUnconverted(
+  context: Context,
+  db: Queryable,
+  filter: ListedFilter,
+  all: readonly ListedFilter[],
+): Promise<Result> {
   const result = await sendAll(context, exclusiveWordsOf(filter, all).map(unmute));
-  if (result.ok) await deleteWordGroup(context.services.database, viewerOf(context), filter.id);
+  if (result.ok) await deleteWordGroup(db, viewerOf(context), filter.id);
   return result;
 }
 

@@ -1,17 +1,18 @@
 import type { Command } from '../../../actors/decider.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { ClusterView, GatewayServices } from '../../../gateway/context.ts';
+import type { GatewayServices } from '../../../gateway/context.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
-import { isUpgrading } from './during-upgrade.ts';
-import { conversionCommand, listFilters } from './list-filters.ts';
+import type { MigrationServices } from '../../model/row-migration/row-migration.ts';
+import { isUpgraded, migrateKeyNow } from '../../model/row-migration/write-setting.ts';
+import { wordGroupsMigration } from './migration.ts';
 import { muteSecondsMin } from '../relationships/mute-duration.ts';
 
 const firstCheckMs = 5_000;
 const delayMsMin = 1_000;
 
-type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'> & { readonly cluster: Pick<ClusterView, 'nodes'> };
+type Ports = MigrationServices & Pick<GatewayServices, 'logger'>;
 
 /** Starts the job that ends expired mutes, and returns a function that stops it. */
 export function startMuteExpiry(ports: Ports): () => Promise<void> {
@@ -35,21 +36,10 @@ async function expireDue(ports: Ports, signal: AbortSignal): Promise<number> {
   for (const { owner, muted, word, until } of expiries) {
     const due = Number(until);
     if (due > clock.now() || signal.aborted) return Math.max(due - clock.now(), delayMsMin);
-    if (muted === null && !isUpgrading(ports)) await convertWordGroups(ports, owner);
+    // A word group would lose the keyword, whereas an expired filter keeps it.
+    if (muted === null && isUpgraded(ports)) await migrateKeyNow(ports, wordGroupsMigration, owner);
     const command: Command = muted === null ? { type: 'UnmuteWord', word, due } : { type: 'UnmuteUser', otherId: muted, due };
     await commands.send(owner, command);
   }
   return expiries.length > 0 ? delayMsMin : Infinity;
-}
-
-/**
- * Converts word groups to filters, because a group would lose its keyword when the muted word expires. The old rows remain but are ignored.
- */
-async function convertWordGroups({ database, commands }: Ports, owner: UserId): Promise<void> {
-  let remaining = await listFilters(database, owner);
-  for (const group of remaining.filter(({ storedAs }) => storedAs === 'word group')) {
-    const { reply } = await commands.send(owner, conversionCommand(group, remaining));
-    if (reply.outcome === 'accepted') remaining = remaining.filter((each) => each !== group);
-    else if (reply.outcome !== 'rejected') throw new Error(`a filter could not be converted: ${reply.outcome}`);
-  }
 }

@@ -3,6 +3,7 @@ import { wordMuteCommands } from './commands.ts';
 import { filterErrors } from './errors.ts';
 import { filterEvents } from './events.ts';
 import { filterCommands } from './filter-commands.ts';
+import { wordGroupsMigration } from './migration.ts';
 import type { MutedWords } from './muted-words.ts';
 import { filterTables } from './tables.ts';
 
@@ -11,6 +12,7 @@ export const filtersFeature: Feature<'filters'> = {
   commands: [wordMuteCommands, filterCommands],
   errors: filterErrors,
   tables: filterTables,
+  rowMigrations: [wordGroupsMigration],
   resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };

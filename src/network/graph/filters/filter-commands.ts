@@ -1,13 +1,17 @@
 import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
-import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
+import type { EventHandlers, CommandDefinition, Decision } from '../../../actors/decider.ts';
+import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
+import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { isFilterId } from './filter.ts';
 import type { Filter, FilterSettings, Keyword } from './filter.ts';
-import { parseFilter, parseKeyword, parseList, parseSettings } from './parse-filter.ts';
+import { parseFilter, parseKeyword, parseList, parseSettings, parseStoredKeyword } from './parse-filter.ts';
 
 interface FiltersState {
   /** The ids of each filter's keywords. */
   filters: Record<string, string[]> | null;
+  /** A word group from an old backup must not bring these back. */
+  deletedFilters: IdSet | undefined;
 }
 
 export type CreateFilter = {
@@ -18,6 +22,8 @@ export type CreateFilter = {
   /** Identifies a retry, whose new ids and expiry time differ from those of the first attempt. */
   readonly inputHash: string;
 };
+
+type MigrateFilter = { readonly type: 'MigrateFilter' } & Pick<CreateFilter, 'filter' | 'replacedWords'> & Required<OperatorFlag>;
 
 type UpdateFilter = {
   readonly type: 'UpdateFilter';
@@ -49,18 +55,44 @@ const createFilter: FilterCommandDefinition<CreateFilter> = {
   },
   fingerprintFields: ({ inputHash }) => [inputHash],
   conflictKey: () => undefined,
-  decide({ filter: { id: filterId, keywords, ...settings }, replacedWords }, state) {
-    if (state.filters?.[filterId]) return accept();
+  decide(command, state) {
+    const { id, keywords } = command.filter;
+    if (state.filters?.[id]) return accept();
     if (Object.keys(state.filters ?? {}).length >= limits.filtersMax) return reject('too-many-filters');
     if (countKeywords(state) + keywords.length > limits.filterKeywordsMax) return reject('too-many-filter-keywords');
-    return accept(
-      { type: 'FilterSaved', filterId, ...settings },
-      ...keywords.map((keyword) => ({ type: 'FilterKeywordSaved' as const, filterId, ...keyword })),
-      ...replacedWords.map((word) => ({ type: 'WordUnmuted' as const, word })),
-    );
+    return acceptNewFilter(command);
   },
   replyFields: ({ filter }, recorded) => ({ filterId: recorded.find((event) => event.type === 'FilterSaved')?.filterId ?? filter.id }),
 };
+
+/** Ignores the limits, because word groups could share their words and so have more keywords in total. */
+const migrateFilter: FilterCommandDefinition<MigrateFilter> = {
+  type: 'MigrateFilter',
+  rateLimit: 'unlimited',
+  format: 7,
+  parse(body) {
+    const filter = parseFilter(body['filter'], parseStoredKeyword);
+    const replacedWords = parseList(body['replacedWords'], (word) => parseString(word, storableText));
+    return filter && replacedWords && { type: 'MigrateFilter', filter, replacedWords, byOperator: true };
+  },
+  fingerprintFields: ({ filter }) => [filter.id],
+  conflictKey: () => undefined,
+  decide(command, state) {
+    const { id } = command.filter;
+    return state.filters?.[id] || state.deletedFilters?.has(toSetId(id)) ? accept() : acceptNewFilter(command);
+  },
+};
+
+function acceptNewFilter({
+  filter: { id: filterId, keywords, ...settings },
+  replacedWords,
+}: CreateFilter | MigrateFilter): Decision<never> {
+  return accept(
+    { type: 'FilterSaved', filterId, ...settings },
+    ...keywords.map((keyword) => ({ type: 'FilterKeywordSaved' as const, filterId, ...keyword })),
+    ...replacedWords.map((word) => ({ type: 'WordUnmuted' as const, word })),
+  );
+}
 
 const updateFilter: FilterCommandDefinition<UpdateFilter> = {
   type: 'UpdateFilter',
@@ -80,7 +112,8 @@ const updateFilter: FilterCommandDefinition<UpdateFilter> = {
     if (ids === undefined) return reject('filter-not-found');
     const removed = ids.filter((id) => removedKeywordIds.includes(id));
     const added = savedKeywords.filter(({ id }) => !ids.includes(id));
-    if (countKeywords(state) + added.length - removed.length > limits.filterKeywordsMax) return reject('too-many-filter-keywords');
+    const growth = added.length - removed.length;
+    if (growth > 0 && countKeywords(state) + growth > limits.filterKeywordsMax) return reject('too-many-filter-keywords');
     return accept(
       ...(settings ? [{ type: 'FilterSaved' as const, filterId, ...settings }] : []),
       ...savedKeywords.map((keyword) => ({ type: 'FilterKeywordSaved' as const, filterId, ...keyword })),
@@ -98,11 +131,17 @@ const deleteFilter: FilterCommandDefinition<{ readonly type: 'DeleteFilter'; rea
   decide: ({ filterId }, state) => (state.filters?.[filterId] ? accept({ type: 'FilterDeleted', filterId }) : reject('filter-not-found')),
 };
 
+/** An `IdSet` holds ids of 32 hexadecimal digits. */
+const toSetId = (filterId: string): string => filterId.padStart(32, '0');
+
 const countKeywords = (state: FiltersState): number => Object.values(state.filters ?? {}).flat().length;
 
 const handlers: EventHandlers<FiltersState> = {
   FilterSaved: (state, { filterId }) => ((state.filters ??= {})[filterId] ??= []),
-  FilterDeleted: (state, { filterId }) => delete state.filters![filterId],
+  FilterDeleted(state, { filterId }) {
+    delete state.filters![filterId];
+    (state.deletedFilters ??= new IdSet()).add(toSetId(filterId));
+  },
   FilterKeywordSaved(state, { filterId, id }) {
     const ids = state.filters![filterId]!;
     if (!ids.includes(id)) ids.push(id);
@@ -111,8 +150,8 @@ const handlers: EventHandlers<FiltersState> = {
 };
 
 export const filterCommands = {
-  initial: { filters: null } as FiltersState,
+  initial: { filters: null, deletedFilters: undefined } as FiltersState,
   rejections,
-  commands: [createFilter, updateFilter, deleteFilter],
+  commands: [createFilter, migrateFilter, updateFilter, deleteFilter],
   handlers,
 } as const;

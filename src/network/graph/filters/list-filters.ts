@@ -67,7 +67,7 @@ export function exclusiveWordsOf(filter: ListedFilter, all: readonly ListedFilte
   return filter.mutedWords.filter((word) => !needed.has(word));
 }
 
-/** Builds the command that turns a word group or a muted word into a real filter with the same ids. The command is idempotent. */
+/** Builds the command that turns a muted word into a real filter with the same ids. The command is idempotent. */
 export function conversionCommand(filter: ListedFilter, all: readonly ListedFilter[]): CreateFilter {
   return { type: 'CreateFilter', filter: plainFilter(filter), replacedWords: exclusiveWordsOf(filter, all), inputHash: filter.id };
 }

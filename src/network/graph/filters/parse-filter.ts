@@ -7,9 +7,9 @@ import { parseMutedWord } from './parse-word.ts';
 
 // Parses filters from JSON that comes from another node or from an export. Each function returns undefined for malformed input.
 
-export function parseFilter(json: unknown): Filter | undefined {
+export function parseFilter(json: unknown, toKeyword = parseKeyword): Filter | undefined {
   if (!isRecord(json) || !isFilterId(json['id'])) return undefined;
-  const [settings, keywords] = [parseSettings(json), parseList(json['keywords'], parseKeyword)];
+  const [settings, keywords] = [parseSettings(json), parseList(json['keywords'], toKeyword)];
   return settings && keywords && { id: json['id'], ...settings, keywords };
 }
 
@@ -28,10 +28,17 @@ export function parseTitle(input: string): string | undefined {
 }
 
 export function parseKeyword(json: unknown): Keyword | undefined {
+  const stored = parseStoredKeyword(json);
+  const valid = parseMutedWord(stored?.keyword ?? '');
+  return stored && typeof valid !== 'string' ? { ...stored, keyword: valid.word } : undefined;
+}
+
+/** Skips the rules for new words, which may have changed since this one was muted. */
+export function parseStoredKeyword(json: unknown): Keyword | undefined {
   if (!isRecord(json)) return undefined;
   const { id, wholeWord } = json;
-  const valid = parseMutedWord(parseString(json['keyword'], storableText) ?? '');
-  return isFilterId(id) && typeof valid !== 'string' && typeof wholeWord === 'boolean' ? { id, keyword: valid.word, wholeWord } : undefined;
+  const keyword = parseString(json['keyword'], storableText);
+  return isFilterId(id) && keyword && typeof wholeWord === 'boolean' ? { id, keyword, wholeWord } : undefined;
 }
 
 export function parseList<Item>(json: unknown, parse: (item: unknown) => Item | undefined): Item[] | undefined {

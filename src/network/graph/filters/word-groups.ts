@@ -4,8 +4,8 @@ import { hashToNumericId } from '../../model/numeric-ids.ts';
 import type { Filter } from './filter.ts';
 import { toStablePattern } from './patterns.ts';
 
-// Before event generation 5, a filter was a titled group of muted words, stored in `app_notes`. Such a word group keeps working and keeps
-// its ids. It becomes a real filter when it is first changed, or when one of its owner's muted words is about to expire.
+// Before event generation 5, a filter was a titled group of muted words, stored in `app_notes`. Such a word group keeps working until
+// `migration.ts` turns it into a real filter with the same ids.
 
 export interface WordGroup {
   readonly id: string;

@@ -1,10 +1,10 @@
 import type { Feature } from '../../model/feature.ts';
-import { appNotesTable } from './app-state-table.ts';
+import { appNotesTable, legacyAppNotesIndex } from './app-state-table.ts';
 import { oauthTables, idleAppColumns, codeRedemptionsTable } from './tables.ts';
 
 export const oauthFeature: Feature = {
   state: {
-    migrations: [oauthTables, idleAppColumns, codeRedemptionsTable, appNotesTable],
+    migrations: [oauthTables, idleAppColumns, codeRedemptionsTable, appNotesTable, legacyAppNotesIndex],
     tables: [
       {
         name: 'starling.apps',
@@ -32,7 +32,7 @@ export const oauthFeature: Feature = {
       },
       {
         name: 'starling.app_notes',
-        description: 'settings and markers of Mastodon apps',
+        description: 'timeline markers and dismissed notifications of Mastodon apps',
         backup: 'all',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',

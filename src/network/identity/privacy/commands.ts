@@ -1,9 +1,7 @@
 import { accept } from '../../../actors/decider.ts';
 import type { CommandDefinition } from '../../../actors/decider.ts';
-import { parseOperatorFlag } from '../../model/operator-flag.ts';
-import type { OperatorFlag } from '../../model/operator-flag.ts';
-import { isDefaultVisibility, privacyChoices } from './events.ts';
-import type { PrivacyChoice, VisibilityChoice } from './events.ts';
+import { privacyChoices } from './events.ts';
+import type { PrivacyChoice } from './events.ts';
 
 /** Omitted settings are unchanged. */
 type ChangePrivacy = { readonly type: 'ChangePrivacy' } & { readonly [Choice in PrivacyChoice]?: boolean };
@@ -27,19 +25,4 @@ const changePrivacy: CommandDefinition<ChangePrivacy, object, never> = {
   decide: (command) => accept(...changedSettings(command).map((chosen) => ({ type: 'PrivacyChosen', ...chosen }) as const)),
 };
 
-type ChooseDefaultVisibility = { readonly type: 'ChooseDefaultVisibility' } & VisibilityChoice & OperatorFlag;
-
-const chooseDefaultVisibility: CommandDefinition<ChooseDefaultVisibility, object, never> = {
-  type: 'ChooseDefaultVisibility',
-  format: 7,
-  parse(body) {
-    const { visibility, whileLocked } = body;
-    if (!isDefaultVisibility(visibility) || typeof whileLocked !== 'boolean') return undefined;
-    return { type: 'ChooseDefaultVisibility', visibility, whileLocked, ...parseOperatorFlag(body) };
-  },
-  fingerprintFields: ({ visibility, whileLocked }) => [visibility, whileLocked],
-  conflictKey: () => 'privacy',
-  decide: ({ visibility, whileLocked }) => accept({ type: 'DefaultVisibilityChosen', visibility, whileLocked }),
-};
-
-export const privacyCommands = { initial: {}, rejections: [], commands: [changePrivacy, chooseDefaultVisibility], handlers: {} } as const;
+export const privacyCommands = { initial: {}, rejections: [], commands: [changePrivacy], handlers: {} } as const;

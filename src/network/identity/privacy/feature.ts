@@ -1,12 +1,12 @@
 import type { Feature } from '../../model/feature.ts';
 import { privacyCommands } from './commands.ts';
 import { privacyEvents } from './events.ts';
-import { privacy, defaultVisibilities } from './table.ts';
+import { privacy } from './table.ts';
 
 export const privacyFeature: Feature<'privacy'> = {
   events: privacyEvents,
   commands: [privacyCommands],
-  tables: [privacy, defaultVisibilities],
+  tables: [privacy],
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'these settings have no meaning on other networks' },
 };

@@ -15,19 +15,6 @@ export const privacy = readModelTable({
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-export const defaultVisibilities = readModelTable({
-  name: 'default_visibilities',
-  columns: { user_id: 'uuid not null', while_locked: 'boolean not null', visibility: 'text not null', place: 'bigint not null' },
-  key: ['user_id', 'while_locked'],
-  addedBy: {
-    DefaultVisibilityChosen: ({ visibility, whileLocked }, { user }) => ({ user_id: user, while_locked: whileLocked, visibility }),
-  },
-  removedBy: {
-    DefaultVisibilityChosen: ({ whileLocked }, { user }) => ({ user_id: user, while_locked: whileLocked }),
-  },
-  onAccountDeletion: { deleteBy: ['user_id'] },
-});
-
 /** SQL condition: the user has enabled this setting. */
 export function hasChosen(user: UserSql, choice: PrivacyChoice): string {
   return `exists (select from ${live}.privacy where privacy.user_id = ${user} and choice = '${choice}')`;

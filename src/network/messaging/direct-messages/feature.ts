@@ -3,7 +3,7 @@ import { messageCommands } from './commands.ts';
 import { directMessageErrors } from './errors.ts';
 import { messageEvents } from './events.ts';
 import type { MessageId } from './events.ts';
-import { conversationMarksTable } from './state-tables.ts';
+import { conversationMarksTable, legacyMarksIndex } from './state-tables.ts';
 import { messageTables } from './tables.ts';
 import type { MessageWatchers } from './watchers.ts';
 
@@ -13,11 +13,11 @@ export const directMessagesFeature: Feature<'directMessages'> = {
   errors: directMessageErrors,
   tables: messageTables,
   state: {
-    migrations: [conversationMarksTable],
+    migrations: [conversationMarksTable, legacyMarksIndex],
     tables: [
       {
         name: 'starling.conversation_marks',
-        description: 'read, muted and archived states of conversations',
+        description: 'read markers of conversations',
         backup: 'all',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',

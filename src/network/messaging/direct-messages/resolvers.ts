@@ -17,7 +17,8 @@ import {
   loadMessageConversation,
   loadMembers,
 } from './service/conversations.ts';
-import { archiveConversation, markConversationRead, muteConversation } from './service/markers.ts';
+import { archiveConversation, muteConversation } from '../conversation-settings/service.ts';
+import { markConversationRead } from './service/markers.ts';
 import { getMessage, listMessages, loadLastMessage, loadMessage, watchMessages } from './service/read.ts';
 import { deleteMessage, likeMessage, sendMessage, unlikeMessage } from './service/write.ts';
 import type { MessageChange } from './watchers.ts';

@@ -1,6 +1,6 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
-/** Read, archive and mute markers. They stay out of the log, which is permanent and should not record when people read. */
+/** Read markers. Earlier versions also stored here which conversations are archived and muted. */
 export const conversationMarksTable: StateTableSql = {
   name: 'conversation marks',
   schema: 'starling',
@@ -13,4 +13,11 @@ export const conversationMarksTable: StateTableSql = {
     archived bigint,
     muted boolean not null default false,
     primary key (user_id, conversation))`,
+};
+
+/** Finds the legacy rows without reading the markers. */
+export const legacyMarksIndex: StateTableSql = {
+  name: 'legacy conversation marks',
+  schema: 'starling',
+  sql: 'create index if not exists conversation_marks_legacy on starling.conversation_marks (user_id) where muted or archived is not null',
 };

@@ -15,7 +15,7 @@ import type { ConversationId, MessageId } from './events.ts';
 import { findReaders, findPartners } from './queries/recipients.ts';
 
 // A subscription event holds only ids. The rest is read when it is sent, so a slow client receives nothing that was deleted or blocked meanwhile.
-// Messages come from the log. Markers are not in the log, so gateways publish them to each other. A lost one shows up with the next change.
+// Messages come from the log. Gateways publish changes of markers and settings to each other. A lost one shows up with the next change.
 
 /** An empty object means that anything may have changed. */
 export interface MessageChange {

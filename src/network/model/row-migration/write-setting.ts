@@ -24,16 +24,25 @@ export async function writeSetting<Services extends MigrationServices, Value>(
   key: string,
   { asRow, asEvent }: Writers<Value>,
 ): Promise<Value> {
-  const { database } = services;
   if (await hasOlderNode(services)) {
-    const written = await writeUnlessFrozen(database, asRow);
+    const written = await writeUnlessFrozen(services.database, asRow);
     if (written) return written.value;
     if (!(await waitUntil(services, () => isUpgraded(services)))) throw upgradeInProgress();
   }
+  await migrateKeyNow(services, migration, key);
+  return asEvent();
+}
+
+/** Migrates the rows of one key ahead of the background task. Call it only after `isUpgraded` has returned true. */
+export async function migrateKeyNow<Services extends MigrationServices>(
+  services: Services,
+  migration: RowMigration<Services>,
+  key: string,
+): Promise<void> {
+  const { database } = services;
   await freezeRows(database);
   const rows = await database.query({ text: `select from (${migration.selectKeys}) legacy where key = $1 limit 1`, values: [key] });
   if (rows.length > 0) await migrateKeys(services, migration, [key]);
-  return asEvent();
 }
 
 export const isUpgraded = ({ cluster }: Pick<MigrationServices, 'cluster'>): boolean => cluster.understands?.(migrationGeneration) ?? false;
@@ -56,4 +65,4 @@ async function waitUntil({ clock }: MigrationServices, condition: () => boolean)
   return true;
 }
 
-const upgradeInProgress = () => apiError('OVERLOADED', serverMessage('error.upgradeInProgress'), { retryAfterMs });
+export const upgradeInProgress = (): Error => apiError('OVERLOADED', serverMessage('error.upgradeInProgress'), { retryAfterMs });

@@ -1,13 +1,20 @@
 import type { Feature } from '../../model/feature.ts';
+import { trackerCommands } from './commands.ts';
 import { trackerErrors } from './errors.ts';
+import { trackerEvents } from './events.ts';
+import { trackersMigration } from './legacy-rows.ts';
 import type { Source, SourceRef } from './message.ts';
 import type { TrackerStore } from './store.ts';
-import { trackerTables } from './tables.ts';
+import { inLogColumn, trackerDefinitions, trackerTables } from './tables.ts';
 
 export const trackersFeature: Feature<'trackers'> = {
+  events: trackerEvents,
+  commands: [trackerCommands],
   errors: trackerErrors,
+  tables: [trackerDefinitions],
+  rowMigrations: [trackersMigration],
   state: {
-    migrations: [trackerTables],
+    migrations: [trackerTables, inLogColumn],
     tables: [
       {
         name: 'trackers.sources',
@@ -19,7 +26,7 @@ export const trackersFeature: Feature<'trackers'> = {
       },
       {
         name: 'trackers.trackers',
-        description: 'trackers',
+        description: 'counters of trackers',
         backup: 'all',
         onAccountDeletion: 'by-feature',
         owner: 'owner',
@@ -43,7 +50,7 @@ export const trackersFeature: Feature<'trackers'> = {
 
 declare module '../../model/feature.ts' {
   interface FeatureTypes {
-    trackers: { errors: typeof trackerErrors };
+    trackers: { events: typeof trackerEvents; commands: [typeof trackerCommands]; errors: typeof trackerErrors };
   }
 }
 

@@ -2,7 +2,8 @@ import type { UserId } from '../../../events/ids.ts';
 import type { TrackedMessage, TrackerRow } from './store.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
-import { getTracker, launchTracker, listTrackedMessages, listTrackers, stopTracker, watchTracker } from './service.ts';
+import { getTracker, listTrackedMessages, listTrackers, watchTracker } from './service/read.ts';
+import { launchTracker, stopTracker } from './service/manage.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {

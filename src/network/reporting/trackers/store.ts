@@ -1,8 +1,7 @@
 import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { limits } from '../../../config/limits.ts';
-import type { Database, Queryable } from '../../../projections/postgres/database.ts';
-import type { SourceRef, SourceType } from './message.ts';
+import type { Database } from '../../../projections/postgres/database.ts';
+import type { SourceType } from './message.ts';
 
 export interface TrackerRow {
   readonly id: string;
@@ -40,15 +39,8 @@ export interface NumberRange {
 }
 
 export interface TrackerStore {
-  /**
-   * Idempotent by `commandId`. Returns null if the user has too many active trackers. `now` supplies the starting cursor for a source that
-   * has no active tracker.
-   */
-  launch(
-    owner: UserId,
-    input: { commandId: string; track: readonly string[]; source: SourceRef; now: () => Promise<string> },
-  ): Promise<TrackerRow | null>;
-  stop(owner: UserId, id: string): Promise<TrackerRow | null>;
+  /** Finds the tracker that a command launched. Only `commandId` identifies those of earlier versions, whose ids were random. */
+  findLaunched(owner: UserId, id: string, commandId: string): Promise<TrackerRow | null>;
   find(owner: UserId, id: string): Promise<TrackerRow | null>;
   list(owner: UserId, range: NumberRange): Promise<readonly TrackerRow[]>;
   messages(tracker: string, range: NumberRange): Promise<readonly TrackedMessage[]>;
@@ -60,57 +52,21 @@ const trackerColumns = `tracker.id, tracker.number::text, track, tracker.type as
   ${milliseconds('launched_at')} as "launchedAt", ${milliseconds('stopped_at')} as "stoppedAt",
   (coalesce(seen_to, source.seen) - seen_from)::float8 as seen, amount::float8 as amount,
   (coalesce(dropped_to, source.dropped) - dropped_from)::float8 as dropped,
-  extract(epoch from coalesce(stopped_at, now()) - launched_at)::float8 as "elapsedSeconds"`;
+  greatest(extract(epoch from coalesce(stopped_at, now()) - launched_at), 0)::float8 as "elapsedSeconds"`;
 const trackersWithSource = 'trackers.trackers tracker join trackers.sources source using (type, name)';
 
 const messageColumns = `number::text, message_id as "messageId", author_id as "authorId", author_name as "authorName", text, post_id as "postId",
   ${milliseconds('created_at')} as "createdAt"`;
 
 export function createTrackerStore(database: Database): TrackerStore {
-  const find = async (owner: UserId, id: string) =>
-    (
-      await database.query<TrackerRow>({
-        text: `select ${trackerColumns} from ${trackersWithSource} where owner = $1 and tracker.id = $2`,
-        values: [owner, id],
-      })
-    )[0] ?? null;
+  async function findWhere(condition: string, ...values: string[]): Promise<TrackerRow | null> {
+    const text = `select ${trackerColumns} from ${trackersWithSource} where owner = $1 and (${condition})`;
+    return (await database.query<TrackerRow>({ text, values }))[0] ?? null;
+  }
 
   return {
-    find,
-    async launch(owner, { commandId, track, source: { type, name }, now }) {
-      const sourceKey = [type, name ?? ''];
-      const cursor = await now();
-      const launched = await database.transaction({}, async (db) => {
-        await db.query({
-          text: 'insert into trackers.sources (type, name) values ($1, $2) on conflict do nothing',
-          values: sourceKey,
-        });
-        // The source's reader waits for this row lock and then reloads its trackers, so the new tracker misses nothing.
-        await db.query({
-          text: `update trackers.sources source set version = version + 1, cursor = case when exists (
-              select from trackers.trackers other where (other.type, other.name) = (source.type, source.name) and stopped_at is null) then cursor else $3 end
-            where type = $1 and name = $2`,
-          values: [...sourceKey, cursor],
-        });
-        await db.query({
-          text: `insert into trackers.trackers (id, owner, command_id, track, type, name, seen_from, dropped_from)
-            select gen_random_uuid(), $1, $2, $3, type, name, seen, dropped from trackers.sources where type = $4 and name = $5
-              and (select count(*) from trackers.trackers where owner = $1 and stopped_at is null) < ${limits.trackersPerUserMax}
-            on conflict (owner, command_id) do nothing`,
-          values: [owner, commandId, track, ...sourceKey],
-        });
-        const [found] = await db.query<{ id: string }>({
-          text: 'select id from trackers.trackers where owner = $1 and command_id = $2',
-          values: [owner, commandId],
-        });
-        return found?.id;
-      });
-      return launched === undefined ? null : find(owner, launched);
-    },
-    async stop(owner, id) {
-      await database.transaction({}, (db) => stopTracker(db, owner, id));
-      return find(owner, id);
-    },
+    find: (owner, id) => findWhere('tracker.id = $2', owner, id),
+    findLaunched: (owner, id, commandId) => findWhere('tracker.id = $2 or command_id = $3', owner, id, commandId),
     list: (owner, range) =>
       page<TrackerRow>(range, 'tracker.number', (condition, order) =>
         database.query({
@@ -131,18 +87,6 @@ export function createTrackerStore(database: Database): TrackerStore {
       return (await database.query<TrackedMessage>({ text, values: [owner, number] }))[0] ?? null;
     },
   };
-}
-
-async function stopTracker(db: Queryable, owner: UserId, id: string): Promise<void> {
-  await db.query({
-    text: `with ended as (
-        update trackers.trackers tracker set stopped_at = now(), seen_to = source.seen, dropped_to = source.dropped
-        from trackers.sources source
-        where owner = $1 and id = $2 and stopped_at is null and (source.type, source.name) = (tracker.type, tracker.name)
-        returning tracker.type, tracker.name)
-      update trackers.sources set version = version + 1 where (type, name) in (select type, name from ended)`,
-    values: [owner, id],
-  });
 }
 
 /**

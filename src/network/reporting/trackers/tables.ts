@@ -1,6 +1,38 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
+import { readModelTable } from '../../model/table.ts';
 
-// Trackers and their messages are state tables. A replay does not rebuild them.
+// The log defines the trackers. What they have collected is in state tables, where each tracker has a row with its counters and a copy of
+// its definition (see `progress.ts`).
+
+export const trackerDefinitions = readModelTable({
+  name: 'tracker_definitions',
+  columns: {
+    user_id: 'uuid not null',
+    id: 'uuid not null',
+    place: 'bigint not null',
+    // As JSON.
+    track: 'text not null',
+    source: 'text not null',
+    endpoint: 'text',
+    // Milliseconds since the epoch.
+    launched_at: 'bigint not null',
+    stopped_at: 'bigint',
+  },
+  key: ['user_id', 'id'],
+  addedBy: {
+    TrackerLaunched: ({ trackerId, track, source, endpoint, launchedAt }, { user }) => ({
+      user_id: user,
+      id: trackerId,
+      track: JSON.stringify(track),
+      source,
+      endpoint,
+      launched_at: launchedAt,
+      stopped_at: null,
+    }),
+  },
+  changedBy: { TrackerStopped: ({ trackerId, stoppedAt }, { user }) => ({ user_id: user, id: trackerId, stopped_at: stoppedAt }) },
+  onAccountDeletion: { deleteBy: ['user_id'] },
+});
 
 const create = `
 create schema if not exists trackers;
@@ -55,3 +87,11 @@ create index if not exists messages_by_age on trackers.messages (kept_at) where 
 create index if not exists messages_by_author on trackers.messages using hash (author_id);`;
 
 export const trackerTables: StateTableSql = { name: 'trackers', schema: 'trackers', sql: create };
+
+/** Rows from earlier versions get the default, which marks them as legacy rows. */
+export const inLogColumn: StateTableSql = {
+  name: 'trackers in the log',
+  schema: 'trackers',
+  sql: `alter table trackers.trackers add column if not exists in_log boolean not null default false;
+    create index if not exists trackers_legacy on trackers.trackers (owner) where not in_log`,
+};

@@ -6,13 +6,14 @@ import type { Database } from '../../../projections/postgres/database.ts';
 import { deleteOrphanedTrackers } from './deleted-owners.ts';
 import { BatchWriter, releaseSources, leaseSources } from './batch-writer.ts';
 import type { Batch, Source, SourceRef } from './message.ts';
+import { reconcileTrackers } from './reconcile.ts';
 
 /** How often the worker acquires unleased sources and renews its leases. */
 const pollMs = 1_000;
 /** The exponential backoff for reconnecting to a source. */
 const [retryMs, retryMsMax] = [1_000, 60_000];
 const deleteExpiredIntervalMs = 3_600_000;
-const deleteOrphansIntervalMs = 5_000;
+const reconcileIntervalMs = 5_000;
 
 export interface TrackerWorker {
   stop(): Promise<void>;
@@ -87,7 +88,8 @@ export function startTrackerWorker(ports: {
   async function work(): Promise<void> {
     const tasks = [
       { intervalMs: deleteExpiredIntervalMs, nextRunAt: 0, work: () => deleteExpiredMessages(database, ports.retentionDays) },
-      { intervalMs: deleteOrphansIntervalMs, nextRunAt: 0, work: () => deleteOrphanedTrackers(database) },
+      { intervalMs: reconcileIntervalMs, nextRunAt: 0, work: () => reconcileTrackers(database, ports.findSource) },
+      { intervalMs: reconcileIntervalMs, nextRunAt: 0, work: () => deleteOrphanedTrackers(database) },
     ];
     while (!stopping.signal.aborted) {
       try {

@@ -21,19 +21,3 @@ describe('ChangePrivacy', () => {
     given(annRegistered).when({ type: 'ChangePrivacy' }).isAcceptedWithNothingToRecord();
   });
 });
-
-describe('ChooseDefaultVisibility', () => {
-  const choose = { type: 'ChooseDefaultVisibility', visibility: 'unlisted', whileLocked: true } as const;
-  const chosen = { ...choose, type: 'DefaultVisibilityChosen' } as const;
-
-  test('is always recorded', () => {
-    given(annRegistered).when(choose).isAcceptedWith(chosen);
-    given(annRegistered, chosen).when(choose).isAcceptedWith(chosen);
-  });
-
-  test('requires an operator if the account is suspended', () => {
-    const suspended = given(annRegistered, { type: 'AccountSuspended' });
-    suspended.when(choose).isRejectedWith('account-suspended');
-    suspended.when({ ...choose, byOperator: true }).isAcceptedWith(chosen);
-  });
-});

@@ -22,6 +22,7 @@ import { createTempDir, tempDir } from '../../../support/temp-dir.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { migrate } from '../../../../src/projections/migrate.ts';
 import { stateMigrations } from '../../../../src/network/tables.ts';
+import { startCollecting } from '../../../../src/network/reporting/trackers/progress.ts';
 
 const owner = '00000000-0000-5000-8000-000000000001' as UserId;
 
@@ -44,8 +45,12 @@ function startWorker(source: Source, node = 'one'): TrackerWorker {
   return startTrackerWorker({ ...ports, node, database, findSource: () => source });
 }
 
-const launch = async (source: Source, name: SourceRef, ...track: string[]) =>
-  (await store.launch(owner, { commandId: track.join(), track, source: name, now: () => source.now() }))!;
+async function launch(source: Source, { type, name }: SourceRef, ...track: string[]) {
+  const [trackerId, cursor] = [crypto.randomUUID(), await source.now()];
+  const tracker = { trackerId, owner, commandId: trackerId, track, source: type, endpoint: name, launchedAt: Date.now(), inLog: true };
+  await database.transaction({}, (db) => startCollecting(db, tracker, cursor));
+  return (await store.find(owner, trackerId))!;
+}
 
 test('processes every message exactly once across two disconnects', async () => {
   const server = await startJetstreamDouble();

@@ -3,10 +3,11 @@ import type { Command } from '../../../../actors/decider.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import { waitForLogTail, waitForPosition, waitForAtLeast } from '../../../model/read-your-writes.ts';
+import { waitForLogTail, waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
+import { upgradeInProgress, writeSetting } from '../../../model/row-migration/write-setting.ts';
 import { applyInput, hashInput, newId } from '../apply-input.ts';
 import type { FilterInput } from '../apply-input.ts';
 import { deleteUnconverted, fitsWordGroup, isUpgrading, saveAsWordGroup } from '../during-upgrade.ts';
@@ -14,7 +15,7 @@ import { filterContexts, isFilterId } from '../filter.ts';
 import type { Filter } from '../filter.ts';
 import { conversionCommand, listFilters, plainFilter } from '../list-filters.ts';
 import type { ListedFilter } from '../list-filters.ts';
-import { deleteWordGroup } from '../word-groups.ts';
+import { wordGroupsMigration } from '../migration.ts';
 
 /** The filter is missing only after a retry, if it has been deleted since. */
 type FilterResult = Result<{ readonly filter?: Filter | undefined }>;
@@ -27,12 +28,14 @@ export async function getFilters(context: Context, { atLeast }: AtLeast = {}): P
 
 export async function createFilter(context: Context, input: FilterInput): Promise<FilterResult> {
   const { services } = context;
-  viewerOf(context);
+  const viewerId = viewerOf(context);
   const blank: Filter = { id: newId(services.random), title: '', action: 'warn', contexts: filterContexts, expiresAt: null, keywords: [] };
   const filter = applyInput(blank, input, services);
   if ('error' in filter) return filter;
-  if (isUpgrading(services) && fitsWordGroup(filter)) return saveAsWordGroup(context, filter, await currentFilters(context));
-  return save(context, { type: 'CreateFilter', filter, replacedWords: [], inputHash: hashInput(input) }, filter, input);
+  const asEvent = () => save(context, { type: 'CreateFilter', filter, replacedWords: [], inputHash: hashInput(input) }, filter, input);
+  if (!isUpgrading(services) || !fitsWordGroup(filter)) return asEvent();
+  const all = await currentFilters(context);
+  return writeSetting(services, wordGroupsMigration, viewerId, { asRow: (db) => saveAsWordGroup(context, db, filter, all), asEvent });
 }
 
 export async function updateFilter(context: Context, id: string, input: FilterInput): Promise<FilterResult> {
@@ -43,14 +46,18 @@ export async function updateFilter(context: Context, id: string, input: FilterIn
   const before = plainFilter(listed);
   const filter = applyInput(before, input, services);
   if ('error' in filter) return filter;
-  if (listed.storedAs !== 'filter') {
-    if (isUpgrading(services) && fitsWordGroup(filter)) return saveAsWordGroup(context, filter, all);
-    const converted = await sendCommand(context, conversionCommand(listed, all), null);
-    if (!converted.accepted) return fail(converted.rejection, 'id');
-    await waitForPosition(services, ['network'], converted.position);
-    await deleteWordGroup(services.database, viewerOf(context), id);
-  }
-  return save(context, updateCommand(before, filter, hashInput(input)), filter, input);
+  const update = () => save(context, updateCommand(before, filter, hashInput(input)), filter, input);
+  if (listed.storedAs === 'filter') return update();
+  return writeSetting(services, wordGroupsMigration, viewerOf(context), {
+    async asRow(db): Promise<FilterResult> {
+      if (!fitsWordGroup(filter)) throw upgradeInProgress();
+      return saveAsWordGroup(context, db, filter, all);
+    },
+    async asEvent() {
+      const converted = await convertMutedWord(context, listed, all);
+      return converted.ok ? update() : converted;
+    },
+  });
 }
 
 export async function deleteFilter(context: Context, id: string, commandId?: string | null): Promise<Result> {
@@ -58,14 +65,19 @@ export async function deleteFilter(context: Context, id: string, commandId?: str
   const listed = all.find((each) => each.id === id);
   // Only the actor recognizes a retry of a deletion that has succeeded.
   if (!listed && !(commandId && isFilterId(id))) return fail('filter-not-found', 'id');
-  if (listed && listed.storedAs !== 'filter') {
-    // Converting it first makes the deletion atomic and safe to retry.
-    const isConverted = !isUpgrading(context.services) && (await sendCommand(context, conversionCommand(listed, all), null)).accepted;
-    if (!isConverted) return deleteUnconverted(context, listed, all);
-  }
-  // Otherwise, a word group left over from an earlier conversion would reappear.
-  await deleteWordGroup(context.services.database, viewerOf(context), id);
-  return toResult(await sendCommand(context, { type: 'DeleteFilter', filterId: id }, commandId), 'id');
+  return writeSetting(context.services, wordGroupsMigration, viewerOf(context), {
+    asRow: async (db) => (listed ? deleteUnconverted(context, db, listed, all) : fail('filter-not-found', 'id')),
+    async asEvent() {
+      // Converting a muted word first makes the deletion safe to retry. That fails if the user has too many filters.
+      if (listed && !(await convertMutedWord(context, listed, all)).ok)
+        return deleteUnconverted(context, context.services.database, listed, all);
+      return toResult(await sendCommand(context, { type: 'DeleteFilter', filterId: id }, commandId), 'id');
+    },
+  });
+}
+
+async function convertMutedWord(context: Context, listed: ListedFilter, all: readonly ListedFilter[]): Promise<Result> {
+  return listed.storedAs === 'muted word' ? toResult(await sendCommand(context, conversionCommand(listed, all), null), 'id') : { ok: true };
 }
 
 async function currentFilters(context: Context): Promise<ListedFilter[]> {

@@ -6,9 +6,11 @@ import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
+import { isUpgraded, migrateKeyNow } from '../../../model/row-migration/write-setting.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { parseDuration } from '../../relationships/mute-duration.ts';
 import { actsAsMutedWord, isActive } from '../filter.ts';
+import { wordGroupsMigration } from '../migration.ts';
 import { parseMutedWord } from '../parse-word.ts';
 import { toPattern } from '../patterns.ts';
 import { findRules } from '../queries.ts';
@@ -31,11 +33,13 @@ export async function listMutedWords(context: Context, { atLeast }: AtLeast = {}
 }
 
 async function changeMutedWord(context: Context, type: 'MuteWord' | 'UnmuteWord', input: WordInput): Promise<Result> {
-  viewerOf(context);
+  const viewerId = viewerOf(context);
   checkStorable(input.word, 'word');
   const valid = parseMutedWord(input.word);
   if (typeof valid === 'string') return fail(valid, 'word');
   const command = { type, word: valid.word, ...parseDuration(input.seconds, context.services.clock) };
+  // Otherwise, a concurrent migration could copy the word into a filter after this change.
+  if (isUpgraded(context.services)) await migrateKeyNow(context.services, wordGroupsMigration, viewerId);
   const rejected = type === 'UnmuteWord' ? await removeFromFilters(context, valid.word) : undefined;
   return toResult(rejected ?? (await sendCommand(context, command, input.commandId)), 'word');
 }

@@ -6,6 +6,7 @@ import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { doesFollow, isBlocked } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/live-schema.ts';
 import { hasChosen } from '../../../identity/privacy/table.ts';
+import { isMuted, selectArchiveMarker } from '../../conversation-settings/queries.ts';
 import { conversationIdOf } from '../events.ts';
 import type { ConversationId } from '../events.ts';
 import type { Reads } from './messages.ts';
@@ -33,12 +34,14 @@ const unreadMax = 100;
 
 /**
  * Sending a message marks all earlier ones as read. `source` is SQL for rows shaped like `conversations`. The result column `accepted_senders` lists
- * the accepted senders, most recent first.
+ * the accepted senders, most recent first. `marks.archived` and `marks.muted` are set only in legacy rows.
  */
 const selectStates = (source: string) => `
-  select mine.user_id, mine.id, mine.people, activity.*, marks.archived, coalesce(marks.muted, false) as muted, greatest(marks.read, activity.own, 0) as read
+  select mine.user_id, mine.id, mine.people, activity.*, greatest(marks.read, activity.own, 0) as read,
+    coalesce(marker.place, marks.archived) as archived, marks.muted is true or ${isMuted('mine.user_id, mine.id')} as muted
   from ${source} mine
   left join starling.conversation_marks marks on (marks.user_id, marks.conversation) = (mine.user_id, mine.id)
+  left join lateral (${selectArchiveMarker('mine.user_id, mine.id')}) marker on true
   cross join lateral (
     select max(latest.place) as place, max(latest.place) filter (where person.id = mine.user_id) as own,
       coalesce(array_agg(person.id order by latest.place desc), '{}') as accepted_senders,

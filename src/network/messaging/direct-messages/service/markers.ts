@@ -5,10 +5,10 @@ import { badUserInput } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail } from '../../../model/result.ts';
-import type { Result } from '../../../model/result.ts';
+import type { Failure, Result } from '../../../model/result.ts';
 import type { ConversationId } from '../events.ts';
 import type { ConversationRow } from '../queries/conversations.ts';
-import { archive, markRead, setMuted } from '../queries/marks.ts';
+import { markRead } from '../queries/marks.ts';
 import { getConversation } from './conversations.ts';
 
 export interface MarkerInput {
@@ -17,41 +17,30 @@ export interface MarkerInput {
   readonly upTo?: string | null;
 }
 
-export interface MuteConversationInput {
-  readonly id: string;
-  readonly muted: boolean;
-}
-
-type MarkerResult = Result<{ readonly conversationId: ConversationId }>;
+export type MarkerResult = Result<{ readonly conversationId: ConversationId }>;
 
 export function markConversationRead(context: Context, { id, upTo }: MarkerInput): Promise<MarkerResult> {
   return updateMarkers(context, id, (viewerId, found) => markRead(context.services.database, viewerId, found, parseUpTo(context, upTo)));
 }
 
-export function archiveConversation(context: Context, { id, upTo }: MarkerInput): Promise<MarkerResult> {
-  return updateMarkers(context, id, (viewerId, found) => archive(context.services.database, viewerId, found.id, parseUpTo(context, upTo)));
-}
-
-export function muteConversation(context: Context, { id, muted }: MuteConversationInput): Promise<MarkerResult> {
-  return updateMarkers(context, id, (viewerId, found) => setMuted(context.services.database, viewerId, found, muted));
-}
-
 /** `update` may return the users whose subscriptions are notified of the change. The default is only the viewer. */
-async function updateMarkers(
+export async function updateMarkers(
   context: Context,
   id: string,
-  update: (viewerId: UserId, found: ConversationRow) => Promise<UserId[] | void>,
+  update: (viewerId: UserId, found: ConversationRow) => Promise<UserId[] | Failure | void>,
 ): Promise<MarkerResult> {
   const viewerId = viewerOf(context);
   // Read receipts may have been turned off a moment ago.
   await waitForLogTail(context.services);
   const found = await getConversation(context, { id });
   if (found === undefined) return fail('conversation-not-found');
-  context.services.messageWatchers.publishMarkerChange(found.id, (await update(viewerId, found)) ?? [viewerId]);
+  const outcome = (await update(viewerId, found)) ?? [viewerId];
+  if ('error' in outcome) return outcome;
+  context.services.messageWatchers.publishMarkerChange(found.id, outcome);
   return { ok: true, conversationId: found.id };
 }
 
-function parseUpTo({ services }: Context, upTo: MarkerInput['upTo']): string | null {
+export function parseUpTo({ services }: Context, upTo: MarkerInput['upTo']): string | null {
   if (upTo == null) return null;
   const position = parseNumericId(services.logId, upTo);
   if (position === undefined) throw badUserInput('"upTo" must be the number of a message.');

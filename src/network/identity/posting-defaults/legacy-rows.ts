@@ -1,0 +1,29 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
+import type { RowMigration } from '../../model/row-migration/row-migration.ts';
+import { sendMigrationCommand } from '../../model/row-migration/send-migration-command.ts';
+import { parseSetting } from './setting.ts';
+import type { Setting } from './setting.ts';
+
+export const legacyDefaults = `starling.app_notes where kind = 'posting'`;
+
+export const postingDefaultsMigration: RowMigration = {
+  description: 'posting defaults',
+  selectKeys: `select user_id as key from ${legacyDefaults}`,
+  async record(services, userId) {
+    const rows = await services.database.query<Record<string, unknown>>({
+      text: `select name, value from ${legacyDefaults} and user_id = $1`,
+      values: [userId],
+    });
+    for (const setting of rows.flatMap((row) => parseSetting(row) ?? []))
+      await sendMigrationCommand(services, userId, { type: 'MigratePostingDefault', ...setting, byOperator: true }, setting.name);
+  },
+  clear: `delete from ${legacyDefaults} and user_id = any($1)`,
+};
+
+export async function saveLegacyDefault(db: Queryable, userId: UserId, { name, value }: Setting): Promise<void> {
+  await db.query({
+    text: `insert into starling.app_notes values ($1, 'posting', $2, $3) on conflict (user_id, kind, name) do update set value = $3`,
+    values: [userId, name, JSON.stringify(value)],
+  });
+}

@@ -1,0 +1,33 @@
+import { readModelTable } from '../../model/table.ts';
+
+export const mutedConversations = readModelTable({
+  name: 'muted_conversations',
+  columns: { user_id: 'uuid not null', conversation: 'uuid not null', place: 'bigint not null' },
+  key: ['user_id', 'conversation'],
+  addedBy: { ConversationMuted: ({ conversationId }, { user }) => ({ user_id: user, conversation: conversationId }) },
+  removedBy: { ConversationUnmuted: ({ conversationId }, { user }) => ({ user_id: user, conversation: conversationId }) },
+  onAccountDeletion: { deleteBy: ['user_id'] },
+});
+
+/** `sent_messages` has the position of the last archived message, even after it has been deleted. */
+export const archivedConversations = readModelTable({
+  name: 'archived_conversations',
+  columns: { user_id: 'uuid not null', conversation: 'uuid not null', place: 'bigint not null', message_id: 'uuid not null' },
+  key: ['user_id', 'conversation'],
+  addedBy: {
+    ConversationArchived: ({ conversationId, messageId }, { user }) => ({
+      user_id: user,
+      conversation: conversationId,
+      message_id: messageId,
+    }),
+  },
+  removedBy: {
+    ConversationArchived: ({ conversationId }, { user }) => ({ user_id: user, conversation: conversationId }),
+    ConversationUnarchived: ({ conversationId, messageId }, { user }) => ({
+      user_id: user,
+      conversation: conversationId,
+      message_id: messageId,
+    }),
+  },
+  onAccountDeletion: { deleteBy: ['user_id'] },
+});

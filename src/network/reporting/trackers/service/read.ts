@@ -1,0 +1,83 @@
+import type { Position } from '../../../../events/position.ts';
+import type { TrackedMessage, TrackerRow } from '../store.ts';
+import type { AtLeast } from '../../../model/read-your-writes.ts';
+import type { Context } from '../../../model/context.ts';
+import { pageRange, startOfLog } from '../../../../gateway/connections.ts';
+import { formatCursor, parseCursor } from '../../../../gateway/cursors.ts';
+import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
+import type { CursorKind, ResumeArguments } from '../../../../gateway/cursors.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import { Loaders } from '../../../model/loaders.ts';
+import { waitForAtLeast } from '../../../model/read-your-writes.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
+import { toRowConnection, numberRange, rowEdge, rowPosition } from '../pages.ts';
+import { readVisible, visibleTo } from '../visible.ts';
+import { streamTrackedMessages } from '../stream.ts';
+import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
+import type { TrackedMessageItem } from '../stream.ts';
+import { isTrackerId } from '../events.ts';
+
+export async function listTrackers(context: Context, args: PageArguments & AtLeast): Promise<Connection<TrackerRow>> {
+  const { services } = context;
+  const range = pageRange(args, 'trackers', services.logId);
+  await waitForAtLeast(context, ['network'], args.atLeast);
+  const rows = await services.trackers.list(viewerOf(context), numberRange(range));
+  return toRowConnection(rows, range, 'trackers', await positionNow(context));
+}
+
+/** Users can only see their own trackers. */
+export async function getTracker(context: Context, id: string): Promise<TrackerRow | null> {
+  const owner = viewerOf(context);
+  return isUuid(id) ? context.services.trackers.find(owner, id) : null;
+}
+
+/** Finds one of the viewer's trackers or tracked messages by id. Returns null for any other id. */
+export async function findTracked(context: Context, id: string): Promise<TrackerRow | TrackedMessage | null> {
+  const { services, viewerId } = context;
+  if (viewerId === null) return null;
+  if (isUuid(id)) return services.trackers.find(viewerId, id);
+  const [, number] = /^tracked-(\d{1,18})$/.exec(id) ?? [];
+  const message = number === undefined ? null : await services.trackers.message(viewerId, number);
+  return message && ((await visibleTo(context, [message]))[0] ?? null);
+}
+
+export async function listTrackedMessages(context: Context, { id }: TrackerRow, args: PageArguments): Promise<Connection<TrackedMessage>> {
+  const kind = trackerCursorKind(id);
+  const range = pageRange(args, kind, context.services.logId);
+  const rows = await readVisible(context, id, numberRange(range));
+  return toRowConnection(rows, range, kind, await positionNow(context));
+}
+
+export async function watchTracker(
+  context: Context,
+  args: { readonly trackerId: string } & ResumeArguments,
+): Promise<LiveStream<TrackedMessageItem>> {
+  const { trackers: store, clock, logId } = context.services;
+  if (typeof args.after === 'string' && args.since) throw badUserInput('Use either "after" (a cursor) or "since" (a position), not both.');
+  const tracker = await getTracker(context, args.trackerId);
+  if (tracker === null) throw badUserInput('Tracker not found.');
+  const kind = trackerCursorKind(tracker.id);
+  const after = typeof args.after === 'string' ? String(parseCursor(kind, args.after, logId).commit) : undefined;
+  const newest = await store.messages(tracker.id, { take: 'first', count: 1 });
+  // A log position says nothing about messages from other networks, so resuming from one delivers them all.
+  const from = after ?? (args.since ? '0' : (newest[0]?.number ?? '0'));
+  return streamTrackedMessages({
+    store,
+    tracker: tracker.id,
+    after: from,
+    cursor: formatCursor(kind, rowPosition(from, logId), tracker.id),
+    clock,
+    // Loaders cache what they read, so a long subscription needs new ones each time.
+    visible: (messages) => visibleTo({ loaders: new Loaders(context.services, context.viewerId) }, messages),
+    toEdge: (message) => rowEdge(kind, message, logId),
+  });
+}
+
+const trackerCursorKind = (tracker: string): CursorKind => `tracked/${tracker}`;
+
+const isUuid = (text: string): boolean => isTrackerId(text.toLowerCase());
+
+/** Tracked messages are not in the log, so results report its current end. */
+export async function positionNow({ services }: Context): Promise<Position> {
+  return (await services.logTail()) ?? startOfLog(services.logId);
+}
