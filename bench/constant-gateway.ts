@@ -78,6 +78,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     webPush: {} as NetworkServices['webPush'],
     readMarkers: createReadMarkers(database),
     trackers: {} as TrackerStore,
+    systemStreams: { ...node, ...readSide },
     trackerSources: () => undefined,
     passwords: createPasswords(),
     cluster: { nodes: () => [], transport: 'local', eventLog: 'lmdb', projections: async () => [] },

@@ -118,6 +118,7 @@ async function start(
     actAs: (externalId) => actAs(services, externalId),
     backendOnly: config.backendOnly,
     registrationMode: createRegistrationModeStore({ ...ports, projections }),
+    systemStreams: { ...ports, projections },
     Loaders,
     operationHooks,
     readModel: shareReads(readModel),

@@ -21,6 +21,8 @@ import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
 import { extensionStream } from '../../src/network/extension/rule/events.ts';
 import { outboundStream } from '../../src/network/instance/outbound/events.ts';
+import { upgradeExemptionStream } from '../../src/network/instance/rate-limits/events.ts';
+import { conversationIdOf } from '../../src/network/messaging/direct-messages/events.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const digestOf = (text: string) => hash('sha256', text, 'base64url');
@@ -43,6 +45,10 @@ test('data from every feature stays consistent through a backup, a restore and l
   for (const handle of handles) await doEverything(system, handle);
   await system.setRegistration('INVITED');
   await system.runJob({ job: 'seek-webhook', arguments: { to: 'now' } }, quiet);
+  await system.node.log.append(upgradeExemptionStream, 'no-stream', {
+    time: Date.now(),
+    events: [{ type: 'UpgradeExemptionSet', exemptBefore: null }],
+  });
   await system.node.log.append(extensionStream, 'no-stream', {
     time: Date.now(),
     events: [{ type: 'RequiredExtensionChanged', name: null }],
@@ -134,7 +140,11 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
   await execute('DeleteFilter', { filterId: '100000000000000001' });
   await execute('MuteUser', { otherId: me, term }, friend);
   await execute('UpdateProfile', { bio: publicText });
-  for (const visibility of ['unlisted', 'followers']) await execute('ChooseDefaultVisibility', { visibility, whileLocked: false });
+  for (const [name, value] of Object.entries({ privacy: 'private', sensitive: true, language: secret }))
+    await execute('ChoosePostingDefault', { name, value });
+  const tracker = { trackerId: newId(), track: [secret], source: 'STARLING', endpoint: null, launchedAt: 1 };
+  await execute('LaunchTracker', { tracker });
+  await execute('StopTracker', { trackerId: tracker.trackerId, stoppedAt: 2 });
   await execute('ChangePrivacy', { strangersApart: true });
   const list = { listId: newId(), memberId: other };
   await execute('CreateList', { ...list, title: 'first' });
@@ -180,6 +190,9 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
   for (const messageId of messageIds) await execute('SendMessage', { messageId, to: [other], text: secret, standing: 'answered' });
   for (const type of ['LikeMessage', 'UnlikeMessage', 'LikeMessage'] as const)
     await execute(type, { messageId: messageIds[1], senderId: me });
+  const conversationId = conversationIdOf([me, other]);
+  await execute('ArchiveConversation', { conversationId, messageId: messageIds[0] });
+  for (const muted of [false, true]) await execute('MuteConversation', { conversationId, muted, unarchive: messageIds[0] });
   await execute('DeleteMessage', { messageId: messageIds[0] });
 
   await execute('ChangeLock', { locked: true });

@@ -141,7 +141,7 @@ test('temporary mutes expire unless they were renewed', async () => {
     now: () => Date.now() + 60_000,
     sleep: (ms: number, signal?: AbortSignal) => systemClock.sleep(ms / 100, signal),
   };
-  onTestFinished(startMuteExpiry({ ...system.node, ...system.node.readSide!, clock, cluster: { nodes: () => [] } }));
+  onTestFinished(startMuteExpiry({ ...system.services, clock }));
   await eventually(async () => (await tired.read('mutedWords { word }')).length === 1, 'the mute has expired');
   expect(await tired.notifications()).toEqual(['MENTION loud']);
   expect((await rest(tired, 'GET', '/muted_words')).body).toEqual({ words: [{ word: 'louder' }] });

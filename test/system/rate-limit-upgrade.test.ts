@@ -12,6 +12,8 @@ import { quietJob } from '../support/moderated-site.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
+import { loseDatabase } from '../support/user-settings.ts';
+import { pendingRowMigrations } from '../../src/network/row-migrations.ts';
 
 const pathOf = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 const starling = async (...words: string[]) =>
@@ -30,6 +32,7 @@ async function withSystem<Result>(
   const system = await startWholeSystem({ ...settings, publicUrl: 'https://starling.example' });
   try {
     await system.caughtUp();
+    await expect.poll(() => pendingRowMigrations(system.services.database), { timeout: 30_000 }).toEqual([]);
     return await use(system);
   } finally {
     await system.stop();
@@ -44,22 +47,30 @@ async function isLimited({ urls: [url] }: WholeSystem, handle: string): Promise<
   return responses.some(({ errors }) => errors[0]?.extensions?.code === 'RATE_LIMITED');
 }
 
-test('accounts that predate rate limits stay exempt through a backup, until --rates is set', { timeout: 240_000 }, async () => {
-  const upgraded = await restore(pathOf('../released/backup-v2.tar.gz'));
-  const backup = join(await tempDir('rates-backup'), 'backup.tar.gz');
-  await withSystem({ data: upgraded }, async (system) => {
-    await system.runJob({ job: 'password', arguments: { handle: 'ada', password } }, quietJob);
-    for (const handle of ['newcomer', 'bot']) await register(system.urls[0], handle, password);
-    expect([await isLimited(system, 'ada'), await isLimited(system, 'newcomer')]).toEqual([false, true]);
-    await starling('user', 'exempt', 'bot', '--data', upgraded);
-    expect(await starling('status', '--data', upgraded)).toMatch(/Exempt from rate limits.*bot.*accounts created before.*--rates/s);
-    await starling('backup', backup, '--data', upgraded);
-  });
-  const data = await restore(backup);
-  const whoIsLimited = (system: WholeSystem) => Promise.all(['ada', 'newcomer', 'bot'].map((handle) => isLimited(system, handle)));
-  for (const _ of ['restored', 'restarted']) expect(await withSystem({ data }, whoIsLimited)).toEqual([false, true, false]);
-  expect(await withSystem({ data, rates: 'on' }, whoIsLimited)).toEqual([true, true, false]);
-});
+test(
+  'accounts that predate rate limits stay exempt through a backup and the loss of the database, until --rates is set',
+  { timeout: 240_000 },
+  async () => {
+    const upgraded = await restore(pathOf('../released/backup-v2.tar.gz'));
+    const backup = join(await tempDir('rates-backup'), 'backup.tar.gz');
+    await withSystem({ data: upgraded }, async (system) => {
+      await system.runJob({ job: 'password', arguments: { handle: 'ada', password } }, quietJob);
+      for (const handle of ['newcomer', 'bot']) await register(system.urls[0], handle, password);
+      expect([await isLimited(system, 'ada'), await isLimited(system, 'newcomer')]).toEqual([false, true]);
+      await starling('user', 'exempt', 'bot', '--data', upgraded);
+      expect(await starling('status', '--data', upgraded)).toMatch(/Exempt from rate limits.*bot.*accounts created before.*--rates/s);
+      await starling('backup', backup, '--data', upgraded);
+    });
+    const data = await restore(backup);
+    const whoIsLimited = (system: WholeSystem) => Promise.all(['ada', 'newcomer', 'bot'].map((handle) => isLimited(system, handle)));
+    expect(await withSystem({ data }, whoIsLimited)).toEqual([false, true, false]);
+    await loseDatabase(data);
+    expect(await withSystem({ data }, whoIsLimited)).toEqual([false, true, false]);
+    expect(await withSystem({ data, rates: 'on' }, whoIsLimited)).toEqual([true, true, false]);
+    await loseDatabase(data);
+    expect(await withSystem({ data }, whoIsLimited)).toEqual([true, true, false]);
+  },
+);
 
 test('data of a release with rate limits exempts nobody', async () => {
   const data = await restore(pathOf('../released/backup-v4.tar.gz'));

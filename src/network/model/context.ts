@@ -6,6 +6,7 @@ import type { Hydration } from './hydration.ts';
 import type { LiveUpdates } from './live/watchers.ts';
 import type { Loaders } from './loaders.ts';
 import type { PushNotifier } from './push-notifier.ts';
+import type { SystemStreamPorts } from './system-stream.ts';
 
 /** The long-lived services that all use cases share. Features add their own with `declare module`. */
 export interface NetworkServices extends GatewayServices {
@@ -16,6 +17,7 @@ export interface NetworkServices extends GatewayServices {
   readonly siteKey?: SiteKey | undefined;
   /** Whether the gateway runs with `--backend-only`. */
   readonly backendOnly?: boolean;
+  readonly systemStreams: SystemStreamPorts;
   readonly hydration: Hydration;
   readonly liveUpdates: LiveUpdates;
   readonly pushNotifier: PushNotifier;

@@ -1,4 +1,5 @@
 import { runsStream, userIdOf, streamOwner, userStreamOf } from '../../events/ids.ts';
+import { upgradeExemptionStream } from '../../network/instance/rate-limits/events.ts';
 import { siteStream } from '../../network/instance/about/events.ts';
 import { outboundStream } from '../../network/instance/outbound/events.ts';
 import { extensionStream } from '../../network/extension/rule/events.ts';
@@ -45,6 +46,7 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
     if (event.type === 'WebhookCheckpointed') return stream !== webhookStream && 'is outside the webhook stream';
     if (event.type === 'OutboundBlocked' || event.type === 'OutboundAllowed')
       return stream !== outboundStream && 'is outside the outbound stream';
+    if (event.type === 'UpgradeExemptionSet') return stream !== upgradeExemptionStream && 'is outside the rate-limits stream';
     if (event.type === 'SiteDescribed') return stream !== siteStream && 'is outside the site stream';
     if (event.type === 'RegistrationModeChanged') return stream !== registrationStream && 'is outside the registration stream';
     if (event.type === 'RequiredExtensionChanged') return stream !== extensionStream && 'is outside the extension stream';

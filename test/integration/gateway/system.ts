@@ -141,6 +141,7 @@ export async function startSystem(
     webPush: { push: async () => undefined, publicKey: async () => '', ownServices: [], wake() {}, async close() {} },
     readMarkers: createReadMarkers(counted),
     trackers: createTrackerStore(counted),
+    systemStreams: { log, database, clock: systemClock, projections },
     trackerSources: sources,
     passwords: createPasswords(),
     cluster,

@@ -16,6 +16,7 @@ import type { DecisionId } from '../../../src/network/moderation/decisions/event
 import type { ReportId } from '../../../src/network/model/report-id.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { outboundStream } from '../../../src/network/instance/outbound/events.ts';
+import type { ConversationId, MessageId } from '../../../src/network/messaging/direct-messages/events.ts';
 
 const userId = '5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10' as UserId;
 const otherId = '9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21' as UserId;
@@ -103,6 +104,57 @@ const version1: Record<
   WordUnmuted: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["WordUnmuted",1,"moth"]]]`,
     recordedOf({ type: 'WordUnmuted', word: 'moth' }),
+  ],
+  DefaultSensitivityChosen: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["DefaultSensitivityChosen",1,true]]]`,
+    recordedOf({ type: 'DefaultSensitivityChosen', sensitive: true }),
+  ],
+  DefaultLanguageChosen: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["DefaultLanguageChosen",1,"de"]]]`,
+    recordedOf({ type: 'DefaultLanguageChosen', language: 'de' }),
+  ],
+  ConversationMuted: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ConversationMuted",1,"9b2f6c1e-40d7-83a5-1c6e-7f0a2b3c4d5e"]]]`,
+    recordedOf({ type: 'ConversationMuted', conversationId: '9b2f6c1e-40d7-83a5-1c6e-7f0a2b3c4d5e' as ConversationId }),
+  ],
+  ConversationUnmuted: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ConversationUnmuted",1,"9b2f6c1e-40d7-83a5-1c6e-7f0a2b3c4d5e"]]]`,
+    recordedOf({ type: 'ConversationUnmuted', conversationId: '9b2f6c1e-40d7-83a5-1c6e-7f0a2b3c4d5e' as ConversationId }),
+  ],
+  ConversationArchived: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ConversationArchived",1,"9b2f6c1e-40d7-83a5-1c6e-7f0a2b3c4d5e","019aa4b6-c97b-7000-8000-00000000000a"]]]`,
+    recordedOf({
+      type: 'ConversationArchived',
+      conversationId: '9b2f6c1e-40d7-83a5-1c6e-7f0a2b3c4d5e' as ConversationId,
+      messageId: '019aa4b6-c97b-7000-8000-00000000000a' as MessageId,
+    }),
+  ],
+  ConversationUnarchived: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ConversationUnarchived",1,"9b2f6c1e-40d7-83a5-1c6e-7f0a2b3c4d5e","019aa4b6-c97b-7000-8000-00000000000a"]]]`,
+    recordedOf({
+      type: 'ConversationUnarchived',
+      conversationId: '9b2f6c1e-40d7-83a5-1c6e-7f0a2b3c4d5e' as ConversationId,
+      messageId: '019aa4b6-c97b-7000-8000-00000000000a' as MessageId,
+    }),
+  ],
+  TrackerLaunched: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["TrackerLaunched",1,"3d1c5e7a-2b4f-4c6d-8e0f-1a2b3c4d5e6f",["moth"],"NDJSON_FILE","news",1763700000000]]]`,
+    recordedOf({
+      type: 'TrackerLaunched',
+      trackerId: '3d1c5e7a-2b4f-4c6d-8e0f-1a2b3c4d5e6f',
+      track: ['moth'],
+      source: 'NDJSON_FILE',
+      endpoint: 'news',
+      launchedAt: 1763700000000,
+    }),
+  ],
+  TrackerStopped: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["TrackerStopped",1,"3d1c5e7a-2b4f-4c6d-8e0f-1a2b3c4d5e6f",1763700000100]]]`,
+    recordedOf({ type: 'TrackerStopped', trackerId: '3d1c5e7a-2b4f-4c6d-8e0f-1a2b3c4d5e6f', stoppedAt: 1763700000100 }),
+  ],
+  UpgradeExemptionSet: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["UpgradeExemptionSet",1,1763700000000]]]`,
+    recordedOf({ type: 'UpgradeExemptionSet', exemptBefore: 1763700000000 }),
   ],
   DefaultVisibilityChosen: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["DefaultVisibilityChosen",1,"followers",false]]]`,
@@ -626,6 +678,15 @@ describe('the codec', () => {
       FilterDeleted: [],
       FilterKeywordRemoved: [],
       FilterKeywordSaved: ['keyword'],
+      DefaultSensitivityChosen: [],
+      DefaultLanguageChosen: ['language'],
+      ConversationMuted: [],
+      ConversationUnmuted: [],
+      ConversationArchived: [],
+      ConversationUnarchived: [],
+      TrackerLaunched: ['track'],
+      TrackerStopped: [],
+      UpgradeExemptionSet: [],
       DefaultVisibilityChosen: [],
       WebhookCheckpointed: [],
       RegistrationModeChanged: [],

@@ -4,7 +4,8 @@ import { rateCommands } from './commands.ts';
 import { rateLimitErrors } from './errors.ts';
 import { rateEvents } from './events.ts';
 import { rateLimitExemptions } from './exemptions.ts';
-import { rateLimitUpgradeTable } from './upgrade-table.ts';
+import { exemptionInLogColumn, rateLimitUpgradeTable } from './upgrade-table.ts';
+import { upgradeExemptionMigration } from './upgrade-migration.ts';
 
 export const rateLimitsFeature: Feature<'rateLimits'> = {
   events: rateEvents,
@@ -12,7 +13,7 @@ export const rateLimitsFeature: Feature<'rateLimits'> = {
   errors: rateLimitErrors,
   tables: [rateLimitExemptions],
   state: {
-    migrations: [rateLimitUpgradeTable],
+    migrations: [rateLimitUpgradeTable, exemptionInLogColumn],
     tables: [
       {
         name: 'starling.rate_limit_upgrade',
@@ -24,6 +25,7 @@ export const rateLimitsFeature: Feature<'rateLimits'> = {
       },
     ],
   },
+  rowMigrations: [upgradeExemptionMigration],
   export: { noneBecause: "it is the staff's record" },
 };
 

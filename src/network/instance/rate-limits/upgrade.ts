@@ -6,9 +6,13 @@ import type { EventTypes } from '../../../events/event-types.ts';
 import { streamOwner } from '../../../events/ids.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
+import type { Position } from '../../../events/position.ts';
+import { readLastEvent } from '../../model/system-stream.ts';
+import { upgradeExemptionStream } from './events.ts';
 
 // Bots that were written before Starling had rate limits do not expect them. An upgrade from such a release therefore exempts the existing accounts until
 // the operator sets --rates. Data does not record which release wrote it, so the first start looks for traces of a later one and stores the result.
+// That happens before the node may append, so the result is a row first. `upgrade-migration.ts` records it, and the row remains as a cache.
 
 const firstGenerationWithRateLimits = 4;
 
@@ -30,13 +34,33 @@ export async function updateUpgradeExemption(
   { database, log, eventTypes, clock }: Ports,
   { ratesAreSet, hasMediaStore }: Circumstances,
 ): Promise<void> {
+  // This comes first, so that it also takes effect while the log is unavailable.
   if (ratesAreSet)
-    await database.query({ text: 'update starling.rate_limit_upgrade set exempt_before = null where exempt_before is not null' });
-  if ((await database.query({ text: 'select from starling.rate_limit_upgrade' })).length > 0) return;
-  const exempts = !ratesAreSet && !hasMediaStore && (await predatesRateLimits(log, eventTypes));
+    await database.query({
+      text: 'update starling.rate_limit_upgrade set exempt_before = null, in_log = false where exempt_before is not null',
+    });
+  const [row] = await database.query<{ exemptBefore: number | null; inLog: boolean }>({
+    text: 'select exempt_before::float8 as "exemptBefore", in_log as "inLog" from starling.rate_limit_upgrade',
+  });
+  if (row?.exemptBefore === null && row.inLog) return;
+  const { event } = await readLastEvent(log, upgradeExemptionStream, 'UpgradeExemptionSet');
+  if (event) {
+    const exemptBefore = ratesAreSet || row?.exemptBefore === null ? null : event.exemptBefore;
+    return saveExemption(database, exemptBefore, exemptBefore === event.exemptBefore);
+  }
+  if (row?.exemptBefore) return saveExemption(database, row.exemptBefore, false);
+  const looksOld = await predatesRateLimits(log, eventTypes);
+  const exempts = looksOld && !row && !ratesAreSet && !hasMediaStore;
+  // A log with a trace of a later release needs no event, because it never looks old again.
+  return saveExemption(database, exempts ? Math.floor(clock.now()) : null, !looksOld);
+}
+
+/** Never renews an exemption that another node has just ended. */
+async function saveExemption(database: Queryable, exemptBefore: number | null, inLog: boolean): Promise<void> {
   await database.query({
-    text: 'insert into starling.rate_limit_upgrade values (true, $1) on conflict do nothing',
-    values: [exempts ? Math.floor(clock.now()) : null],
+    text: `insert into starling.rate_limit_upgrade as saved values (true, $1, $2)
+      on conflict (single) do update set exempt_before = $1, in_log = $2 where saved.exempt_before is not null or $1 is null`,
+    values: [exemptBefore, inLog],
   });
 }
 
@@ -44,8 +68,12 @@ export async function predatesRateLimits(log: EventLog, eventTypes: EventTypes):
   const tail = (await log.tail())?.position;
   if (tail === undefined) return false;
   const recent = { ...tail, commit: tail.commit - limits.upgradeScanCommits, index: 0 };
-  // Not every log numbers its commits consecutively.
-  const after = recent.commit > 0 && (await log.commitAt(recent)) ? recent : 'start';
+  // The newest commits usually settle it. Not every log numbers its commits consecutively.
+  if (recent.commit > 0 && (await log.commitAt(recent)) && !(await hasOnlyOldEvents(log, eventTypes, recent, tail))) return false;
+  return hasOnlyOldEvents(log, eventTypes, 'start', tail);
+}
+
+async function hasOnlyOldEvents(log: EventLog, eventTypes: EventTypes, after: Position | 'start', tail: Position): Promise<boolean> {
   // In a new cluster, another node may already have recorded the start of a run.
   let hasUsers = false;
   const done = new AbortController();

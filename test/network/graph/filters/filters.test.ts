@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { limits } from '../../../../src/config/limits.ts';
 import { startMuteExpiry } from '../../../../src/network/graph/filters/expiry.ts';
@@ -17,6 +17,7 @@ import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
 import { readZip } from '../../../support/zip.ts';
+import { withOlderNode } from '../../../support/older-node.ts';
 
 let system: WholeSystem;
 let pushService: PushService;
@@ -186,20 +187,12 @@ describe('a filter', () => {
 });
 
 describe('filters in the format of older nodes', () => {
-  /** Mocks an older node in the cluster membership. Only the gateways see it: the actors would still accept any event. */
-  async function withOlderNode<Result>(work: () => Promise<Result>): Promise<Result> {
-    const { membership } = system.node;
-    const older = membership.members().map((member) => ({ ...member, understands: { ...member.understands, events: 4 } }));
-    const spy = vi.spyOn(membership, 'members').mockReturnValue(older);
-    return work().finally(() => spy.mockRestore());
-  }
-
   it.each([
     ['drizzle', ' drizzle '],
     ["don't 🇪🇸", " don ' t 🇪 🇸 "],
   ])('keep their ids when they get new options: %s', async (word, hashed) => {
     const reader = await newReader();
-    const old = await withOlderNode(() => addFilter(reader, word));
+    const old = await withOlderNode(system, () => addFilter(reader, word));
     expect(old.keywords).toMatchObject([{ id: hexToNumericId(hash('sha256', hashed)) }]);
     const status = await author.say(word);
     expect([await reader.get(v2), await sees(reader, status)]).toEqual([[old], false]);
@@ -210,14 +203,14 @@ describe('filters in the format of older nodes', () => {
 
   it('keep their keywords when a muted word that they share expires', async () => {
     const reader = await newReader();
-    for (const expires_in of [null, 600]) await withOlderNode(() => addFilter(reader, 'frost', { expires_in }));
+    for (const expires_in of [null, 600]) await withOlderNode(system, () => addFilter(reader, 'frost', { expires_in }));
     const before = await reader.get(v2);
     const clock = {
       ...systemClock,
       now: () => Date.now() + 700_000,
       sleep: (_: number, signal?: AbortSignal) => systemClock.sleep(20, signal),
     };
-    onTestFinished(startMuteExpiry({ ...system.node, ...system.node.readSide!, clock, cluster: { nodes: () => [] } }));
+    onTestFinished(startMuteExpiry({ ...system.services, clock }));
     const text = `select from ${live}.muted_words where word = 'frost'`;
     await eventually(async () => (await system.node.readSide!.database.query({ text })).length === 0, 'the muted word has ended');
     expect([await reader.get(v2), await sees(reader, await author.say('frost'))]).toEqual([before, false]);
