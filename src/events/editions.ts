@@ -25,7 +25,7 @@ export interface LogEditions {
    * Deletes former editions and abandoned drafts, and resolves once no replica has them. It is safe to repeat.
    * @throws {LogUnavailable} if that cannot be confirmed.
    */
-  removeOthers(): Promise<void>;
+  removeOthers(signal?: AbortSignal): Promise<void>;
 }
 
 export interface DraftEdition {
@@ -39,6 +39,11 @@ export interface DraftEdition {
    * @throws {LogUnavailable}
    */
   append(commits: readonly RecordedCommit[]): Promise<void>;
+  /**
+   * Does the slow part of `activate` in advance, on an engine that needs minutes to make a draft durable. No `append` may follow.
+   * @throws {LogUnavailable}
+   */
+  prepare?(signal?: AbortSignal): Promise<void>;
   /**
    * Copies the commits that the draft lacks unchanged, makes it durable, and switches to it. Appends to the log wait during the switch, and
    * reads and subscriptions continue in every process. A read that starts afterwards returns the draft's commits.

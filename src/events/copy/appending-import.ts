@@ -8,8 +8,6 @@ import type { LogImport } from './log-import.ts';
 export interface AppendingImportOptions {
   /** Sets or clears the log's "unfinished copy" flag. */
   readonly setUnfinished: (unfinished: boolean) => Promise<void>;
-  /** True if both logs number their commits consecutively, so that each commit keeps its number. */
-  readonly keepsPositions: boolean;
 }
 
 /**
@@ -18,7 +16,7 @@ export interface AppendingImportOptions {
  * @throws {LogCorrupt}
  * @throws {LogUnavailable}
  */
-export async function openAppendingImport(log: EventLog, { setUnfinished, keepsPositions }: AppendingImportOptions): Promise<LogImport> {
+export async function openAppendingImport(log: EventLog, { setUnfinished }: AppendingImportOptions): Promise<LogImport> {
   const existing = await scanLog(log);
   const { heads } = existing;
   let { count } = existing;
@@ -27,22 +25,16 @@ export async function openAppendingImport(log: EventLog, { setUnfinished, keepsP
     const { stream, time, metadata, events } = commit;
     const previousHead = heads.get(stream);
     assertVersionFollows(commit, previousHead);
-    if (keepsPositions && commit.commit !== count + 1)
-      throw new LogCorrupt(`commit ${count + 1} is missing from the log: found commit ${commit.commit} instead`);
     const head = await log.append(stream, previousHead ?? 'no-stream', { time, events, ...(metadata && { metadata }) });
     const version = commit.firstVersion + events.length - 1;
     if (head.version !== version) throw new LogCorrupt(`${stream}: version ${version} became ${head.version} in the copy`);
-    if (keepsPositions && head.position.commit !== commit.commit)
-      throw new LogCorrupt(
-        `commit ${commit.commit} became commit ${head.position.commit} in the copy because another process is writing to it: delete the copy and start again`,
-      );
     heads.set(stream, head);
     count += 1;
   }
 
   return {
     id: log.id,
-    keepsPositions,
+    keepsPositions: false,
     count: () => count,
     last: async () => existing.last,
     async *read() {
@@ -64,7 +56,7 @@ export async function openAppendingImport(log: EventLog, { setUnfinished, keepsP
 }
 
 /** Scans the whole log, and returns the commit count, the last commit and the head of every stream. */
-async function scanLog(log: EventLog) {
+export async function scanLog(log: EventLog) {
   const heads = new Map<StreamName, StreamHead>();
   let count = 0;
   let last: RecordedCommit | undefined;

@@ -48,7 +48,7 @@ export async function openEventStoreDbImport(options: EventStoreDbLogOptions & {
     const { id, namespace } = descriptor;
     const setUnfinished = (copyUnfinished: boolean) =>
       writeDescriptor({ id, namespace, copyOf: source.id, ...(copyUnfinished && { copyUnfinished }) });
-    return openAppendingImport(createStoredLog(client, descriptor, options), { setUnfinished, keepsPositions: false });
+    return openAppendingImport(createStoredLog(client, descriptor, options), { setUnfinished });
   });
 }
 

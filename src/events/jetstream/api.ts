@@ -41,17 +41,35 @@ export interface StreamInfo {
     readonly max_age: number;
     readonly max_msgs_per_subject: number;
     readonly allow_direct?: boolean;
+    readonly placement?: object;
+    readonly republish?: object;
     readonly metadata?: Readonly<Record<string, string>>;
   };
   readonly state: { readonly messages: number; readonly bytes: number; readonly first_seq: number; readonly last_seq: number };
   readonly cluster?: {
     readonly leader?: string;
     /** `active` is the time in nanoseconds since the leader last had contact with the replica. */
-    readonly replicas?: readonly { readonly name: string; readonly active: number }[];
+    readonly replicas?: readonly { readonly name: string; readonly active: number; readonly current?: boolean }[];
   };
+  /** The server's time. */
+  readonly ts?: string;
 }
 
 export const notFoundCodes = { stream: 10_059, message: 10_037 };
+
+export function hasErrorCode(error: unknown, ...codes: readonly number[]): boolean {
+  return error instanceof JetStreamError && codes.includes(error.errorCode);
+}
+
+/** Rethrows every error except "stream not found". */
+export function ignoreMissingStream(error: unknown): undefined {
+  if (!hasErrorCode(error, notFoundCodes.stream)) throw error;
+}
+
+/** Rethrows every error except the one for a stream that already exists with other settings. */
+export function ignoreExistingStream(error: unknown): undefined {
+  if (!hasErrorCode(error, 10_058)) throw error;
+}
 
 /** The subset of the JetStream API that the log uses. Every method can throw `JetStreamError` or `NatsRequestFailed`. */
 export type JetStreamApi = ReturnType<typeof createJetStreamApi>;
@@ -93,7 +111,7 @@ export function createJetStreamApi(requests: NatsRequests, clock: Clock) {
 
   return {
     /** Returns the sequence of the message once it is stored. */
-    async publish(subject: string, data: Uint8Array, fence: MsgHdrs): Promise<number> {
+    async publish(subject: string, data: Uint8Array, fence?: MsgHdrs): Promise<number> {
       return (parseReply(await requests.request(subject, data, fence)) as { seq: number }).seq;
     },
     /** Publishes a message whose precondition is meant to fail, and returns the resulting error. */
@@ -105,8 +123,11 @@ export function createJetStreamApi(requests: NatsRequests, clock: Clock) {
       }
     },
     streamInfo: async (stream: string) => (await call(`STREAM.INFO.${stream}`)) as StreamInfo,
-    createStream: (stream: string, config: object) => call(`STREAM.CREATE.${stream}`, { name: stream, ...config }),
+    createStream: (stream: string, config: object) => call(`STREAM.CREATE.${stream}`, { ...config, name: stream }),
     updateStream: (stream: string, config: object) => call(`STREAM.UPDATE.${stream}`, config),
+    deleteStream: (stream: string) => call(`STREAM.DELETE.${stream}`).catch(ignoreMissingStream),
+    /** Returns the streams that store any subject that matches. */
+    streamNames: async (subject: string) => ((await call('STREAM.NAMES', { subject })) as { streams: string[] | null }).streams ?? [],
     /** `leader` is the name of the server that hosts the consumer. It is absent without a cluster. */
     createConsumer: async (stream: string, consumer: string, config: object) =>
       (await call(`CONSUMER.CREATE.${stream}.${consumer}`, { stream_name: stream, config: { name: consumer, ...config } })) as {
@@ -128,6 +149,7 @@ export function createJetStreamApi(requests: NatsRequests, clock: Clock) {
     nextMessage: (stream: string, subject: string, sequence: number) => get(stream, { seq: sequence, next_by_subj: subject }),
     /** Returns the last message on the subject, or an earlier one if the replica is stale. */
     lastMessageOn: (stream: string, subject: string) => getAnywhere(stream, { last_by_subj: subject }),
+    lastMessageFromReplica: (stream: string, subject: string) => getFromReplica(stream, { last_by_subj: subject }),
     /**
      * Returns the last message of the whole stream. A narrower wildcard would make the server scan every user's subject, which blocks
      * appends.

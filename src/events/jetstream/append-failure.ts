@@ -45,7 +45,7 @@ function isStreamFull({ errorCode, message }: JetStreamError): boolean {
   return errorCode === codes.storeFailed && message.includes('maximum bytes exceeded');
 }
 
-function remedyFor(error: JetStreamError): string {
+export function remedyFor(error: JetStreamError): string {
   if (isStreamFull(error)) return ': raise max_bytes of the NATS stream, and keep it below max_file_store of its servers';
   if (error.errorCode === codes.insufficientResources)
     return ': the log has reached max_file_store on a NATS server, or its disk is full. Free some space or raise max_file_store, and restart that server';

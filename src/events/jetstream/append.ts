@@ -16,6 +16,7 @@ export interface AppendPorts {
   readonly eventTypes: EventTypes;
   readonly api: JetStreamApi;
   readonly space: string;
+  readonly edition: number;
   readonly logId: LogId;
   readonly commits: KnownCommits;
   readonly clock: Pick<Clock, 'sleep'>;
@@ -29,7 +30,7 @@ const busyPausesMs = [1, 4, 16, 64, 256];
 /**
  * Implements `EventLog.append`. The server checks the subject's last sequence number, and this checks that it matches the expected head.
  */
-export function createAppend({ api, space, logId, commits, clock, replicas, eventTypes }: AppendPorts): EventLog['append'] {
+export function createAppend({ api, space, edition, logId, commits, clock, replicas, eventTypes }: AppendPorts): EventLog['append'] {
   async function publish(...message: Parameters<JetStreamApi['publish']>): Promise<number> {
     for (const pauseMs of busyPausesMs) {
       try {
@@ -52,7 +53,7 @@ export function createAppend({ api, space, logId, commits, clock, replicas, even
     assertSize(stream, body.length);
     const last = before ? sequenceOf(before.position.commit) : 0;
     try {
-      const sequence = await publish(subjectOf(space, stream), body, expectingLast(last));
+      const sequence = await publish(subjectOf(space, stream, edition), body, expectingLast(last));
       const head = headAfter(logId, { ...unnumbered, commit: commitOf(sequence) });
       commits.remember(stream, head);
       return head;

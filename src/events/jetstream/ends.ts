@@ -23,6 +23,7 @@ const replicaAttemptsMax = 10;
 export interface EndsPorts {
   readonly api: JetStreamApi;
   readonly space: string;
+  readonly edition: number;
   readonly logId: LogId;
   readonly commits: KnownCommits;
   readonly leadership: Leadership;
@@ -31,8 +32,16 @@ export interface EndsPorts {
   readonly assertOpen: () => void;
 }
 
+export function commitDiffers(commit: number): LogCorrupt {
+  return new LogCorrupt(
+    `commit ${commit} is not the one that was read before: the log lost its latest commits and has reused their numbers`,
+  );
+}
+
 /** Looks up the end of the log and the heads of streams. Every function can throw `LogUnavailable`. */
-export function createEnds({ api, space, logId, commits, leadership, clock, assertOpen }: EndsPorts) {
+export function createEnds({ api, space, edition, logId, commits, leadership, clock, assertOpen }: EndsPorts) {
+  const stream = natsStreamOf(space, edition);
+
   /**
    * Returns the number of a stream's last commit, or 0 if it is empty. It sends an append whose precondition must fail, so that the result
    * comes from the same server state that real appends are checked against.
@@ -41,7 +50,7 @@ export function createEnds({ api, space, logId, commits, leadership, clock, asse
     assertOpen();
     const deadline = clock.monotonicMs() + leaderTimeoutMs;
     for (;;) {
-      const error = await api.probe(subjectOf(space, streamName), expectingLast(impossibleLastSequence));
+      const error = await api.probe(subjectOf(space, streamName, edition), expectingLast(impossibleLastSequence));
       const last = lastSequenceIn(error);
       if (typeof last === 'number') return last === 0 ? 0 : commitOf(last);
       if (last !== 'busy' || clock.monotonicMs() > deadline) throw toLogUnavailable(error);
@@ -60,7 +69,7 @@ export function createEnds({ api, space, logId, commits, leadership, clock, asse
 
   async function tail(): ReturnType<EventLog['tail']> {
     assertOpen();
-    const message = await orUnavailable(api.lastMessage(natsStreamOf(space)));
+    const message = await orUnavailable(api.lastMessage(stream));
     if (message === undefined || message.sequence === descriptorSequence) return undefined;
     try {
       const last = commits.decode(message);
@@ -76,7 +85,7 @@ export function createEnds({ api, space, logId, commits, leadership, clock, asse
    * @throws {LogEndLost}
    */
   async function assertReached(commit: number): Promise<void> {
-    if ((await orUnavailable(api.messageAt(natsStreamOf(space), sequenceOf(commit)))) !== undefined) return;
+    if ((await orUnavailable(api.messageAt(stream, sequenceOf(commit)))) !== undefined) return;
     await orUnavailable(leadership.confirm());
     const last = (await tail())?.position.commit ?? 0;
     if (commit > last) throw new LogEndLost(commit, last);
@@ -89,13 +98,10 @@ export function createEnds({ api, space, logId, commits, leadership, clock, asse
    */
   async function assertSame(sequence: number, data: Uint8Array | undefined): Promise<void> {
     for (let attempts = 0; attempts < replicaAttemptsMax; attempts++) {
-      const found = await orUnavailable(api.messageAnywhere(natsStreamOf(space), sequence));
+      const found = await orUnavailable(api.messageAnywhere(stream, sequence));
       if (found === undefined) await clock.sleep(busyPauseMs);
       else if (data === undefined || Buffer.compare(found.data, data) === 0) return;
-      else
-        throw new LogCorrupt(
-          `commit ${commitOf(sequence)} is not the one that was read before: the log lost its latest commits and has reused their numbers`,
-        );
+      else throw commitDiffers(commitOf(sequence));
     }
     await assertReached(commitOf(sequence));
   }

@@ -10,6 +10,13 @@ export function expectingLast(sequence: number): MsgHdrs {
   return fence;
 }
 
+/** Headers for a publish that succeeds only if the message gets this sequence in the NATS stream. */
+export function expectingSequence(sequence: number): MsgHdrs {
+  const fence = headers();
+  fence.set('Nats-Expected-Last-Sequence', String(sequence - 1));
+  return fence;
+}
+
 /**
  * A sequence that can never be the head of an event stream, because it belongs to the log's descriptor. A publish that expects it always
  * fails, and the error reveals the actual head.

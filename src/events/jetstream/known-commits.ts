@@ -5,7 +5,7 @@ import type { RecordedCommit, StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import { orUnavailable } from './api.ts';
 import type { JetStreamApi, StoredMessage } from './api.ts';
-import { decodeMessage, sequenceOf } from './message.ts';
+import { decodeMessage, EditionEnded, isEndMarker, sequenceOf } from './message.ts';
 import type { EventTypes } from '../event-types.ts';
 
 /** The number of cached commits, at about 100 bytes each. They are used to validate the head that an append expects. */
@@ -44,7 +44,11 @@ export function createKnownCommits({
    */
   async function find(commit: number): Promise<RecordedCommit | undefined> {
     const message = await orUnavailable(api.messageAt(stream, sequenceOf(commit)));
-    return message && decode(message);
+    if (message !== undefined) return decode(message);
+    // The commit may exist in a later edition.
+    const last = await orUnavailable(api.lastMessage(stream));
+    if (last !== undefined && isEndMarker(last)) throw new EditionEnded();
+    return undefined;
   }
 
   /**

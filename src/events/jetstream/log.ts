@@ -4,27 +4,22 @@ import { openNatsConnection } from '../../platform/nats/nats-connection.ts';
 import { createNatsRequests } from '../../platform/nats/nats-requests.ts';
 import type { NatsRequests } from '../../platform/nats/nats-requests.ts';
 import { createInFlight } from '../../platform/in-flight.ts';
-import { assertSameLog, LogUnavailable } from '../event-log.ts';
-import type { EventLog, RecordedCommit } from '../event-log.ts';
+import type { EventLog } from '../event-log.ts';
 import { newLogId, newNamespace } from '../ids.ts';
 import { rejectUnfinishedCopy } from '../log-descriptor.ts';
-import { replyTimeoutMs, orUnavailable, createJetStreamApi } from './api.ts';
+import { replyTimeoutMs, createJetStreamApi } from './api.ts';
 import type { JetStreamApi } from './api.ts';
-import { createAppend } from './append.ts';
 import { createConsumerReport } from './delivery/consumer-report.ts';
-import { deliver } from './delivery/deliver.ts';
-import { createEnds } from './ends.ts';
-import { createKnownCommits } from './known-commits.ts';
-import { createLeadership, unresponsiveReplicas } from './leadership.ts';
-import { decodeMessage, natsStreamOf, sequenceOf } from './message.ts';
+import type { LogPorts } from './edition-log.ts';
+import { trackCurrentEdition } from './editions/current.ts';
+import { createEditions } from './editions/editions.ts';
+import { readAcrossEditions, subscribeAcrossEditions } from './editions/readers.ts';
+import { natsStreamOf } from './message.ts';
 import type { Descriptor } from './message.ts';
 import type { JetStreamLogOptions } from './options.ts';
-import { createStreamReader } from './reader.ts';
-import { createCapacityReport, isStreamFull } from './capacity.ts';
-import { assertServerCompatible, watchElections, watchServers } from './servers.ts';
+import { assertServerCompatible, watchServers } from './servers.ts';
 import { openLogStream, startTimeoutMs } from './opening/stream.ts';
 import type { LogStream } from './opening/stream.ts';
-import type { EventTypes } from '../event-types.ts';
 
 /** A read is resent after this long without a reply. This is far above the latency of a busy server. */
 const resendMs = 600;
@@ -62,7 +57,7 @@ export async function openJetStream(options: JetStreamLogOptions, describeNew: (
     const api = createJetStreamApi(requests, clock);
     const descriptor = await openLogStream({ ...options, api, describeNew, timeoutMs });
     assertServerCompatible(connection.info, descriptor.replicas);
-    logger.info({ logId: descriptor.id, stream: natsStreamOf(space), replicas: descriptor.replicas }, 'event log open');
+    logger.info({ logId: descriptor.id, stream: natsStreamOf(space, descriptor.edition), replicas: descriptor.replicas }, 'event log open');
     return { log: createLog({ connection, requests, api, descriptor }, options), descriptor, api };
   } catch (error) {
     await connection.close();
@@ -77,49 +72,21 @@ interface LogParts {
   readonly descriptor: LogStream;
 }
 
-function createLog({ connection, requests, api, descriptor }: LogParts, options: JetStreamLogOptions): EventLog {
-  const { space, clock, random, logger, metrics, eventTypes } = options;
-  const { id, namespace } = descriptor;
-  const stream = natsStreamOf(space);
+function createLog(parts: LogParts, options: JetStreamLogOptions): EventLog {
+  const { connection, requests, descriptor } = parts;
+  const { logger } = options;
   const closing = new AbortController();
   const appends = createInFlight();
-  const reportCapacity = createCapacityReport(logger);
-  const info = async () => {
-    const found = await api.streamInfo(stream);
-    reportCapacity(found);
-    return found;
+  const ports: LogPorts = {
+    ...options,
+    ...parts,
+    replicas: descriptor.replicas,
+    report: createConsumerReport(logger),
+    closing: closing.signal,
+    assertCompatible: () => servers.assertCompatible(),
   };
-  const leadership = createLeadership({ info, replicas: descriptor.replicas, clock, logger });
-  const servers = watchServers(connection, { log: leadership, logger });
-  watchElections(connection, { stream, requests, logger });
-
-  function assertOpen(): void {
-    if (closing.signal.aborted) throw new LogUnavailable('the log is closed');
-    servers.assertCompatible();
-  }
-
-  const commits = createKnownCommits({ api, stream, logId: id, eventTypes });
-  const append = createAppend({ api, space, logId: id, commits, clock, eventTypes, replicas: () => leadership.replicas });
-  const ends = createEnds({ api, space, logId: id, commits, leadership, clock, assertOpen });
-  const delivery = { connection, requests, api, stream, clock, random, logger, report: createConsumerReport(logger) };
-  const read = createStreamReader({ ...delivery, space, commits, lastCommit: ends.lastCommit, closing: closing.signal, metrics });
-
-  async function* subscribe(...[after, signal]: Parameters<EventLog['subscribe']>): AsyncGenerator<readonly RecordedCommit[]> {
-    if (signal.aborted || closing.signal.aborted) return;
-    if (after !== 'start') {
-      assertSameLog(id, after);
-      await ends.assertReached(after.commit);
-    }
-    const from = sequenceOf(after === 'start' ? 1 : after.commit + 1);
-    const either = AbortSignal.any([signal, closing.signal]);
-    const { assertSame } = ends;
-    for await (const messages of deliver(delivery, { from, signal: either, timeoutMs: Infinity, assertSame })) {
-      const { decoded, error } = decodeAll(messages, eventTypes);
-      metrics?.commitsRead.inc(decoded.length);
-      if (decoded.length > 0) yield decoded;
-      if (error) throw error;
-    }
-  }
+  const current = trackCurrentEdition(ports, descriptor.edition);
+  const servers = watchServers(connection, { log: current, logger });
 
   async function close(): Promise<void> {
     closing.abort();
@@ -130,39 +97,18 @@ function createLog({ connection, requests, api, descriptor }: LogParts, options:
 
   let closed: Promise<void> | undefined;
   return {
-    id,
-    namespace,
+    id: descriptor.id,
+    namespace: descriptor.namespace,
     dense: true,
-    async append(...args) {
-      assertOpen();
-      return appends.add(append(...args));
-    },
-    read,
-    async commitAt(position) {
-      assertSameLog(id, position);
-      assertOpen();
-      return commits.find(position.commit);
-    },
-    head: ends.head,
-    tail: ends.tail,
-    subscribe,
-    readOnlyReason: async () =>
-      isStreamFull(await orUnavailable(info())) ? 'it has reached max_bytes of its NATS stream. Raise it' : undefined,
-    async replicas() {
-      const found = await orUnavailable(info());
-      return { all: found.config.num_replicas, silent: unresponsiveReplicas(found) };
-    },
+    append: (...args) => appends.add(current.run((log) => log.append(...args))),
+    read: (...args) => readAcrossEditions(current, ...args),
+    commitAt: (position) => current.run((log) => log.commitAt(position)),
+    head: (...args) => current.run((log) => log.head(...args)),
+    tail: () => current.run((log) => log.tail()),
+    subscribe: (...args) => subscribeAcrossEditions(ports, current, ...args),
+    readOnlyReason: () => current.run((log) => log.readOnlyReason()),
+    replicas: () => current.run((log) => log.replicas()),
+    editions: createEditions(ports, current),
     close: () => (closed ??= close()),
   };
-}
-
-/** Returns the commits before the first damaged one together with the error, so that the caller can deliver them before it throws. */
-function decodeAll(messages: readonly Parameters<typeof decodeMessage>[0][], types: EventTypes) {
-  const decoded: RecordedCommit[] = [];
-  try {
-    for (const message of messages) decoded.push(decodeMessage(message, types));
-    return { decoded };
-  } catch (error) {
-    return { decoded, error };
-  }
 }

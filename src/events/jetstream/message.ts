@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { decodeCommit, encodeCommit } from '../codec.ts';
 import type { UnnumberedCommit } from '../codec.ts';
-import { LogCorrupt } from '../event-log.ts';
+import { LogCorrupt, LogUnavailable } from '../event-log.ts';
 import type { RecordedCommit } from '../event-log.ts';
 import { parseLogId } from '../ids.ts';
 import type { LogId, StreamName } from '../ids.ts';
@@ -18,23 +18,55 @@ import type { EventTypes } from '../event-types.ts';
 // starling.<space>.log.<stream>
 //   Every other message is one commit: a CRC-32 (4 bytes, big-endian) of the codec's JSON, followed by that JSON. The commit number is the
 //   message sequence minus one.
+//
+// Erasure replaces that stream with a later edition: STARLING-<n>_<space>, with the same subjects under starling.<space>.edition.<n>.
+// An edition that has been replaced ends with an end marker, an empty message on its `about` subject. See `editions/switch.ts`.
 export const formatVersion = 1;
 
 const checksumBytes = 4;
 
-export function natsStreamOf(space: string): string {
-  return `STARLING_${space}`;
+export const firstEdition = 1;
+
+/** The number comes first, because any suffix could be part of the name of another space. */
+export function natsStreamOf(space: string, edition = firstEdition): string {
+  return edition === firstEdition ? `STARLING_${space}` : `STARLING-${edition}_${space}`;
+}
+
+/** Returns undefined if the NATS stream is not an edition of this space's log. */
+export function editionOf(space: string, natsStream: string): number | undefined {
+  const edition = Number(/^STARLING-(\d+)_/.exec(natsStream)?.[1] ?? firstEdition);
+  return natsStreamOf(space, edition) === natsStream ? edition : undefined;
+}
+
+function subjectPrefix(space: string, edition: number): string {
+  return edition === firstEdition ? `starling.${space}` : `starling.${space}.edition.${edition}`;
 }
 
 export const descriptorSequence = 1;
 
-export function descriptorSubject(space: string): string {
-  return `starling.${space}.about`;
+export function descriptorSubject(space: string, edition = firstEdition): string {
+  return `${subjectPrefix(space, edition)}.about`;
 }
 
 /** Returns the NATS subject of a stream. Pass `*` to match all streams. */
-export function subjectOf(space: string, stream: StreamName | '*'): string {
-  return `starling.${space}.log.${stream}`;
+export function subjectOf(space: string, stream: StreamName | '*', edition = firstEdition): string {
+  return `${subjectPrefix(space, edition)}.log.${stream}`;
+}
+
+/** Returns the subject that a message of edition `from` has in edition `to`. */
+export function translateSubject(space: string, subject: string, from: number, to: number): string {
+  return subjectPrefix(space, to) + subject.slice(subjectPrefix(space, from).length);
+}
+
+/** A reader has reached the end marker, and must continue in the next edition. */
+export class EditionEnded extends LogUnavailable {
+  constructor() {
+    super('the event log is switching to a new NATS stream');
+  }
+}
+
+export function isEndMarker({ subject, data }: Pick<StoredMessage, 'subject' | 'data'>): boolean {
+  return data.length === 0 && subject.endsWith('.about');
 }
 
 export function sequenceOf(commit: number): number {
@@ -77,10 +109,14 @@ export function encodeMessage(commit: UnnumberedCommit, types: EventTypes): Buff
   return body;
 }
 
-/** @throws {LogCorrupt} */
+/**
+ * @throws {LogCorrupt}
+ * @throws {EditionEnded}
+ */
 export function decodeMessage({ sequence, subject, data }: StoredMessage, types: EventTypes): RecordedCommit {
   const number = commitOf(sequence);
-  if (data.length <= checksumBytes) throw new LogCorrupt(`commit ${number}: is truncated`);
+  if (data.length <= checksumBytes)
+    throw isEndMarker({ subject, data }) ? new EditionEnded() : new LogCorrupt(`commit ${number}: is truncated`);
   // Create only one buffer view. This runs for every commit in the log, and a view costs as much as the checksum.
   const json = Buffer.from(data.buffer, data.byteOffset + checksumBytes, data.byteLength - checksumBytes);
   const checksum = ((data[0]! << 24) | (data[1]! << 16) | (data[2]! << 8) | data[3]!) >>> 0;

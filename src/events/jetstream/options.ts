@@ -15,6 +15,8 @@ export interface JetStreamLogOptions extends NatsOptions {
   readonly metrics?: Pick<Metrics, 'commitsRead'>;
   /** How long to wait for servers that are just starting. */
   readonly timeoutMs?: number;
+  /** The servers' `sync_interval`, or 0 for `always`. Clients cannot query it. The default is that of nats-server. */
+  readonly syncIntervalMs?: number | undefined;
   /** Fail if the log does not exist, instead of creating it. */
   readonly existing?: boolean;
 }

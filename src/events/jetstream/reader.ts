@@ -17,6 +17,7 @@ const singleReadsMax = 128;
 
 export interface StreamReaderPorts extends DeliveryPorts {
   readonly space: string;
+  readonly edition: number;
   /** Number of the stream's last commit, 0 for none. */
   readonly lastCommit: (streamName: StreamName) => Promise<number>;
   readonly commits: KnownCommits;
@@ -30,7 +31,7 @@ export interface StreamReaderPorts extends DeliveryPorts {
  * moves to another node kept the servers busy for ten seconds.
  */
 export function createStreamReader(ports: StreamReaderPorts): EventLog['read'] {
-  const { api, stream, space, commits, closing, metrics } = ports;
+  const { api, stream, space, edition, commits, closing, metrics } = ports;
 
   return async function* read(streamName, fromVersion = 0) {
     const last = await ports.lastCommit(streamName);
@@ -65,7 +66,7 @@ export function createStreamReader(ports: StreamReaderPorts): EventLog['read'] {
   /** Reads from the commit that contains `fromVersion` up to, but excluding, commit number `end`. */
   async function* readUpTo(end: number, streamName: StreamName, fromVersion: number): AsyncGenerator<readonly RecordedCommit[]> {
     const from = sequenceOf(fromVersion === 0 ? 1 : await findCommitNumber(streamName, fromVersion, end));
-    const subject = subjectOf(space, streamName);
+    const subject = subjectOf(space, streamName, edition);
     for await (const messages of deliver(ports, { from, subject, signal: closing, timeoutMs: replyTimeoutMs })) {
       const batch = messages.filter(({ sequence }) => sequence < sequenceOf(end)).map(commits.decode);
       if (batch.length > 0) yield batch;
@@ -81,7 +82,7 @@ export function createStreamReader(ports: StreamReaderPorts): EventLog['read'] {
     let [low, high] = [1, end];
     while (high - low > 1) {
       const middle = Math.floor((low + high) / 2);
-      const message = await orUnavailable(api.nextMessage(stream, subjectOf(space, streamName), sequenceOf(middle)));
+      const message = await orUnavailable(api.nextMessage(stream, subjectOf(space, streamName, edition), sequenceOf(middle)));
       const commit = message && commits.decode(message);
       if (commit === undefined || commit.firstVersion > version) high = middle;
       else low = commit.commit;

@@ -9,6 +9,12 @@ export const versionMin = '2.10.0';
  */
 export const versionMinReplicated = '2.11.0';
 
+/**
+ * The minimum for erasing a replicated log. The fence relies on only the leader enforcing `max_msg_size`. If followers did too, they could
+ * drop a commit that the leader has acknowledged. This is the oldest series in which that was verified.
+ */
+export const versionMinReplicatedErasure = '2.15.0';
+
 /** Compares `major.minor.patch` versions, ignoring any suffix such as `-RC.1`. */
 export function isOlder(version: string, than: string): boolean {
   const [left, right] = [version, than].map((text) => text.split(/[.-]/).map(Number)) as [number[], number[]];

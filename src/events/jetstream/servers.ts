@@ -1,5 +1,5 @@
 import { Events } from 'nats';
-import type { NatsConnection } from 'nats';
+import type { NatsConnection, Subscription } from 'nats';
 import { limits } from '../../config/limits.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { NatsRequests } from '../../platform/nats/nats-requests.ts';
@@ -78,8 +78,8 @@ export function watchServers(
 export function watchElections(
   connection: NatsConnection,
   { stream, requests, logger }: { stream: string; requests: NatsRequests; logger: Logger },
-): void {
-  connection.subscribe(`$JS.EVENT.ADVISORY.STREAM.LEADER_ELECTED.${stream}`, {
+): Subscription {
+  return connection.subscribe(`$JS.EVENT.ADVISORY.STREAM.LEADER_ELECTED.${stream}`, {
     callback(error) {
       if (error) return logger.debug({ err: error }, 'cannot subscribe to event log leader elections');
       logger.info({}, 'the event log has a new leader');

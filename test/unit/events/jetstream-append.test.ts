@@ -18,6 +18,7 @@ function appendDespite(errors: Error[]) {
     commits: { remember: () => undefined } as unknown as KnownCommits,
     clock: { sleep: async () => undefined },
     space: 'test',
+    edition: 1,
     logId: '0a0a0a0a-0000-4000-8000-00000000000a' as LogId,
     replicas: () => 3,
     eventTypes,

@@ -1,10 +1,10 @@
 import type { Logger } from '../../../platform/logger.ts';
 import { LogCorrupt, LogUnavailable } from '../../event-log.ts';
 import type { StreamInfo } from '../api.ts';
-import { formatVersion, natsStreamOf } from '../message.ts';
+import { formatVersion } from '../message.ts';
 
 interface StreamCheckOptions {
-  readonly space: string;
+  readonly stream: string;
   /** The configured replica count. */
   readonly replicas: number;
   readonly logger: Logger;
@@ -15,8 +15,7 @@ interface StreamCheckOptions {
  * @throws {LogUnavailable} with a suggested fix.
  * @throws {LogCorrupt} if messages are missing.
  */
-export function assertStreamUsable({ config, state }: StreamInfo, { space, replicas, logger }: StreamCheckOptions): void {
-  const stream = natsStreamOf(space);
+export function assertStreamUsable({ config, state }: StreamInfo, { stream, replicas, logger }: StreamCheckOptions): void {
   const fail = (problem: string): never => {
     throw new LogUnavailable(`the NATS stream ${stream} ${problem}`);
   };

@@ -1,16 +1,21 @@
 import type { Clock } from '../../../platform/clock.ts';
 import type { Logger } from '../../../platform/logger.ts';
 import { LogCorrupt, LogUnavailable } from '../../event-log.ts';
-import { JetStreamError, notFoundCodes } from '../api.ts';
+import { ignoreExistingStream, ignoreMissingStream } from '../api.ts';
 import type { JetStreamApi, StreamInfo } from '../api.ts';
 import { assertStreamUsable } from './check-stream.ts';
 import { assertReplicasAgree } from './compare-replicas.ts';
+import { fencedFor } from '../editions/fence-edition.ts';
+import { listEditions } from '../editions/remove.ts';
+import { stateStreamOf } from '../editions/state.ts';
+import { settleState } from '../editions/switch.ts';
 import { expectingLast, lastSequenceIn } from '../fence.ts';
 import {
   descriptorSequence,
   descriptorSubject,
   decodeDescriptor,
   encodeDescriptor,
+  firstEdition,
   formatVersion,
   natsStreamOf,
   subjectOf,
@@ -23,6 +28,7 @@ export const startTimeoutMs = 20_000;
 const startRetryMs = 250;
 
 export interface LogStream extends Descriptor {
+  readonly edition: number;
   /** The actual replica count, which may be higher than the configured one. */
   readonly replicas: number;
   /** True for an incomplete copy of another log, which must not be used as a normal log. */
@@ -47,16 +53,24 @@ export interface LogStreamOptions {
  * @throws {LogCorrupt}
  */
 export async function openLogStream(options: LogStreamOptions): Promise<LogStream> {
-  const { clock, timeoutMs, logger } = options;
+  const { space, clock, timeoutMs, logger } = options;
   const deadline = clock.monotonicMs() + timeoutMs;
   for (;;) {
     try {
-      const info = await findOrCreateStream(options);
-      assertStreamUsable(info, options);
-      const descriptor = await findOrCreateDescriptor(options);
+      const { current: edition } = await settleState(options);
+      const stream = natsStreamOf(space, edition);
+      const info = await findOrCreateStream(options, edition);
+      if (info === undefined || fencedFor(info) !== undefined) {
+        // Another node may have switched editions just now.
+        if (clock.monotonicMs() > deadline) throw missingStream(space, info || edition === firstEdition ? stateStreamOf(space) : stream);
+        await clock.sleep(startRetryMs);
+        continue;
+      }
+      assertStreamUsable(info, { ...options, stream });
+      const descriptor = await findOrCreateDescriptor(options, edition);
       const { num_replicas: replicas, metadata } = info.config;
-      await assertReplicasAgree({ ...options, stream: natsStreamOf(options.space), last: info.state.last_seq, replicas });
-      return { ...descriptor, replicas, copyUnfinished: descriptor.copyOf !== undefined && metadata?.[copyKey] !== copyComplete };
+      await assertReplicasAgree({ ...options, stream, last: info.state.last_seq, replicas });
+      return { ...descriptor, edition, replicas, copyUnfinished: descriptor.copyOf !== undefined && metadata?.[copyKey] !== copyComplete };
     } catch (cause) {
       if (cause instanceof LogUnavailable || cause instanceof LogCorrupt) throw cause;
       if (!isNotReady(cause) || clock.monotonicMs() > deadline) throw toOpenError(cause, options);
@@ -64,6 +78,13 @@ export async function openLogStream(options: LogStreamOptions): Promise<LogStrea
       await clock.sleep(startRetryMs);
     }
   }
+}
+
+function missingStream(space: string, stream: string): LogUnavailable {
+  return new LogUnavailable(
+    `the event log of the space ${space} needs the NATS stream ${stream}, which is missing or outdated: ` +
+      'restore all NATS streams of the space together, or restore a backup into another space',
+  );
 }
 
 const copyKey = 'starling_copy';
@@ -74,28 +95,23 @@ const copyComplete = 'complete';
  * @throws {JetStreamError}
  * @throws {NatsRequestFailed}
  */
-export async function markCopy(api: JetStreamApi, space: string, unfinished: boolean): Promise<void> {
-  const stream = natsStreamOf(space);
+export async function markCopy(api: JetStreamApi, stream: string, unfinished: boolean): Promise<void> {
   const { config } = await api.streamInfo(stream);
   await api.updateStream(stream, { ...config, metadata: { ...config.metadata, [copyKey]: unfinished ? 'unfinished' : copyComplete } });
 }
 
-async function findOrCreateStream({ api, space, replicas, describeNew }: LogStreamOptions): Promise<StreamInfo> {
-  const stream = natsStreamOf(space);
-  const found = await api.streamInfo(stream).catch((error: unknown) => {
-    if (error instanceof JetStreamError && error.errorCode === notFoundCodes.stream) return undefined;
-    throw error;
-  });
-  if (found) return found;
+/** Returns undefined if the stream is missing although the space has a log. An empty log must never take its place. */
+async function findOrCreateStream(options: LogStreamOptions, edition: number): Promise<StreamInfo | undefined> {
+  const { api, space, replicas, describeNew } = options;
+  const stream = natsStreamOf(space, edition);
+  const found = await api.streamInfo(stream).catch(ignoreMissingStream);
+  if (found || edition !== firstEdition) return found;
+  if ((await listEditions(options)).some((other) => other !== firstEdition)) return undefined;
   if (describeNew === undefined) throw new LogUnavailable(`there is no event log in JetStream: it has no stream ${stream}`);
-  await api.createStream(stream, streamConfig(space, replicas)).catch((error: unknown) => {
-    // Another node has just created it with a different replica count.
-    if (!(error instanceof JetStreamError && error.errorCode === nameInUse)) throw error;
-  });
+  // Another node may have just created it with a different replica count.
+  await api.createStream(stream, streamConfig(space, replicas)).catch(ignoreExistingStream);
   return api.streamInfo(stream);
 }
-
-const nameInUse = 10_058;
 
 function streamConfig(space: string, replicas: number): object {
   return {
@@ -119,12 +135,13 @@ function streamConfig(space: string, replicas: number): object {
 }
 
 /** If nodes race to write the descriptor, the first one determines the log's identity. */
-async function findOrCreateDescriptor({ api, space, describeNew }: LogStreamOptions): Promise<Descriptor> {
-  const stream = natsStreamOf(space);
+async function findOrCreateDescriptor({ api, space, describeNew }: LogStreamOptions, edition: number): Promise<Descriptor> {
+  const stream = natsStreamOf(space, edition);
   for (;;) {
     const first = await api.messageAt(stream, descriptorSequence);
     if (first) return decodeDescriptor(first.data);
-    if (describeNew === undefined) throw new LogUnavailable(`there is no event log in JetStream: the stream ${stream} is empty`);
+    if (describeNew === undefined || edition !== firstEdition)
+      throw new LogUnavailable(`there is no event log in JetStream: the stream ${stream} is empty`);
     await api.publish(descriptorSubject(space), encodeDescriptor(describeNew()), expectingLast(0)).catch((error: unknown) => {
       if (lastSequenceIn(error) === undefined) throw error;
     });
