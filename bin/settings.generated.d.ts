@@ -80,6 +80,8 @@ export interface StarlingSettings {
   readonly databaseConnections?: number | undefined;
   /** Comma-separated URLs of the NATS servers that connect the nodes and store a jetstream event log. */
   readonly nats?: string | readonly string[] | undefined;
+  /** The sync_interval of your NATS servers, such as always or 10s. An erasure waits for its copy of the log to reach their disks (default 2m, as in NATS). */
+  readonly natsSyncInterval?: string | undefined;
   /** File with the NKey seed for authenticating to NATS. */
   readonly natsNkey?: string | URL | undefined;
   /** CA certificate file for verifying the NATS servers (TLS). */

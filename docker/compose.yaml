@@ -31,6 +31,7 @@ x-settings: &settings
   STARLING_SPACE: starling
   STARLING_LOG: jetstream
   STARLING_LOG_REPLICAS: '3'
+  STARLING_NATS_SYNC_INTERVAL: ${NATS_SYNC_INTERVAL:-always}
   # A setting without a value is passed on from docker/.env if it is set there.
   STARLING_LOG_LEVEL:
   STARLING_LABEL:

@@ -39,6 +39,7 @@ export async function startServers(
     DATABASE_URL: databaseUrl,
     NATS_URL: natsUrls.join(','),
     STARLING_LOG: 'jetstream',
+    STARLING_NATS_SYNC_INTERVAL: 'always',
     STARLING_LOG_REPLICAS: String(natsUrls.length),
     STARLING_LABEL: label,
     STARLING_RATES: 'off',

@@ -19,7 +19,7 @@ const groups: Readonly<Record<string, readonly SettingName[]>> = {
   Storage: ['data', 'database', 'media', 'mediaUrl', 'sweepMax', 'siteKey'],
   Resources: ['cores', 'timelineMemory', 'databaseConnections'],
   Monitoring: ['logLevel', 'metricsPort', 'name', 'label'],
-  Cluster: ['roles', 'log', 'replicas', 'space', 'nats', 'natsNkey', 'natsCa', 'natsCert', 'natsKey', 'eventStoreDb'],
+  Cluster: ['roles', 'log', 'replicas', 'space', 'nats', 'natsSyncInterval', 'natsNkey', 'natsCa', 'natsCert', 'natsKey', 'eventStoreDb'],
   Trackers: ['sources', 'keepDays'],
   Webhook: ['webhookUrl', 'webhookSecret', 'webhookTypes'],
 };

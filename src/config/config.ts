@@ -44,6 +44,7 @@ import {
   parseProxies,
   parsePublicUrl,
   parseReplicas,
+  parseSyncInterval,
   parseRoles,
   parseSeconds,
   parseServerKeys,
@@ -63,6 +64,8 @@ export interface Config {
   readonly logEngine: LogEngine;
   /** The number of replicas of a JetStream log. */
   readonly logReplicas: number;
+  /** 0 if the NATS servers sync every write. */
+  readonly natsSyncIntervalMs: number | undefined;
   /** Never log this: it may contain a password. */
   readonly eventStoreDbUrl: string | undefined;
   readonly host: string;
@@ -190,6 +193,7 @@ export function readConfig(
     cores: read('cores', parseCores),
     logEngine: read('log', parseLogEngine) ?? 'lmdb',
     logReplicas: read('replicas', parseReplicas) ?? 1,
+    natsSyncIntervalMs: read('natsSyncInterval', parseSyncInterval),
     eventStoreDbUrl: read('eventStoreDb', parseEventStoreDbUrl),
     host: read('host', parseHost) ?? '127.0.0.1',
     port: read('port', parsePort) ?? 8080,

@@ -59,6 +59,16 @@ export function parseReplicas(text: string): number {
   throw new Error(`"${text}" is not a valid number of replicas: use 1, 3 or 5`);
 }
 
+/** Parses `sync_interval` of nats-server into milliseconds, with 0 for `always`. */
+export function parseSyncInterval(text: string): number {
+  if (text.toLowerCase() === 'always') return 0;
+  const unitMs: Record<string, number> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
+  const part = /(\d+(?:\.\d+)?)(ms|s|m|h)/g;
+  const ms = [...text.matchAll(part)].reduce((sum, [, amount, unit]) => sum + Number(amount) * unitMs[unit!]!, 0);
+  if (text.replace(part, '') === '' && ms > 0 && ms <= limits.natsSyncIntervalMsMax) return ms;
+  throw new Error(`"${text}" is not a valid sync interval: use always, or a duration of up to 24h, such as 10s or 2m`);
+}
+
 export function parseDatabaseConnections(text: string): number {
   if (/^\d{1,4}$/.test(text) && Number(text) >= limits.databaseConnectionsMin) return Number(text);
   throw new Error(`"${text}" is not a valid number of connections: use ${limits.databaseConnectionsMin} or more`);

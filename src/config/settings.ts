@@ -253,6 +253,12 @@ export const settings = {
     placeholder: 'URL',
     description: 'comma-separated URLs of the NATS servers that connect the nodes and store a jetstream event log',
   },
+  natsSyncInterval: {
+    environment: 'STARLING_NATS_SYNC_INTERVAL',
+    placeholder: 'INTERVAL',
+    description:
+      'the sync_interval of your NATS servers, such as always or 10s. An erasure waits for its copy of the log to reach their disks (default 2m, as in NATS)',
+  },
   natsNkey: { environment: 'NATS_NKEY_FILE', placeholder: 'FILE', description: 'file with the NKey seed for authenticating to NATS' },
   natsCa: { environment: 'NATS_CA_FILE', placeholder: 'FILE', description: 'CA certificate file for verifying the NATS servers (TLS)' },
   natsCert: { environment: 'NATS_CERT_FILE', placeholder: 'FILE', description: 'client certificate file for NATS (mutual TLS)' },

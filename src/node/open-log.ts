@@ -37,7 +37,7 @@ export async function openLog(
 const defaultSpace = 'starling';
 
 async function openAdapter(
-  { logEngine, natsUrl, natsFiles, logReplicas, eventStoreDbUrl, space = defaultSpace }: Config,
+  { logEngine, natsUrl, natsFiles, logReplicas, natsSyncIntervalMs, eventStoreDbUrl, space = defaultSpace }: Config,
   directory: DataDirectory,
   {
     onStopped,
@@ -52,7 +52,7 @@ async function openAdapter(
     }
     case 'jetstream': {
       const { openJetStreamLog } = await import('../events/jetstream/log.ts');
-      const servers = { servers: natsUrl ?? [], files: natsFiles, name: 'starling log' };
+      const servers = { servers: natsUrl ?? [], files: natsFiles, name: 'starling log', syncIntervalMs: natsSyncIntervalMs };
       return { log: await openJetStreamLog({ ...ports, ...servers, space, replicas: logReplicas }), embeddedLog: undefined };
     }
     case 'eventstoredb': {

@@ -8,6 +8,7 @@ import { startNatsCluster } from '../support/nats-cluster.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { eventLogContract } from '../contracts/event-log-contract.ts';
 import type { LogUnderTest } from '../contracts/event-log-contract.ts';
+import { logEditionsContract } from '../contracts/log-editions-contract.ts';
 import { eventTypes } from '../../src/network/events.ts';
 
 const ports = { name: 'contract', clock: systemClock, random: systemRandom, logger: silentLogger };
@@ -16,7 +17,7 @@ let spaces = 0;
 async function logOn(servers: readonly string[], replicas: number): Promise<LogUnderTest> {
   spaces += 1;
   const space = `contract-${spaces}`;
-  const open = () => openJetStreamLog({ eventTypes, ...ports, servers, space, replicas });
+  const open = () => openJetStreamLog({ eventTypes, ...ports, servers, space, replicas, syncIntervalMs: 0 });
   let log = await open();
   let other: EventLog | undefined;
   return {
@@ -43,6 +44,7 @@ describe('on one server', () => {
     server = await startNatsServer({ jetStream: true });
   });
   afterAll(() => server.remove());
+  logEditionsContract('JetStreamLog', () => logOn([server.url], 1));
   eventLogContract('JetStreamLog', () => logOn([server.url], 1), { raceAppends: 10_000, longStream: 2_000, manyStreams: 5_000 });
 });
 
@@ -52,5 +54,6 @@ describe('on three servers', () => {
     cluster = await startNatsCluster();
   });
   afterAll(() => cluster.remove());
+  logEditionsContract('JetStreamLog', () => logOn(cluster.urls, 3));
   eventLogContract('JetStreamLog', () => logOn(cluster.urls, 3), { raceAppends: 10_000, longStream: 2_000, manyStreams: 5_000 });
 });

@@ -231,7 +231,7 @@ it('lists every variable in .env.example, with its default', () => {
 });
 
 it('passes every setting in docker/.env on to the gateways, except those that connect the containers', () => {
-  const fixed = /^STARLING_(DATA|HOST|PORT|NAME|SPACE|ROLES|CORES|LOG|LOG_REPLICAS)$|^(NATS|DATABASE|EVENTSTOREDB)_/;
+  const fixed = /^STARLING_(DATA|HOST|PORT|NAME|SPACE|ROLES|CORES|LOG|LOG_REPLICAS|NATS_SYNC_INTERVAL)$|^(NATS|DATABASE|EVENTSTOREDB)_/;
   const names = Object.values(settings).map(({ environment }) => environment);
   const chosen = Object.fromEntries(names.filter((name) => !fixed.test(name)).map((name) => [name, 'chosen']));
   expect(environmentOf(base.services['gateway']!, { ...passwords, ...chosen })).toMatchObject(chosen);

@@ -43,6 +43,7 @@ export const spec: CommandSpec = {
   ],
   environment: [
     ...serverSettings,
+    'natsSyncInterval',
     'oidc',
     'sources',
     'mail',

@@ -10,6 +10,8 @@ export const engineLimits = {
   draftFreeBytesMin: 128 * 1024 * 1024,
   /** Space reserved in a JetStream message for the subject and the fencing header. */
   jetStreamHeaderBytes: 1_024,
+  /** The longest `sync_interval` of NATS servers that an erasure waits for. */
+  natsSyncIntervalMsMax: 24 * 3_600_000,
 
   // ---- Actors
   /** Commands in an actor's mailbox. Further commands fail with OVERLOADED, because they would time out anyway. */

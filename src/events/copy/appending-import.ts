@@ -37,15 +37,7 @@ export async function openAppendingImport(log: EventLog, { setUnfinished }: Appe
     keepsPositions: false,
     count: () => count,
     last: async () => existing.last,
-    async *read() {
-      let remaining = count;
-      if (remaining === 0) return;
-      for await (const batch of log.subscribe('start', new AbortController().signal)) {
-        yield* batch;
-        remaining -= batch.length;
-        if (remaining <= 0) return;
-      }
-    },
+    read: () => readFirst(log, count),
     begin: () => setUnfinished(true),
     async append(commits) {
       for (const commit of commits) await append(commit);
@@ -53,6 +45,17 @@ export async function openAppendingImport(log: EventLog, { setUnfinished }: Appe
     finish: () => setUnfinished(false),
     close: () => log.close(),
   };
+}
+
+/** Implements `LogImport.read`. */
+export async function* readFirst(log: EventLog, count: number): AsyncGenerator<RecordedCommit> {
+  let remaining = count;
+  if (remaining === 0) return;
+  for await (const batch of log.subscribe('start', new AbortController().signal)) {
+    yield* batch;
+    remaining -= batch.length;
+    if (remaining <= 0) return;
+  }
 }
 
 /** Scans the whole log, and returns the commit count, the last commit and the head of every stream. */

@@ -1,5 +1,5 @@
 import { toRecordedCommit } from '../codec.ts';
-import { scanLog } from '../copy/appending-import.ts';
+import { readFirst, scanLog } from '../copy/appending-import.ts';
 import { assertCopyOf, assertVersionFollows } from '../copy/log-import.ts';
 import type { SourceLog, LogImport } from '../copy/log-import.ts';
 import { LogCorrupt } from '../event-log.ts';
@@ -47,6 +47,7 @@ export async function openJetStreamImport(options: JetStreamLogOptions & { reado
       keepsPositions: source.dense,
       count: () => count,
       last: async () => last,
+      read: () => readFirst(log, count),
       begin: () => setUnfinished(true),
       async append(commits) {
         await orUnavailable(writeCommits({ ...options, api }, edition, commits.map(renumber)));

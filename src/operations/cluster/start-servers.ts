@@ -52,6 +52,7 @@ export async function startSharedServers(
     NATS_URL: natsUrl,
     DATABASE_URL: databaseUrl,
     STARLING_LOG: 'jetstream',
+    STARLING_NATS_SYNC_INTERVAL: 'always',
     STARLING_LOG_REPLICAS: String(natsServer.ports.length),
     STARLING_SITE_KEY: await ensureSiteKey(config.siteKey ?? { directory: directory.path }, systemRandom),
     STARLING_LABEL: config.label,

@@ -40,6 +40,8 @@ export function createDraft(ports: LogPorts, current: CurrentEdition, route: Cop
   let status: 'open' | 'busy' | 'prepared' = 'open';
   let last: RecordedCommit | undefined;
 
+  const copyNewCommits = (signal: AbortSignal) => catchUp(ports, route, last?.commit ?? 0, signal);
+
   function assertOpen(): void {
     if (status !== 'open') throw new LogUnavailable('this copy of the event log is finished, or an earlier write to it has failed');
   }
@@ -59,20 +61,18 @@ export function createDraft(ports: LogPorts, current: CurrentEdition, route: Cop
     if (status === 'prepared') return;
     assertOpen();
     status = 'busy';
-    await assertSameHistory();
-    await catchUp(ports, route, signal);
+    await copyNewCommits(signal);
     for (const syncedAt = clock.monotonicMs() + syncDelayMs(ports); clock.monotonicMs() < syncedAt;) {
       await clock.sleep(catchUpIntervalMs, signal);
-      await catchUp(ports, route, signal);
+      await copyNewCommits(signal);
     }
     status = 'prepared';
   }
 
-  /** Either stream may have lost its end in a power failure since the commits were appended. */
+  /** The log may have lost its end in a power failure since the commits were appended. */
   async function assertSameHistory(): Promise<void> {
     const appended = last;
     if (appended === undefined) return;
-    await assertHasCommit(log, appended);
     await current.run((source) => assertHasCommit(source, appended));
   }
 
@@ -90,7 +90,7 @@ export function createDraft(ports: LogPorts, current: CurrentEdition, route: Cop
     status = 'busy';
     await withRetries(ports, assertReady);
     await assertSameHistory();
-    await catchUp(ports, route, closing);
+    await copyNewCommits(closing);
     const startedAt = clock.monotonicMs();
     await withRetries(ports, async () => {
       const state = await settleState(ports);
