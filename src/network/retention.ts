@@ -2,6 +2,8 @@ import type { GatewayServices } from '../gateway/context.ts';
 import { repeat } from '../platform/repeat.ts';
 import { live } from './model/live-schema.ts';
 import { deleteIdleApps } from './identity/oauth/idle-apps.ts';
+import { deleteRecordedAddresses } from './identity/email/outbox.ts';
+import { deleteRecordedInvitations } from './identity/registration/invitations/outbox.ts';
 import { mailsState } from './instance/mail/feature.ts';
 import { stateTables } from './state-tables.ts';
 import type { StateTable } from './model/state-table.ts';
@@ -30,6 +32,8 @@ export async function applyRetention(ports: Ports): Promise<void> {
 
   // A backup can run this before the read model exists.
   if ((await database.query({ text: `select where to_regclass('${live}.absences') is null` })).length > 0) return;
+  await deleteRecordedAddresses(database);
+  await deleteRecordedInvitations(database);
   for (const { name, onAccountDeletion } of stateTables) {
     if (typeof onAccountDeletion === 'string') continue;
     await database.query({

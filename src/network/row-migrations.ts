@@ -15,6 +15,8 @@ const migrations = features.flatMap(({ rowMigrations = [] }) => rowMigrations);
 const keysPerBatch = 50;
 const upgradePollMs = 1_000;
 const retryMs = 5_000;
+/** An outbox (see `model/outbox-relay.ts`) can be left with a row at any time, for example by a gateway that crashed. */
+const idleMs = 60_000;
 
 /** Describes the settings that exist only in the database so far. The list is empty once the migration is complete. */
 export async function pendingRowMigrations(db: Queryable): Promise<string[]> {
@@ -38,14 +40,14 @@ export async function rowMigrationWarnings(db: Queryable): Promise<string[]> {
   ];
 }
 
-/** Migrates in the background, and ends when no rows are left. Returns a function that stops it sooner. */
+/** Migrates in the background. Returns a function that stops it. */
 export function startRowMigrations(services: NetworkServices): () => Promise<void> {
   const failure = 'could not migrate settings from the database to the event log; retrying every few seconds';
-  const stop = repeat(services, { firstMs: 0, intervalMs: retryMs, failure }, async (signal) => {
+  return repeat(services, { firstMs: 0, intervalMs: retryMs, failure }, async (signal) => {
     if (!isUpgraded(services)) return upgradePollMs;
     await freezeRows(services.database);
     const pending = await pendingRowMigrations(services.database);
-    if (pending.length === 0) return void stop();
+    if (pending.length === 0) return services.clock.sleep(idleMs, signal).then(() => 0);
     // After an upgrade, the read models are rebuilt first.
     const tail = await services.logTail();
     if (tail && !(await services.caughtUp.waitFor(['network'], tail, upgradePollMs, true))) return upgradePollMs;
@@ -55,7 +57,6 @@ export function startRowMigrations(services: NetworkServices): () => Promise<voi
     if (!signal.aborted) services.logger.info({ settings: pending }, 'migrated settings from the database to the event log');
     return upgradePollMs;
   });
-  return stop;
 }
 
 /** Returns the failures instead of throwing them, so that one bad row cannot hold up the others. */

@@ -24,9 +24,10 @@ import { startMuteExpiry } from '../network/graph/filters/expiry.ts';
 import { MutedWords } from '../network/graph/filters/muted-words.ts';
 import { isRevoked } from '../network/identity/accounts/ended-sessions.ts';
 import { applyOperatorChanges } from '../network/identity/accounts/issuers.ts';
-import { findAddresses } from '../network/identity/email/queries.ts';
+import { createAddressBook } from '../network/identity/email/address-book.ts';
 import { createProvider } from '../network/identity/oidc/provider.ts';
 import { createRegistrationModeStore, startRegistrationSync } from '../network/identity/registration/mode-store.ts';
+import { startInvitationExpiry } from '../network/identity/registration/invitations/expiry.ts';
 import { createAbout } from '../network/instance/about/about.ts';
 import { startDependencyHealth } from '../network/instance/health/health.ts';
 import { startMail } from '../network/instance/mail/mail.ts';
@@ -38,6 +39,7 @@ import { startRateLimiter } from '../network/instance/rate-limits/limiter.ts';
 import { MessageWatchers } from '../network/messaging/direct-messages/watchers.ts';
 import type { NetworkServices } from '../network/model/context.ts';
 import { Loaders } from '../network/model/loaders.ts';
+import { createOutboxRelay } from '../network/model/outbox-relay.ts';
 import { AccountStatusWatchers } from '../network/moderation/account-status/watchers.ts';
 import { startMeasureExpiry } from '../network/moderation/decisions/expiry.ts';
 import { shareReads, createReadModel } from '../network/read-model.ts';
@@ -103,7 +105,7 @@ async function start(
   });
   stack.push('timelines', close);
   const outbound = createOutboundGate(ports.log);
-  const mail = startMail({ ...ports, outbound, about, health, findAddresses }, config);
+  const mail = startMail({ ...ports, outbound, about, health, addressBook: createAddressBook(ports) }, config);
   stack.push('mail', () => mail.close());
   const readMarkers = createReadMarkers(database);
   const webPush = startWebPush({ ...ports, outbound, about, health, siteKey, readMarkers }, config.pushServices);
@@ -119,6 +121,7 @@ async function start(
     backendOnly: config.backendOnly,
     registrationMode: createRegistrationModeStore({ ...ports, projections }),
     systemStreams: { ...ports, projections },
+    outboxRelay: createOutboxRelay({ ...ports, ...engineServices, projections }),
     Loaders,
     operationHooks,
     readModel: shareReads(readModel),
@@ -159,6 +162,7 @@ async function start(
   }
   if (siblings.isFirst) {
     await applyOperatorChanges(services);
+    stack.push('expiry of invitations', startInvitationExpiry(services));
     const sweeper = startSweeper({ ...ports, images }, config);
     stack.push('sweeper of pictures', () => sweeper.stop());
     if (images.storage) stack.push('rebuild of uploads', startRebuildingUploads(ports, images.storage.store));

@@ -18,6 +18,7 @@ import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { axeViolations, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
+import { establishAddressesSql } from '../support/email-addresses.ts';
 
 const chromium = await findBrowser();
 let directory: TempDir;
@@ -138,7 +139,7 @@ describe.skipIf(chromium === undefined)('account recovery behind a path prefix (
 /** Only an address that is a day old gets an undo link. */
 async function ageAddresses(): Promise<void> {
   const database = await openDatabase((await findEmbeddedPostgres(inside('data/postgres')))!, { logger: silentLogger });
-  await database.query({ text: `update starling.addresses set trusted_since = now() - interval '1 day'` });
+  await database.query({ text: establishAddressesSql });
   await database.close();
 }
 

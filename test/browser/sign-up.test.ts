@@ -8,6 +8,7 @@ import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
 import { axeViolations, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
+import { establishAddressesSql } from '../support/email-addresses.ts';
 
 const chromium = await findBrowser();
 
@@ -79,7 +80,7 @@ describe.skipIf(chromium === undefined)('signing up on the site (skipped without
   test('the settings list an undo link', async () => {
     const token = await signUp('mover');
     await smtp.addConfirmedAddress(url(), token, 'mover@example.org');
-    await sql(`update starling.addresses set trusted_since = now() - interval '1 day'`);
+    await sql(establishAddressesSql);
     const window = await open('/settings', token);
     await window.locator('.addresses').getByRole('button', { name: 'Remove' }).click();
     await expectPage(window, 'These addresses received a link');

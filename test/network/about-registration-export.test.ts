@@ -15,6 +15,8 @@ import { eventually } from '../support/wait-for.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
 import { extractZip } from '../support/zip.ts';
+import { commandLineIssuer } from '../../src/network/identity/accounts/issuers.ts';
+import { createInvitation } from '../../src/network/identity/registration/invitations/store.ts';
 
 const password = 'correct horse battery';
 const hostile = `"><script>alert(1)</script> $& &amp;`;
@@ -146,20 +148,21 @@ describe('registration', () => {
     await setRegistrationMode('CLOSED');
     expect(await signUp('next', old)).toBe('registration-closed');
     await setRegistrationMode('INVITED');
-    await sql('update starling.invitations set expires_at = expires_at - 7 * 86400000');
-    expect(await signUp('next', old)).toBe('invitation-invalid');
+    const expired = await createInvitation(system.services, { uses: 1, days: 1, note: '' }, commandLineIssuer, Date.now());
+    expect(await signUp('next', { invitation: expired.code })).toBe('invitation-invalid');
   });
 
   test('reserves the handle of a pending application without writing to the log until it is approved', async () => {
     await smtp.addConfirmedAddress(url, ada, 'ada@example.org');
     await setRegistrationMode('APPROVAL');
+    const invited = await invite(1);
     const before = await system.node.log.tail();
     const application = { reason: hostile, email: 'wren@example.org', language: 'de' };
     expect(await signUp('wren')).toBe('reason-needed');
     expect([await signUp('wren', application), await signUp('wren', application), await logIn('wren')]).toEqual(
       Array(3).fill('application-pending'),
     );
-    expect(await signUp('wren', { ...(await invite(1)), password: 'somebody else' })).toBe('handle-taken');
+    expect(await signUp('wren', { ...invited, password: 'somebody else' })).toBe('handle-taken');
     expect(await logIn('wren', { password: 'somebody else' })).toBe('wrong-credentials');
     expect(await system.node.log.tail()).toEqual(before);
     expect((await smtp.next('ada@example.org')).links).toEqual(['https://starling.example/settings/joining']);

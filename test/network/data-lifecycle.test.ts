@@ -12,6 +12,7 @@ import { hashPassword } from '../../src/gateway/sessions/passwords.ts';
 import { createAbout, defaultAbout } from '../../src/network/instance/about/about.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { freshData } from '../support/fresh-data.ts';
+import { newApp } from '../support/oauth-app.ts';
 import { gql } from '../support/graphql-client.ts';
 import { signUp } from '../support/user-client.ts';
 import { tempDir } from '../support/temp-dir.ts';
@@ -44,6 +45,13 @@ test('data from every feature stays consistent through a backup, a restore and l
   const [{ token }] = await signUp(system.urls[0], ...handles, friend);
   for (const handle of handles) await doEverything(system, handle);
   await system.setRegistration('INVITED');
+  await (await newApp(system.urls[0])).allow(token!);
+  const { code } = (await system.runJob({ job: 'create-invitation', arguments: { note: 'private_note' } }, quiet)) as { code: string };
+  await gql(
+    system.urls[0],
+    `mutation { register(input: { handle: "guest", password: "correct horse", invitation: "${code}" }) { token } }`,
+  );
+  await system.runJob({ job: 'end-invitation', arguments: { code } }, quiet);
   await system.runJob({ job: 'seek-webhook', arguments: { to: 'now' } }, quiet);
   await system.node.log.append(upgradeExemptionStream, 'no-stream', {
     time: Date.now(),
@@ -64,7 +72,7 @@ test('data from every feature stays consistent through a backup, a restore and l
   await stop();
 
   expect(await runCommandLine(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
-  expect((await readFile(join(data, savedSessionsName), 'utf8')).match(/\w+@example/g)).toEqual(['june_moves@example']);
+  expect(await readFile(join(data, savedSessionsName), 'utf8')).not.toContain('@example');
   await rename(join(await freshData('empty'), postgresFolder), join(data, postgresFolder));
   system = await startWholeSystem({ data });
   expect(await inspect(system, token)).toEqual(before);
@@ -108,10 +116,8 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
   const { version, ...description } = defaultAbout;
   await createAbout(node).describe({ ...description, name: 'Harbour' }, version, me);
 
-  await node.readSide!.database.query({
-    text: `insert into starling.addresses values ($1, $2, 'en')`,
-    values: [me, `${handle}@example.org`],
-  });
+  for (const [index, address] of ['private_former@example.org', '', `${secret}@example.org`].entries())
+    await execute('RecordEmailAddress', { revision: index + 1, address, language: 'en', trustedSince: null, byOperator: true });
   const keyId = digestOf('key');
   await execute('AddPasskey', { keyId, credentialId: secret, publicKey: secret, domain: 'localhost', name: secret });
   await execute('RemovePasskey', { keyId });

@@ -72,8 +72,8 @@ test('a system with an external database continues on a copy, with a new databas
 
   await source.stop();
   await succeed(['log', 'copy', at('external'), at('same'), '--forget'], env);
-  await sql(env.DATABASE_URL, 'delete from starling.invitations');
-  expect(await site.inspect((await start('same', env)).url)).toEqual({ ...wholeSmallSite, invitationValid: false });
+  await sql(env.DATABASE_URL, 'delete from starling.applications');
+  expect(await site.inspect((await start('same', env)).url)).toEqual({ ...wholeSmallSite, applicant: 'wrong-credentials' });
   await succeed(['replay', '--data', at('same')]);
 });
 

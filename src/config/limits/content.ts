@@ -96,6 +96,8 @@ export const contentLimits = {
   mailsPerAccountMax: 3,
   /** Email requests per IP network, and confirmation emails per recipient, per hour. A school may share both a network and a mailbox. */
   mailsPerClientMax: 100,
+  /** Changes of the language of a user's emails per hour. Each one is an event. */
+  mailLanguageChangesMax: 60,
   /** How long delivery is retried for an email without a secret link. */
   mailKeptMs: 2 * 24 * 3_600_000,
   /** Lifetime of an emailed password reset link. The text of the email also states it. */

@@ -5,6 +5,7 @@ import type { ReadModel } from './read-model.ts';
 import type { Hydration } from './hydration.ts';
 import type { LiveUpdates } from './live/watchers.ts';
 import type { Loaders } from './loaders.ts';
+import type { OutboxRelay } from './outbox-relay.ts';
 import type { PushNotifier } from './push-notifier.ts';
 import type { SystemStreamPorts } from './system-stream.ts';
 
@@ -20,6 +21,7 @@ export interface NetworkServices extends GatewayServices {
   readonly systemStreams: SystemStreamPorts;
   readonly hydration: Hydration;
   readonly liveUpdates: LiveUpdates;
+  readonly outboxRelay: OutboxRelay;
   readonly pushNotifier: PushNotifier;
   readonly Loaders: typeof Loaders;
 }

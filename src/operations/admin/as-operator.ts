@@ -5,6 +5,7 @@ import { messageOf } from '../../network/errors.ts';
 import { createRegistrationModeStore } from '../../network/identity/registration/mode-store.ts';
 import type { CommandLine } from '../../network/identity/roles/caller.ts';
 import { createAbout } from '../../network/instance/about/about.ts';
+import { createOutboxRelay } from '../../network/model/outbox-relay.ts';
 import type { Failure } from '../../network/model/result.ts';
 import type { UserErrorCode } from '../../network/model/user-errors.ts';
 import { projections } from '../../network/tables.ts';
@@ -20,12 +21,23 @@ import { waitUntilReadable } from '../jobs/wait.ts';
  */
 export function asOperator(node: Node, context: JobContext): CommandLine {
   const { log, clock, random, logger } = node;
-  const { database } = requireReadSide(node);
+  const { database, caughtUp } = requireReadSide(node);
   const cluster = { understands: (generation: number) => generation <= node.membership.supportedVersions().events };
   const registrationMode = createRegistrationModeStore({ log, database, clock, cluster, projections });
+  const outboxRelay = createOutboxRelay({ ...node, database, caughtUp, cluster, projections });
   return {
     kind: 'command-line',
-    services: { database, namespace: log.namespace, evidenceLog: log, clock, random, logger, about: createAbout(node), registrationMode },
+    services: {
+      database,
+      namespace: log.namespace,
+      evidenceLog: log,
+      clock,
+      random,
+      logger,
+      about: createAbout(node),
+      registrationMode,
+      outboxRelay,
+    },
     send: (userId, command) => send(node, userId, command, context),
     waitForLogTail: () => waitUntilReadable(node, context),
   };

@@ -2,7 +2,7 @@ import { setRegistrationMode, getRegistrationMode } from '../../network/identity
 import { registrationModes } from '../../network/identity/registration/mode-cache.ts';
 import { booleanArg, oneOf, integerArg, textArg, defineJob, optional } from '../jobs/job.ts';
 import { limits } from '../../config/limits.ts';
-import { invitationUrl } from '../../network/identity/registration/invitations.ts';
+import { invitationUrl } from '../../network/identity/registration/invitations/codes.ts';
 import {
   invite,
   listIssuerHandles,

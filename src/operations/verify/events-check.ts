@@ -3,6 +3,8 @@ import { upgradeExemptionStream } from '../../network/instance/rate-limits/event
 import { siteStream } from '../../network/instance/about/events.ts';
 import { outboundStream } from '../../network/instance/outbound/events.ts';
 import { extensionStream } from '../../network/extension/rule/events.ts';
+import { appStreamOf } from '../../network/identity/oauth/events.ts';
+import { invitationStreamOf } from '../../network/identity/registration/invitations/events.ts';
 import { registrationStream } from '../../network/identity/registration/events.ts';
 import { webhookStream } from '../../network/reporting/webhooks/events.ts';
 import type { Handle } from '../../platform/handle.ts';
@@ -49,6 +51,8 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
     if (event.type === 'UpgradeExemptionSet') return stream !== upgradeExemptionStream && 'is outside the rate-limits stream';
     if (event.type === 'SiteDescribed') return stream !== siteStream && 'is outside the site stream';
     if (event.type === 'RegistrationModeChanged') return stream !== registrationStream && 'is outside the registration stream';
+    if (event.type === 'AppAuthorized') return stream !== appStreamOf(event.appId) && "is outside its app's stream";
+    if ('invitationId' in event) return stream !== invitationStreamOf(event.invitationId) && "is outside its invitation's stream";
     if (event.type === 'RequiredExtensionChanged') return stream !== extensionStream && 'is outside the extension stream';
     const id = streamOwner(stream);
     if (id === undefined) return 'is outside a user stream';

@@ -110,10 +110,10 @@ function createFold(tables: readonly Table[], tablesByEvent = indexByEventType(t
   return {
     add({ commit, stream, time, events }: RecordedCommit): void {
       const user = streamOwner(stream);
-      if (user === undefined) return;
       for (const [index, event] of events.entries()) {
-        const context = { user, time, place: packEventPosition(commit, index) };
+        const context = { user: user!, time, place: packEventPosition(commit, index) };
         for (const table of tablesByEvent.get(event.type) ?? []) {
+          if (user === undefined && !table.readsSystemStreams) continue;
           let rows = folds.get(table);
           if (rows === undefined) folds.set(table, (rows = createRowFold(table)));
           rows.add(event, context);

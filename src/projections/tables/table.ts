@@ -22,6 +22,8 @@ export interface TableShape<Columns extends ColumnTypes = ColumnTypes> {
 
 /** A table that is built from user events. Every row has a `place` column with the log position of the event that inserted it. */
 export interface Table<Columns extends ColumnTypes = ColumnTypes, Whole = Row, Part = Row> extends TableShape<Columns> {
+  /** Also applies the events of streams that belong to no user. Their handlers must not use `EventContext.user`. */
+  readonly readsSystemStreams?: boolean;
   /** Returns the rows that an event inserts. A row whose key already exists is skipped. */
   readonly addedBy: ByEvent<Whole | readonly Whole[]>;
   /**

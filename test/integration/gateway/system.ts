@@ -54,6 +54,7 @@ import type { Throughput } from '../../../src/gateway/live/throughput.ts';
 import { startTimelines } from '../../../src/network/feeds/timelines/start.ts';
 import { startImages } from '../../../src/network/instance/media/images.ts';
 import { createTimelineReads } from '../../../src/network/feeds/timelines/reads.ts';
+import { createOutboxRelay } from '../../../src/network/model/outbox-relay.ts';
 
 const operator = 'olga' as Handle;
 
@@ -112,6 +113,7 @@ export async function startSystem(
     database: counted,
     mail: { on: false, toUsers: async () => undefined } as unknown as NetworkServices['mail'],
     registrationMode: createRegistrationModeStore({ projections, log, database, clock: systemClock, cluster: { understands: () => true } }),
+    outboxRelay: createOutboxRelay({ ...ports, projections, log, database, commands, caughtUp, cluster: { understands: () => true } }),
     about: createAbout({ log, clock: systemClock }),
     Loaders,
     logId: log.id,

@@ -10,6 +10,8 @@ import { eventually } from '../../support/wait-for.ts';
 import { readAll } from '../../support/whole-log.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
+import { establishAddressesSql } from '../../support/email-addresses.ts';
+import { live } from '../../../src/network/model/live-schema.ts';
 
 const password = 'correct horse battery';
 let smtp: SmtpServer;
@@ -161,9 +163,9 @@ describe('an email address', () => {
 
   test('is restored by the undo link, regardless of later changes', async () => {
     const { token, address } = await createUser('owner');
-    await sql(`update starling.addresses set trusted_since = now() - interval '1 day'`);
+    await sql(establishAddressesSql);
     await smtp.addConfirmedAddress(url, token, 'second@example.org');
-    await sql(`update starling.addresses set trusted_since = now() - interval '1 day'`);
+    await sql(establishAddressesSql);
     await act('removeEmail', {}, { token });
     await act('changeEmail', { address: 'third@example.org' }, { token });
     await act('changePassword', { oldPassword: password, newPassword: 'not the owner’s' }, { token });
@@ -178,13 +180,13 @@ describe('an email address', () => {
     expect((await emailOf(session.token)).email.address).toBe(address);
   });
 
-  test('never appears in events, and is deleted with its account along with links and queued emails', async () => {
+  test('reaches the log only once confirmed, and is deleted with its account along with links and queued emails', async () => {
     const log = JSON.stringify(await readAll(system.node.log));
-    expect(log).toContain('m_leaver');
-    expect(log).not.toMatch(/(?:leaver|owner|family|new)@example/);
+    expect(log).toContain('new@example');
+    expect(log).not.toMatch(/(?:typo|third)@example/);
     await applyRetention({ ...system.node, ...system.node.readSide! });
-    for (const table of ['addresses', 'links', 'mails'])
-      expect(await sql(`select from starling.${table} where user_id = $1`, deletedUserId)).toEqual([]);
+    for (const table of [`${live}.email_addresses`, 'starling.addresses', 'starling.links', 'starling.mails'])
+      expect(await sql(`select from ${table} where user_id = $1`, deletedUserId)).toEqual([]);
   });
 });
 

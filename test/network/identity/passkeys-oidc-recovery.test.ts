@@ -13,6 +13,7 @@ import { startSmtpServer } from '../../support/smtp-server.ts';
 import type { SmtpServer } from '../../support/smtp-server.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
+import { establishAddressesSql } from '../../support/email-addresses.ts';
 
 const origin = 'https://social.test';
 const password = 'correct horse';
@@ -85,7 +86,7 @@ test('undoing an email change removes the login methods added since, and an oper
   });
   const own = await addPasskey(token);
   await smtp.addConfirmedAddress(system.urls[0], token, 'robbed@example.org');
-  await sql(`update starling.addresses set trusted_since = now() - interval '1 day'`);
+  await sql(establishAddressesSql);
   await smtp.addConfirmedAddress(system.urls[0], token, 'robber@example.org');
   const [planted, code] = [await addPasskey(token), await newCode(token), await link(token)];
 

@@ -7,6 +7,7 @@ import { parseHandleInput } from '../../model/lookups.ts';
 import { findByAddress } from '../email/queries.ts';
 import { findCredentials } from './queries.ts';
 import type { Credentials } from './queries.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 
 /** Too long to belong to any account, but looked up like a real handle. */
 const unknownHandle = '_'.repeat(limits.handleLengthMax + 1) as Handle;
@@ -38,15 +39,11 @@ export async function checkPassword(
  * Like `checkPassword`, for a confirmed email address that belongs to exactly one account. Trying several accounts would reveal their
  * number through timing. Attempts are counted separately from the handle's, because a shared lockout would reveal who owns the address.
  */
-export function checkPasswordByEmail(
-  context: Context,
-  email: string,
-  password: string,
-  ready: () => Promise<void>,
-): Promise<Credentials | null> {
+export async function checkPasswordByEmail(context: Context, email: string, password: string): Promise<Credentials | null> {
   const { services } = context;
+  // A read model that is being rebuilt contains former addresses.
+  await waitForLogTail(services);
   return withLoginLimit(services, attemptKeyOf(context, attemptNameOf(email)), async () => {
-    await ready();
     const owners = await findByAddress(services.database, email);
     return verifyCredentials(owners.length === 1 ? owners[0]!.handle : unknownHandle, password, services);
   });

@@ -55,9 +55,12 @@ function termOf(user: string, role: string): string {
     where entry.user_id = ${user} and ('SUSPEND' = any(entry.measures) or (entry.kind = 'ROLE_TAKEN' and ${role} = 'MODERATOR')))`;
 }
 
+/** SQL condition on a link or an invitation. `$1`: the ids of the named operators. */
+export const isByFormerOperator = `issuer_role = 'OPERATOR' and issuer_id <> all($1::uuid[])`;
+
 /**
- * A change of `--operators` records no event, so each gateway deletes the revoked links and invitations when it starts. An empty list is
- * more likely a forgotten flag: the operators' links and invitations are then rejected, but not deleted.
+ * A change of `--operators` records no event, so each gateway deletes the revoked links when it starts. An empty list is
+ * more likely a forgotten flag: the operators' links are then rejected, but not deleted.
  */
 export async function applyOperatorChanges({
   database,
@@ -65,13 +68,10 @@ export async function applyOperatorChanges({
   logger,
 }: Pick<GatewayServices, 'database' | 'operators' | 'logger'>): Promise<void> {
   if (operators.named.length === 0) return;
-  const byFormerOperator = `issuer_role = 'OPERATOR' and issuer_id <> all($1::uuid[])`;
-  const [revoked] = await database.query<{ invitations: number; links: number }>({
-    text: `with invitations as (delete from starling.invitations where ${byFormerOperator} returning 1),
-        links as (delete from starling.links where (${byFormerOperator}) or (ends_on_promotion and user_id = any($1::uuid[])) returning 1)
-      select (select count(*)::integer from invitations) as invitations, (select count(*)::integer from links) as links`,
+  const revoked = await database.query({
+    text: `delete from starling.links where (${isByFormerOperator}) or (ends_on_promotion and user_id = any($1::uuid[])) returning 1`,
     values: [operators.named],
   });
-  if (revoked && revoked.invitations + revoked.links > 0)
-    logger.warn(revoked, 'invitations or account links were revoked because --operators has changed: every gateway needs the same list');
+  if (revoked.length > 0)
+    logger.warn({ links: revoked.length }, 'account links were revoked because --operators has changed: every gateway needs the same list');
 }

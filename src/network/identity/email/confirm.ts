@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { positionParameter } from '../../../events/position.ts';
 import { limits } from '../../../config/limits.ts';
-import type { Database } from '../../../projections/postgres/database.ts';
+import type { OutboxPorts } from '../../model/outbox-relay.ts';
 import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { NetworkServices } from '../../model/context.ts';
@@ -12,10 +12,11 @@ import type { MailTemplate } from '../../instance/mail/compose.ts';
 import { deleteLinks, findOpenLinks, createLink, consumeLink } from './links.ts';
 import type { Link } from './links.ts';
 import type { Recipient } from '../../instance/mail/recipient.ts';
-import { findAddress, lockAddress, setEstablished, storeAddress } from './queries.ts';
+import { lockAddress, recordAddress, storeAddress } from './outbox.ts';
+import { findAddress } from './queries.ts';
 
 // A new email address takes effect once its confirmation link is used. The previous address is notified and, if it was established, gets an
-// undo link.
+// undo link. Wait for the end of the log before you call a function that changes an address.
 
 /**
  * Sends a confirmation link, replacing any earlier one.
@@ -54,19 +55,18 @@ export async function storeUnconfirmed(services: NetworkServices, userId: UserId
 /**
  * Sets the user's address to the one in the link, or removes it if `confirmed` is null. Returns false if the link has already been used.
  */
-export async function replaceAddress(
-  { mail, random, logTail, operators }: NetworkServices,
-  userId: UserId,
-  confirmed: Link | null,
-): Promise<boolean> {
+export async function replaceAddress(services: NetworkServices, userId: UserId, confirmed: Link | null): Promise<boolean> {
+  const { mail, clock, random, logTail, operators } = services;
   const tail = await logTail();
-  return mail.transaction(async (db, send) => {
+  const isReplaced = await mail.transaction(async (db, send) => {
     await lockAddress(db, userId);
     if (confirmed && !(await consumeLink(db, confirmed))) return false;
     const old = await findAddress(db, userId);
-    await storeAddress(db, userId, confirmed?.recipient ?? null);
+    const recipient = confirmed?.recipient ?? null;
+    const isSame = old !== undefined && old.address === recipient?.address;
+    await storeAddress(db, userId, recipient && { ...recipient, trustedSince: isSame ? old.trustedSince : clock.now(), refused: false });
     await deleteLinks(db, userId, ['confirm', 'reset']);
-    if (!mail.enabled || old === undefined || old.address === confirmed?.recipient?.address) return true;
+    if (!mail.enabled || old === undefined || isSame) return true;
 
     const undo = old.isEstablished
       ? await createLink(db, random, {
@@ -81,23 +81,27 @@ export async function replaceAddress(
     await send(old, addressChanged(old.handle, undo));
     return true;
   });
+  await recordAddress(services, userId);
+  return isReplaced;
 }
 
 /**
  * Called when an operator resets a password. The current address may also be an intruder's, so the owner gets a day in which replacing it
  * sends no undo link.
  */
-export function revokeUndoLinks(database: Database, userId: UserId): Promise<void> {
-  return database.transaction({}, async (db) => {
+export async function revokeUndoLinks(ports: OutboxPorts, userId: UserId): Promise<void> {
+  await ports.database.transaction({}, async (db) => {
     await lockAddress(db, userId);
     await deleteLinks(db, userId, ['undo']);
-    await setEstablished(db, userId, false);
+    const current = await findAddress(db, userId);
+    if (current) await storeAddress(db, userId, { ...current, trustedSince: ports.clock.now() });
   });
+  await recordAddress(ports, userId);
 }
 
 /** Removes the address and all links. The address may be an intruder's, so its notice has no undo link. A gateway sends it from the queue. */
-export function purgeAddress(database: Database, userId: UserId, siteName: string): Promise<void> {
-  return database.transaction({}, async (db) => {
+export async function purgeAddress(ports: OutboxPorts, userId: UserId, siteName: string): Promise<void> {
+  await ports.database.transaction({}, async (db) => {
     await lockAddress(db, userId);
     const old = await findAddress(db, userId);
     await storeAddress(db, userId, null);
@@ -106,23 +110,26 @@ export function purgeAddress(database: Database, userId: UserId, siteName: strin
     const { message } = compose(addressChanged(old.handle), old.language, { name: siteName, url: '' });
     await enqueue(db, { userId, address: old.address, message }, limits.mailKeptMs);
   });
+  await recordAddress(ports, userId);
 }
 
 /** Restores the address in an undo link. Returns a password reset token, or undefined if the link has already been used. */
-export function restoreAddress({ mail, random }: NetworkServices, undo: Link): Promise<string | undefined> {
+export async function restoreAddress(services: NetworkServices, undo: Link): Promise<string | undefined> {
+  const { mail, random } = services;
   const { userId } = undo;
-  return mail.transaction(async (db, send) => {
+  const resetToken = await mail.transaction(async (db, send) => {
     await lockAddress(db, userId);
     if (!(await consumeLink(db, undo))) return undefined;
     const displaced = await findAddress(db, userId);
     if (displaced && displaced.address !== undo.recipient?.address) await send(displaced, addressChanged(displaced.handle));
-    await storeAddress(db, userId, undo.recipient);
-    await setEstablished(db, userId, true);
+    await storeAddress(db, userId, { ...undo.recipient!, trustedSince: null, refused: false });
     await deleteLinks(db, userId, ['confirm', 'reset']);
     // An attacker who changed the address twice also holds an undo link. The older link wins, whichever is used first.
     await deleteLinks(db, userId, ['undo'], undo);
     return (await createLink(db, random, { purpose: 'reset', userId, ttlMs: limits.resetLinkMs }))?.token;
   });
+  await recordAddress(services, userId);
+  return resetToken;
 }
 
 function addressChanged(handle: string, undo?: { readonly path: string }): MailTemplate {

@@ -1,19 +1,34 @@
 import type { Feature } from '../../model/feature.ts';
 import { emailErrors } from './errors.ts';
-import { addressesTable, addressTrustColumn } from './table.ts';
+import { emailCommands } from './commands.ts';
+import { emailEvents } from './events.ts';
+import { addressMigration } from './outbox.ts';
+import { addressesTable, addressOutbox, addressTrustColumn, emailAddresses } from './table.ts';
 
 export const emailFeature: Feature<'email'> = {
+  events: emailEvents,
+  commands: [emailCommands],
   errors: emailErrors,
+  tables: [emailAddresses],
+  rowMigrations: [addressMigration],
   state: {
-    migrations: [addressesTable, addressTrustColumn],
+    migrations: [addressesTable, addressTrustColumn, addressOutbox],
     tables: [
       {
         name: 'starling.addresses',
-        description: 'confirmed email addresses',
+        description: 'changes of email addresses that are not in the event log yet',
+        backup: 'all',
+        onAccountDeletion: { deleteBy: 'user_id' },
+        expiry: 'by-feature',
+        onErasure: 'rewrite',
+      },
+      {
+        name: 'starling.refused_addresses',
+        description: 'which email addresses the mail server has rejected',
         backup: 'all',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',
-        onErasure: 'rewrite',
+        onErasure: { skipBecause: 'it contains only ids' },
       },
     ],
   },
@@ -23,6 +38,6 @@ export const emailFeature: Feature<'email'> = {
 
 declare module '../../model/feature.ts' {
   interface FeatureTypes {
-    email: { errors: typeof emailErrors };
+    email: { events: typeof emailEvents; commands: [typeof emailCommands]; errors: typeof emailErrors };
   }
 }

@@ -15,7 +15,8 @@ import { noPassword } from '../accounts/login-methods.ts';
 import { sendConfirmationLink, replaceAddress, restoreAddress } from './confirm.ts';
 import { deleteLinks, findLink, findOpenLinks } from './links.ts';
 import type { Link } from './links.ts';
-import { findAddress, storeLanguage } from './queries.ts';
+import { lockAddress, recordAddress, storeAddress } from './outbox.ts';
+import { findAddress } from './queries.ts';
 
 interface ChangeEmailInput {
   readonly address: string;
@@ -26,8 +27,10 @@ interface ChangeEmailInput {
 const done: Success = { ok: true };
 const linkInvalid = fail('link-invalid', 'token');
 
-export function getEmail(context: Context): ReturnType<typeof findAddress> {
-  return findAddress(context.services.database, viewerOf(context));
+export async function getEmail(context: Context): ReturnType<typeof findAddress> {
+  const viewerId = viewerOf(context);
+  await waitForLogTail(context.services);
+  return findAddress(context.services.database, viewerId);
 }
 
 /** The viewer's links that can still be used. */
@@ -71,6 +74,7 @@ export async function removeEmail(context: Context, input: Pick<ChangeEmailInput
   const viewerId = viewerOf(context);
   const failure = await requireReauthentication(context, input.password);
   if (failure) return failure;
+  await waitForLogTail(context.services);
   await replaceAddress(context.services, viewerId, null);
   return done;
 }
@@ -95,6 +99,17 @@ export async function undoEmailChange(
 }
 
 export async function setEmailLanguage(context: Context, input: { readonly language: string }): Promise<Result> {
-  await storeLanguage(context.services.database, viewerOf(context), nearestLanguage(input.language));
+  const { services } = context;
+  const language = nearestLanguage(input.language);
+  const owner = await getEmail(context);
+  if (owner === undefined || owner.language === language) return done;
+  const { userId } = owner;
+  enforceAttemptLimit(await consumeMailQuota(services, 'language changes of user', userId));
+  await services.database.transaction({}, async (db) => {
+    await lockAddress(db, userId);
+    const current = await findAddress(db, userId);
+    if (current) await storeAddress(db, userId, { ...current, language });
+  });
+  await recordAddress(services, userId);
   return done;
 }

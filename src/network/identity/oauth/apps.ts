@@ -1,9 +1,12 @@
 import { hash } from 'node:crypto';
 import type { GatewayContext } from '../../../gateway/context.ts';
 import type { AppGrant } from '../../../gateway/sessions/sessions.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { newSecret } from '../accounts/challenges.ts';
 import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import { recordUse } from './idle-apps.ts';
+import { restoreApp } from './outbox.ts';
 
 /** An OAuth client. Its details are unverified: anyone can register an app under any name. */
 export interface App {
@@ -24,7 +27,7 @@ export async function registerApp(context: GatewayContext, app: Omit<App, 'id'>)
   const id = String(10n ** 17n + (Buffer.from(random.bytes(8)).readBigUInt64BE() >> 5n));
   const secret = newSecret(context);
   await database.query({
-    text: 'insert into starling.apps values ($1, $2, $3, $4, $5, $6, now())',
+    text: 'insert into starling.apps (id, secret_hash, name, website, redirect_uris, scopes, idle_since) values ($1, $2, $3, $4, $5, $6, now())',
     values: [id, hashSecret(secret), app.name, app.website, JSON.stringify(app.redirectUris), JSON.stringify(app.scopes)],
   });
   return { ...app, id, secret };
@@ -33,7 +36,16 @@ export async function registerApp(context: GatewayContext, app: Omit<App, 'id'>)
 /** If `secret` is given, it must match. */
 export async function findApp({ services }: GatewayContext, id: string, secret?: string): Promise<App | undefined> {
   if (!/^\d{18}$/.test(id)) return undefined;
-  const [app] = await services.database.query<App>({
+  const app = await readApp(services.database, id, secret);
+  if (app) return app;
+  // A client that is told that it is unknown may discard its credentials, so a rebuild must cause a retryable error instead.
+  await waitForLogTail(services);
+  await restoreApp(services.database, id);
+  return readApp(services.database, id, secret);
+}
+
+async function readApp(database: Queryable, id: string, secret: string | undefined): Promise<App | undefined> {
+  const [app] = await database.query<App>({
     text: `with used as (${recordUse('apps', 'id = $1')})
       select id, name, website, redirect_uris as "redirectUris", scopes from starling.apps
       where id = $1 and ($2::bytea is null or secret_hash = $2)`,

@@ -6,7 +6,7 @@ import { findCredentials } from '../accounts/queries.ts';
 import { openSession } from '../accounts/open-session.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
-import { makeAppPermanent } from './idle-apps.ts';
+import { makeAppPermanent } from './outbox.ts';
 import { beginRedemption, finishRedemption, markReused } from './redemptions.ts';
 import type { AppRequest } from './request.ts';
 
@@ -27,7 +27,7 @@ interface Claim {
 /** Issues an authorization code for a request that the viewer has approved. */
 export async function createCode(context: Context, { app, redirectUri, challenge }: AppRequest): Promise<string> {
   const { userId, sessionId } = context.session!;
-  await makeAppPermanent(context.services.database, app.id);
+  await makeAppPermanent(context.services, app.id);
   return codes.create(context, { app, redirectUri, challenge, userId, sessionId });
 }
 

@@ -1,14 +1,19 @@
 import type { Feature } from '../../model/feature.ts';
 import { appNotesTable, legacyAppNotesIndex } from './app-state-table.ts';
-import { oauthTables, idleAppColumns, codeRedemptionsTable } from './tables.ts';
+import { oauthEvents } from './events.ts';
+import { appMigration } from './outbox.ts';
+import { authorizedApps, oauthTables, appOutbox, idleAppColumns, codeRedemptionsTable } from './tables.ts';
 
-export const oauthFeature: Feature = {
+export const oauthFeature: Feature<'oauth'> = {
+  events: oauthEvents,
+  tables: [authorizedApps],
+  rowMigrations: [appMigration],
   state: {
-    migrations: [oauthTables, idleAppColumns, codeRedemptionsTable, appNotesTable, legacyAppNotesIndex],
+    migrations: [oauthTables, idleAppColumns, appOutbox, codeRedemptionsTable, appNotesTable, legacyAppNotesIndex],
     tables: [
       {
         name: 'starling.apps',
-        description: 'registered apps',
+        description: 'apps that no user has authorized yet',
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: 'by-feature',
@@ -43,3 +48,9 @@ export const oauthFeature: Feature = {
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it stores credentials' },
 };
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    oauth: { events: typeof oauthEvents };
+  }
+}

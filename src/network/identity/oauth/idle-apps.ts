@@ -5,10 +5,6 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 // recover from losing them: Mastodon withdrew its own cleanup for that reason. So an app that a user has ever authorized is permanent, and the
 // others are deleted only when more of them are idle than ordinary use leaves behind.
 
-export async function makeAppPermanent(database: Queryable, id: string): Promise<void> {
-  await database.query({ text: 'update starling.apps set idle_since = null where id = $1 and idle_since is not null', values: [id] });
-}
-
 /** SQL that records a use of the matching rows. It writes at most once an hour, and never to a permanent app. */
 export function recordUse(table: 'apps' | 'app_tokens', where: string): string {
   return `update starling.${table} set idle_since = now() where ${where} and idle_since < now() - interval '1 hour'`;

@@ -9,7 +9,7 @@ import type { RegisterInput } from '../registration/service/register.ts';
 import { revokeAppToken, findApp, findAppToken } from './apps.ts';
 import type { App } from './apps.ts';
 import { createCode } from './codes.ts';
-import { makeAppPermanent } from './idle-apps.ts';
+import { makeAppPermanent } from './outbox.ts';
 import { buildRedirectUrl, parseRequest } from './request.ts';
 
 /** Authorizes an app. `query` is the query string of its authorization request. */
@@ -29,7 +29,7 @@ export async function allowApp(
 /** Signs a user up through an app, which gets the session. */
 export async function registerThroughApp(context: Context, app: AppGrant, input: RegisterInput): Promise<SessionResult> {
   const result = await register(context, input, app);
-  if (result.ok) await makeAppPermanent(context.services.database, app.id);
+  if (result.ok) await makeAppPermanent(context.services, app.id);
   return result;
 }
 

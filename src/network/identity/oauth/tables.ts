@@ -1,4 +1,32 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
+import { readModelTable } from '../../model/table.ts';
+
+export const authorizedApps = readModelTable({
+  name: 'authorized_apps',
+  columns: {
+    id: 'text not null',
+    place: 'bigint not null',
+    secret_hash: 'text not null',
+    name: 'text not null',
+    website: 'text',
+    // `redirect_uris` and `scopes` contain JSON.
+    redirect_uris: 'text not null',
+    scopes: 'text not null',
+  },
+  key: ['id'],
+  readsSystemStreams: true,
+  addedBy: {
+    AppAuthorized: ({ appId, secretHash, name, website, redirectUris, scopes }) => ({
+      id: appId,
+      secret_hash: secretHash,
+      name,
+      website,
+      redirect_uris: JSON.stringify(redirectUris),
+      scopes: JSON.stringify(scopes),
+    }),
+  },
+  onAccountDeletion: { keepBecause: 'apps belong to no user' },
+});
 
 /** Registered apps; `idle-apps.ts` says how long they are kept. A user's authorization of an app is a session. */
 export const oauthTables: StateTableSql = {
@@ -31,6 +59,15 @@ export const idleAppColumns: StateTableSql = {
   create index if not exists apps_by_last_use on starling.apps (idle_since);
   create index if not exists app_tokens_by_last_use on starling.app_tokens (idle_since);
   create index if not exists app_tokens_of_app on starling.app_tokens (app_id)`,
+};
+
+export const appOutbox: StateTableSql = {
+  name: 'outbox of apps',
+  schema: 'starling',
+  sql: `
+  -- True once the app is in the log, and null before.
+  alter table starling.apps add column if not exists recorded boolean;
+  create index if not exists sessions_by_app on starling.sessions ((app->>'id')) where app is not null`,
 };
 
 export const codeRedemptionsTable: StateTableSql = {

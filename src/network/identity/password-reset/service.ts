@@ -32,6 +32,8 @@ export async function requestPasswordReset({ services, clientInfo }: Context, in
   if (!address && !handle) throw badUserInput(serverMessage('error.usernameOrEmailRequired'));
   if (!mail.enabled) return fail('no-mail');
   enforceAttemptLimit(await consumeMailQuota(services, 'requests of client', clientSubnet(clientInfo.address)));
+  // A read model that is being rebuilt contains former addresses.
+  await waitForLogTail(services);
   mail.inBackground(async () => {
     const owners = await (handle ? findAddresses(database, [userIdOf(handle, namespace)]) : findByAddress(database, address!));
     await mailResetLinks(services, owners);
@@ -69,7 +71,7 @@ async function redeemResetLink(context: Context, link: Link, password: string): 
   const passwordHash = await services.passwords.hash(password);
   if (!link.outdated) {
     // Only an operator's link revokes undo links. After a reset with a moderator's link, they let the owner take the account back.
-    if (link.issuerRole === 'OPERATOR') await revokeUndoLinks(services.database, link.userId);
+    if (link.issuerRole === 'OPERATOR') await revokeUndoLinks(services, link.userId);
     const result = await sendCommand(context, { type: 'ChangePassword', passwordHash }, `reset-${link.hash}`, link.userId);
     if (!result.accepted) return null;
     await services.sessions.endAll(link.userId, result.position);

@@ -5,6 +5,7 @@ import { attemptKeyOf } from '../accounts/check-password.ts';
 import { noPassword } from '../accounts/login-methods.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
+import { latestAddresses } from '../email/queries.ts';
 import { findApplication } from './applications.ts';
 import type { Application } from './applications.ts';
 
@@ -34,7 +35,7 @@ export async function needsRecoveryCode({ database }: NetworkServices, userId: U
     text: `select from ${live}.users where id = $1 and password_hash <> $2
       and exists (select from ${live}.mod_record where user_id = $1 and kind = 'APPLICATION_APPROVED')
       and not exists (select from ${live}.recovery_codes where user_id = $1)
-      and not exists (select from starling.addresses where user_id = $1)`,
+      and not exists (select from ${latestAddresses} where user_id = $1 and address <> '')`,
     values: [userId, noPassword],
   });
   return found.length > 0;

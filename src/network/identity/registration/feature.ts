@@ -2,6 +2,9 @@ import type { Feature } from '../../model/feature.ts';
 import { admissionCommands } from './commands.ts';
 import { registrationErrors } from './errors.ts';
 import { admissionEvents, registrationEvents } from './events.ts';
+import { invitationEvents } from './invitations/events.ts';
+import { invitationMigration } from './invitations/outbox.ts';
+import { invitationTables } from './invitations/tables.ts';
 import type { RegistrationModeStore } from './mode-store.ts';
 import { registrationTables, originColumns } from './tables.ts';
 
@@ -9,18 +12,20 @@ import { registrationTables, originColumns } from './tables.ts';
 const clearRefusedNames = `update starling.applications set name = '', command = command || '{"name": ""}' where state = 'refused' and name <> ''`;
 
 export const registrationFeature: Feature<'registration'> = {
-  events: { ...admissionEvents, ...registrationEvents },
+  events: { ...admissionEvents, ...registrationEvents, ...invitationEvents },
   commands: [admissionCommands],
   errors: registrationErrors,
+  tables: invitationTables,
+  rowMigrations: [invitationMigration],
   state: {
     migrations: [registrationTables, originColumns],
     tables: [
       {
         name: 'starling.invitations',
-        description: 'invitations',
+        description: 'changes of invitations that are not in the event log yet',
         backup: 'all',
         onAccountDeletion: 'keep',
-        expiry: { epochMs: 'expires_at' },
+        expiry: 'by-feature',
         onErasure: 'rewrite',
       },
       {
@@ -40,7 +45,7 @@ export const registrationFeature: Feature<'registration'> = {
 declare module '../../model/feature.ts' {
   interface FeatureTypes {
     registration: {
-      events: typeof admissionEvents & typeof registrationEvents;
+      events: typeof admissionEvents & typeof registrationEvents & typeof invitationEvents;
       commands: [typeof admissionCommands];
       errors: typeof registrationErrors;
     };

@@ -15,7 +15,7 @@ import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import type { RegisterUser } from '../accounts/commands.ts';
 import { createApplication, findApplication, removeApplication } from './applications.ts';
 import type { Applicant, Application } from './applications.ts';
-import { isInvited, redeemInvitation } from './invitations.ts';
+import { isInvited, redeemInvitation } from './invitations/store.ts';
 import { notifyStaffOfApplication } from './mails.ts';
 
 export interface SignUpRequest {

@@ -1,6 +1,6 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
-/** Times are in epoch milliseconds. A row is valid until `expires_at`. */
+/** Times are in epoch milliseconds. A row is valid until `expires_at`. For invitations, see `invitations/outbox.ts`. */
 export const registrationTables: StateTableSql = {
   name: 'invitations and applications',
   schema: 'starling',

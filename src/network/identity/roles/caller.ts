@@ -19,7 +19,7 @@ export interface CommandLine {
   /** The services that also exist on a node without a gateway. */
   readonly services: Pick<
     NetworkServices,
-    'database' | 'namespace' | 'evidenceLog' | 'clock' | 'random' | 'logger' | 'about' | 'registrationMode'
+    'database' | 'namespace' | 'evidenceLog' | 'clock' | 'random' | 'logger' | 'about' | 'registrationMode' | 'outboxRelay'
   >;
   /** Sends a command to a user's actor, without rate limits, and waits until its effect can be read. */
   send(userId: UserId, command: Command): Promise<CommandResult>;

@@ -31,7 +31,6 @@ export interface Mail {
 
 interface MailPorts extends SenderPorts {
   readonly about: { read(): Promise<{ readonly name: string }> };
-  findAddresses(db: Queryable, users: readonly UserId[]): Promise<readonly (Recipient & { userId: UserId; refused: boolean })[]>;
 }
 
 const backgroundMax = 1_000;
@@ -63,8 +62,9 @@ export function startMail(
 
     async toUsers(users, template) {
       if (!sender) return;
-      await transaction(async (db, send) => {
-        for (const to of await ports.findAddresses(db, users)) if (!to.refused) await send(to, template);
+      const recipients = await ports.addressBook.findRecipients(users);
+      await transaction(async (_, send) => {
+        for (const to of recipients) await send(to, template);
       });
     },
 

@@ -6,6 +6,7 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { QueueDefinition } from '../delivery/queue.ts';
 import type { Message } from './compose.ts';
 import { msFromNow } from './tables.ts';
+import type { AddressBook } from './recipient.ts';
 
 export interface QueuedMail {
   readonly id: string;
@@ -37,12 +38,18 @@ export async function enqueue(db: Queryable, mail: Omit<QueuedMail, 'id'>, ttlMs
 }
 
 /** Records whether the mail server rejected the user's address, even if it is not confirmed yet. */
-export async function markAddress(db: Queryable, { userId, address }: QueuedMail, refused: boolean): Promise<void> {
-  for (const table of ['addresses', 'links'])
-    await db.query({
-      text: `update starling.${table} set refused = $3 where user_id = $1 and address = $2 and refused <> $3`,
-      values: [userId, address, refused],
-    });
+export async function markAddress(
+  db: Queryable,
+  addressBook: AddressBook,
+  { userId, address }: QueuedMail,
+  refused: boolean,
+): Promise<void> {
+  if (userId === null) return;
+  await addressBook.markRefused(userId, address, refused);
+  await db.query({
+    text: `update starling.links set refused = $3 where user_id = $1 and address = $2 and refused <> $3`,
+    values: [userId, address, refused],
+  });
 }
 
 export async function countWaiting(db: Queryable): Promise<number> {

@@ -9,6 +9,7 @@ const perHourMax = {
   'confirmations of user': limits.mailsPerAccountMax,
   'security notices of user': limits.mailsPerAccountMax,
   'confirmations to address': limits.mailsPerClientMax,
+  'language changes of user': limits.mailLanguageChangesMax,
   'requests of client': limits.mailsPerClientMax,
 };
 

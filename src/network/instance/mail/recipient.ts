@@ -3,10 +3,18 @@ import { languageOfTag } from '../../../i18n/text.ts';
 import type { Language } from '../../../i18n/text.ts';
 import { parseEmailAddress } from '../../../config/addresses/mail-address.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
+import type { UserId } from '../../../events/ids.ts';
 
 export interface Recipient {
   readonly address: string;
   readonly language: Language;
+}
+
+/** The confirmed addresses of users. */
+export interface AddressBook {
+  /** Omits users who have no confirmed address, or whose address the mail server has rejected. */
+  findRecipients(users: readonly UserId[]): Promise<readonly (Recipient & { readonly userId: UserId })[]>;
+  markRefused(userId: UserId, address: string, refused: boolean): Promise<void>;
 }
 
 /** @throws BAD_USER_INPUT */

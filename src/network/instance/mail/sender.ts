@@ -8,6 +8,7 @@ import type { DeliveryWorker } from '../delivery/worker.ts';
 import type { DependencyHealth } from '../health/health.ts';
 import { countWaiting, defineMailQueue, markAddress } from './queue.ts';
 import type { QueuedMail } from './queue.ts';
+import type { AddressBook } from './recipient.ts';
 import type { SmtpFailure } from './smtp-failure.ts';
 import { deliver } from './smtp.ts';
 import type { OutboundGate } from '../outbound/gate.ts';
@@ -15,6 +16,7 @@ import type { OutboundGate } from '../outbound/gate.ts';
 export interface SenderPorts extends Pick<GatewayServices, 'database' | 'clock' | 'logger' | 'metrics'> {
   readonly health: DependencyHealth;
   readonly outbound: OutboundGate;
+  readonly addressBook: AddressBook;
 }
 
 /** Sends queued emails, one at a time on each gateway. */
@@ -55,7 +57,7 @@ export function startSender(ports: SenderPorts, server: MailServer, publicUrl: s
   async function complete(mail: QueuedMail, refused: boolean): Promise<AttemptResult> {
     health.succeeded();
     // Throwing here would send the email a second time.
-    await markAddress(database, mail, refused).catch((error: unknown) =>
+    await markAddress(database, ports.addressBook, mail, refused).catch((error: unknown) =>
       logger.warn({ error: String(error) }, 'could not record whether an email address accepts mail'),
     );
     return { type: 'done' };

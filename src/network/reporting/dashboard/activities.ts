@@ -6,7 +6,15 @@ import type { Activity, ActivityKind, Stage, StageSums } from '../../../meters/a
 const windowMs = 10_000;
 
 /** These types are hidden because, on a small site, the timing of a message can reveal who sent it. */
-const privateTypes = new Set(['SendMessage', 'DeleteMessage', 'LikeMessage', 'UnlikeMessage', 'messageChanges', 'standingChanges']);
+const privateTypes = new Set([
+  'SendMessage',
+  'DeleteMessage',
+  'LikeMessage',
+  'UnlikeMessage',
+  'RecordEmailAddress',
+  'messageChanges',
+  'standingChanges',
+]);
 
 export interface ActivityRate {
   readonly kind: ActivityKind;

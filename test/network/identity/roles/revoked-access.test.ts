@@ -9,6 +9,7 @@ import type { SmtpServer } from '../../../support/smtp-server.ts';
 import { clientOf, input, password } from '../../../support/system-client.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
+import { establishAddressesSql } from '../../../support/email-addresses.ts';
 
 let folder: TempDir;
 let smtp: SmtpServer;
@@ -42,9 +43,7 @@ const invite = async (staff: string) =>
 const isInvitation = async (code: string) => (await query(`{ invitationValid(code: "${code}") }`)).invitationValid;
 const isLink = async (token: string) => (await query(`{ accountLink(token: "${token}") { handle } }`)).accountLink !== null;
 
-/** Rewrites the addresses as an earlier release stored them, without a date. They then count as established. */
-const establishAddresses = () =>
-  sql(`with old as (delete from starling.addresses returning *) insert into starling.addresses select user_id, address, language from old`);
+const establishAddresses = () => sql(establishAddressesSql);
 
 async function newModerator(handle: string): Promise<string> {
   const token = await signUp(handle);
@@ -163,10 +162,11 @@ describe('reset links and invitations', () => {
     expect(await Promise.all(codes.map(isInvitation))).toEqual([false, false, true]);
     for (const operators of ['boss,heir', 'boss,deputy']) {
       await restart(operators);
+      await expect.poll(() => warn).toHaveBeenCalledWith({ invitations: 1 }, expect.stringContaining('--operators'));
       expect(await Promise.all(codes.map(isInvitation))).toEqual([false, true, true]);
       expect(await Promise.all(links.map(isLink))).toEqual([false, false, false]);
     }
-    expect(warn).toHaveBeenCalledWith({ invitations: 1, links: 3 }, expect.stringContaining('--operators'));
+    expect(warn).toHaveBeenCalledWith({ links: 3 }, expect.stringContaining('--operators'));
     warn.mockRestore();
   });
 });

@@ -69,6 +69,7 @@ test.each([
       'MigratePostingDefault',
       'MigrateTracker',
       'RecordAdmission',
+      'RecordEmailAddress',
       'RecordResetLink',
       'RecoverAccount',
       'RegisterUser',

@@ -234,6 +234,7 @@ const ignoredEventTypes: ReadonlySet<EventType> = new Set([
     'PrivacyChosen',
     'DefaultVisibilityChosen',
   ] as const),
+  ...(['EmailAddressSet', 'EmailAddressRemoved', 'InvitationCreated', 'InvitationUsed', 'InvitationEnded', 'AppAuthorized'] as const),
   ...(['PasswordChanged', 'SessionsEnded', 'RecoveryCodeMade', 'PasskeyAdded', 'IdentityLinked', 'ExternalIdLinked'] as const),
 ]);
 

@@ -31,13 +31,12 @@ const wrongEmailOrPassword: Failure = {
 
 export async function login(context: Context, input: LoginInput): Promise<SessionResult> {
   const { services } = context;
-  const ready = () => catchUpBriefly(services);
   const email = parseEmailAddress(input.handle);
   if (email !== undefined) {
-    const owner = await checkPasswordByEmail(context, email, input.password, ready);
+    const owner = await checkPasswordByEmail(context, email, input.password);
     return owner === null ? wrongEmailOrPassword : completeLogin(context, owner);
   }
-  const credentials = await checkPassword(context, input.handle, input.password, ready);
+  const credentials = await checkPassword(context, input.handle, input.password, () => catchUpBriefly(services));
   if (credentials === null) return fail(await loginFailureCode(context, input.handle, input.password));
   return completeLogin(context, credentials);
 }

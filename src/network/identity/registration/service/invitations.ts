@@ -9,8 +9,9 @@ import { findUsersById } from '../../accounts/queries.ts';
 import { authorizeModerator, catchUp, isCommandLine } from '../../roles/caller.ts';
 import type { Caller, CommandLine } from '../../roles/caller.ts';
 import { recordAdmission, tryRecordAdmission } from './applications.ts';
-import { createInvitation, deleteInvitation, listInvitations } from '../invitations.ts';
-import type { Invitation, InvitationOptions } from '../invitations.ts';
+import { normalizeCode } from '../invitations/codes.ts';
+import { createInvitation, endInvitation, listInvitations } from '../invitations/store.ts';
+import type { Invitation, InvitationOptions } from '../invitations/store.ts';
 
 // Actions by logged-in staff are added to the moderation record. Command-line actions are not, because they have no account.
 
@@ -32,7 +33,9 @@ export async function invite(caller: Caller, { uses, days, note }: InvitationOpt
 /** Returns false if there is no such invitation. */
 export async function revokeInvitation(caller: Caller, code: string): Promise<boolean> {
   await authorizeModerator(caller);
-  const ended = await deleteInvitation(caller.services, code);
+  const end = () => endInvitation(caller.services, normalizeCode(code));
+  // Revoking must work while the log is unavailable, so only a missing invitation waits for the read model.
+  const ended = (await end()) ?? (await catchUp(caller).then(end));
   if (ended && !isCommandLine(caller))
     await tryRecordAdmission(caller, { kind: 'INVITATION_REVOKED', by: viewerOf(caller), count: ended.uses, until: ended.expiresAt });
   return ended !== undefined;

@@ -12,7 +12,7 @@ import { parseName } from '../../accounts/names.ts';
 import { openSession } from '../../accounts/open-session.ts';
 import type { SessionResult } from '../../accounts/open-session.ts';
 import { verifyApplicantPassword } from '../applicants.ts';
-import { isInvited } from '../invitations.ts';
+import { isInvited } from '../invitations/store.ts';
 import { signUp } from '../sign-up.ts';
 import { requestEmailConfirmation } from '../mails.ts';
 import { getRegistrationMode } from './mode.ts';

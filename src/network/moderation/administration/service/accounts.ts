@@ -70,14 +70,15 @@ export async function setAccountPassword(
   caller: CommandLine,
   { handle, password, revokeOtherMethods }: SetPasswordInput,
 ): Promise<AccountResult> {
-  const { database, namespace, about } = caller.services;
+  const { namespace, about } = caller.services;
   const change = { passwordHash: await hashPassword(password), byOperator: true } as const;
   if (!revokeOtherMethods) {
-    await revokeUndoLinks(database, userIdOf(handle, namespace));
+    await caller.waitForLogTail();
+    await revokeUndoLinks(caller.services, userIdOf(handle, namespace));
     return send(caller, handle, { type: 'ChangePassword', ...change });
   }
   const result = await send(caller, handle, { type: 'ResetWaysIn', kept: [], keepsIdentity: false, ...change });
-  if (result.ok) await purgeAddress(database, result.userId, (await about.read()).name);
+  if (result.ok) await purgeAddress(caller.services, result.userId, (await about.read()).name);
   return result;
 }
 

@@ -1,0 +1,25 @@
+import { hash } from 'node:crypto';
+import type { Random } from '../../../../platform/random.ts';
+
+/** Crockford's Base32 omits i, l, o and u, which makes codes easier to copy by hand. 16 characters give 80 bits. */
+const alphabet = '0123456789abcdefghjkmnpqrstvwxyz';
+
+export const newCode = (random: Random): string => Array.from(random.bytes(16), (byte) => alphabet[byte % alphabet.length]).join('');
+
+/** The code is in the URL fragment, so proxies do not log it. */
+export const invitationUrl = ({ code }: { readonly code: string }, publicUrl: string): string => `${publicUrl}/join#${code}`;
+
+/** The result is stored in the log, so never change how it is computed. */
+export const invitationIdOf = (code: string): string => hash('sha256', code).slice(0, 32);
+
+/** `invitationIdOf` as an SQL expression. */
+export const invitationIdSql = (code: string): string => `left(encode(sha256(convert_to(${code}, 'UTF8')), 'hex'), 32)`;
+
+/** Normalizes a hand-typed code or a pasted link, ignoring punctuation. */
+export function normalizeCode(input: string): string {
+  const code = input.slice(input.lastIndexOf('#') + 1).toLowerCase();
+  return code
+    .replaceAll(/[^a-z\d]/g, '')
+    .replaceAll('o', '0')
+    .replaceAll(/[il]/g, '1');
+}

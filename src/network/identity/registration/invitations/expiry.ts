@@ -1,0 +1,38 @@
+import { repeat } from '../../../../platform/repeat.ts';
+import type { NetworkServices } from '../../../model/context.ts';
+import { hasValidIssuer, isByFormerOperator } from '../../accounts/issuers.ts';
+import { currentInvitations } from './outbox.ts';
+import { endInvitation } from './store.ts';
+
+// Queries already reject an invitation that has expired or lost its issuer. This job records its end, so that its code and note get erased.
+
+const intervalMs = 600_000;
+const retryMs = 1_000;
+
+/** Returns a function that stops the job. */
+export function startInvitationExpiry(services: NetworkServices): () => Promise<void> {
+  const { caughtUp, clock, operators, logger } = services;
+  // As for links (see `applyOperatorChanges`), a gateway applies its list of operators once, unless it is empty.
+  let mustApplyOperators = operators.named.length > 0;
+  const failure = 'could not end expired invitations; retrying in ten minutes';
+
+  return repeat(services, { firstMs: 0, intervalMs, failure }, async (signal) => {
+    const end = await services.logTail();
+    if (end === undefined) return intervalMs;
+    if (!(await caughtUp.waitFor(['network'], end, retryMs, true))) return retryMs;
+    const invitations = mustApplyOperators ? await endAll(services, isByFormerOperator, [operators.named], signal) : 0;
+    mustApplyOperators = false;
+    if (invitations > 0)
+      logger.warn({ invitations }, 'invitations were revoked because --operators has changed: every gateway needs the same list');
+    await endAll(services, `expires_at <= $1 or not ${hasValidIssuer('invitations', '$2')}`, [clock.now(), null], signal);
+    return intervalMs;
+  });
+}
+
+/** Ends the invitations that match an SQL condition, and returns their number. */
+async function endAll(services: NetworkServices, condition: string, values: readonly unknown[], signal: AbortSignal): Promise<number> {
+  const text = `select code from ${currentInvitations} where expires_at > 0 and (${condition})`;
+  const found = await services.database.query<{ code: string }>({ text, values });
+  for (const { code } of found) if (!signal.aborted) await endInvitation(services, code);
+  return found.length;
+}

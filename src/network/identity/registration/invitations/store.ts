@@ -1,0 +1,104 @@
+import type { UserId } from '../../../../events/ids.ts';
+import type { GatewayServices } from '../../../../gateway/context.ts';
+import { rethrowAsApiError } from '../../../model/append-failure.ts';
+import type { NetworkServices } from '../../../model/context.ts';
+import { recordOrDefer } from '../../../model/outbox-relay.ts';
+import type { OutboxPorts } from '../../../model/outbox-relay.ts';
+import { waitForLogTail } from '../../../model/read-your-writes.ts';
+import { hasValidIssuer } from '../../accounts/issuers.ts';
+import type { Issuer } from '../../accounts/issuers.ts';
+import { invitationIdSql, newCode, normalizeCode } from './codes.ts';
+import { currentInvitations, lockInvitation, recordInvitation, sharedColumns } from './outbox.ts';
+
+export interface Invitation {
+  readonly code: string;
+  readonly note: string;
+  readonly uses: number;
+  readonly used: number;
+  /** Milliseconds since the epoch. */
+  readonly expiresAt: number;
+  /** Null if it was created on the command line or by an earlier release. */
+  readonly issuerId: UserId | null;
+}
+
+export interface InvitationOptions {
+  readonly uses: number;
+  readonly days: number;
+  readonly note: string;
+}
+
+const columns = 'code, note, uses_max as uses, cardinality(used_by) as used, expires_at::float8 as "expiresAt", issuer_id as "issuerId"';
+/** The outbox is indexed by the code, and the read model by the id. */
+const hasCode = `code = $1 and id = ${invitationIdSql('$1')}`;
+const selectUsable = `select from ${currentInvitations} where ${hasCode} and expires_at > $2
+  and (cardinality(used_by) < uses_max or $3::uuid = any(used_by)) and ${hasValidIssuer('invitations', '$4')}`;
+
+export async function createInvitation(
+  ports: OutboxPorts & Pick<GatewayServices, 'random'>,
+  { uses, note }: InvitationOptions,
+  issuer: Issuer,
+  expiresAt: number,
+): Promise<Invitation> {
+  const code = newCode(ports.random);
+  const [created] = await ports.database.query<Invitation>({
+    text: `insert into starling.invitations (${sharedColumns}) values ($1, $2, $3, $4, $5, $6, $7, $8) returning ${columns}`,
+    values: [code, note, uses, ports.clock.now(), expiresAt, issuer.id, issuer.role, issuer.term],
+  });
+  await recordOrDefer(ports, () => recordInvitation(ports, code));
+  return created!;
+}
+
+/** Lists unexpired invitations, newest first. `operators` is not available on the command line. */
+export function listInvitations({
+  database,
+  clock,
+  operators,
+}: OutboxPorts & Partial<Pick<GatewayServices, 'operators'>>): Promise<Invitation[]> {
+  return database.query({
+    text: `select ${columns} from ${currentInvitations} where expires_at > $1 and ${hasValidIssuer('invitations', '$2')} order by created_at desc`,
+    values: [clock.now(), operators?.named ?? null],
+  });
+}
+
+/** Returns the invitation as it was, or undefined if there is none. `code` must be normalized. */
+export async function endInvitation(ports: OutboxPorts, code: string): Promise<Invitation | undefined> {
+  const ended = await ports.database.transaction({}, async (db) => {
+    if (!(await lockInvitation(db, code))) return undefined;
+    const [invitation] = await db.query<Invitation>({
+      text: `with ended as (update starling.invitations set expires_at = 0, note = '' where code = $1)
+        select ${columns} from ${currentInvitations} where ${hasCode} and expires_at > 0`,
+      values: [code],
+    });
+    return invitation;
+  });
+  if (ended) await recordOrDefer(ports, () => recordInvitation(ports, code));
+  return ended;
+}
+
+/** Whether the code is valid for this user, or for any new user if `userId` is null. */
+export async function isInvited(services: NetworkServices, code: string, userId: UserId | null): Promise<boolean> {
+  const { database, clock, operators } = services;
+  if (code === '') return false;
+  // The read model may be rebuilding, or the invitation's issuer may have lost their role a moment ago.
+  await waitForLogTail(services);
+  const found = await database.query({ text: selectUsable, values: [normalizeCode(code), clock.now(), userId, operators.named] });
+  return found.length > 0;
+}
+
+/** Call `isInvited` first. A retry for the same user does not consume another use. */
+export async function redeemInvitation(services: NetworkServices, input: string, userId: UserId): Promise<boolean> {
+  const { database, clock, operators } = services;
+  const code = normalizeCode(input);
+  const redeemed = await database.transaction({}, async (db) => {
+    if (!(await lockInvitation(db, code))) return [];
+    return db.query({
+      text: `update starling.invitations set used_by = array_remove(used_by, $3::uuid) || $3::uuid
+        where code = $1 and exists (${selectUsable}) returning 1`,
+      values: [code, clock.now(), userId, operators.named],
+    });
+  });
+  if (redeemed.length === 0) return false;
+  // The use must reach the log before the account does, or losing the database would give it back.
+  await recordInvitation(services, code).catch(rethrowAsApiError);
+  return true;
+}

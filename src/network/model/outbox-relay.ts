@@ -1,0 +1,78 @@
+import type { Command } from '../../actors/decider.ts';
+import { limits } from '../../config/limits.ts';
+import { LogUnavailable, WrongExpectedVersion } from '../../events/event-log.ts';
+import type { EventLog, ExpectedVersion, NonEmpty } from '../../events/event-log.ts';
+import type { DomainEvent } from '../../events/event-types.ts';
+import type { StreamName, UserId } from '../../events/ids.ts';
+import type { Position } from '../../events/position.ts';
+import type { ClusterView, GatewayServices } from '../../gateway/context.ts';
+import type { Projection } from '../../projections/projection.ts';
+import { detectLostCommits } from '../../projections/runner/checkpoints.ts';
+
+// Email addresses, invitations and apps reach the log through a transactional outbox. A change is first a row of a state table, which the
+// same request then records as an event. A `RowMigration` records the rows that were left by a crash, an outage or an earlier version.
+// Nodes of version 0.2.0 use those tables as their only store, so nothing is recorded until the last of them has left.
+
+/** Writes the rows of an outbox to the log. */
+export interface OutboxRelay {
+  /** Whether every node can read events of this generation. In a cluster, it is false for the first seconds after a node starts. */
+  canWrite(generation: number): boolean;
+  head(stream: StreamName): Promise<ExpectedVersion>;
+  /**
+   * Appends to a stream that has no actor. Returns undefined if another writer appended first.
+   * @throws {LogUnavailable}
+   * @throws {AppendOutcomeUnknown}
+   */
+  append(stream: StreamName, expected: ExpectedVersion, events: NonEmpty<DomainEvent>): Promise<Position | undefined>;
+  /**
+   * Returns undefined if the actor rejects the command.
+   * @throws {LogUnavailable} if the actor did not decide, or its reply was lost.
+   */
+  send(userId: UserId, command: Command): Promise<Position | undefined>;
+  /** Waits for the read model, and returns false after a timeout. */
+  waitFor(position: Position): Promise<boolean>;
+}
+
+export interface OutboxPorts extends Pick<GatewayServices, 'database' | 'clock' | 'logger'> {
+  readonly outboxRelay: OutboxRelay;
+}
+
+interface Ports extends Pick<GatewayServices, 'database' | 'clock' | 'commands' | 'caughtUp'> {
+  readonly log: EventLog;
+  readonly projections: readonly Projection[];
+  readonly cluster: Pick<ClusterView, 'understands'>;
+}
+
+export function createOutboxRelay({ log, database, clock, commands, caughtUp, cluster, projections }: Ports): OutboxRelay {
+  return {
+    canWrite: (generation) => cluster.understands?.(generation) ?? false,
+    head: (stream) => log.head(stream),
+    waitFor: (position) => caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs),
+
+    async append(stream, expected, events) {
+      // Appending to a truncated log would hide the data loss.
+      const lostEnd = await detectLostCommits(database, log, projections);
+      if (lostEnd) throw new LogUnavailable(lostEnd.message);
+      try {
+        return (await log.append(stream, expected, { time: clock.now(), events })).position;
+      } catch (error) {
+        if (error instanceof WrongExpectedVersion) return undefined;
+        throw error;
+      }
+    },
+
+    async send(userId, command) {
+      const { reply } = await commands.send(userId, command);
+      if (reply.outcome === 'accepted') return reply.position;
+      if (reply.outcome === 'rejected') return undefined;
+      throw new LogUnavailable(`the outcome of ${command.type} is "${reply.outcome}"`);
+    },
+  };
+}
+
+/** A change is in effect once its row is committed, so a failure to record it must not fail the request. */
+export async function recordOrDefer({ logger }: OutboxPorts, record: () => Promise<unknown>): Promise<void> {
+  await record().catch((error: unknown) =>
+    logger.warn({ error: String(error) }, 'a change is saved in the database, but not yet in the event log; retrying every minute'),
+  );
+}
