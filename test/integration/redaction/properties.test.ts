@@ -1,0 +1,104 @@
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { isDeepStrictEqual, promisify } from 'node:util';
+import { expect, test } from 'vitest';
+import type { RecordedCommit } from '../../../src/events/event-log.ts';
+import { userStreamOf } from '../../../src/events/ids.ts';
+import { isRedacted } from '../../../src/events/redaction.ts';
+import { decider } from '../../../src/network/commands.ts';
+import { eventTypes } from '../../../src/network/events.ts';
+import type { ErasureScope, Hold } from '../../../src/operations/erase/plan.ts';
+import type { Database } from '../../../src/projections/postgres/database.ts';
+import { fixedSeeds, seedsToRun } from '../../support/seeds.ts';
+import { tempDir } from '../../support/temp-dir.ts';
+import { readWholeLog } from '../../support/whole-log.ts';
+import { usePostgres } from '../projections/setup.ts';
+import { createChoices, markersIn } from './choices.ts';
+import { actorStates, differingRows, projectRows, replayRows } from './derived-state.ts';
+import type { Rows } from './derived-state.ts';
+import { erase } from './erase.ts';
+import { writeRandomHistory } from './random-history.ts';
+
+const postgres = usePostgres();
+const seedCount = 3;
+const timeout = 120_000;
+
+type Commits = readonly RecordedCommit[];
+
+test('the random histories use every command and every personal field', async () => {
+  const histories = await Promise.all(fixedSeeds(seedCount).map(writeRandomHistory));
+  const unused = [...decider.definitions.keys()].filter((type) => !histories.some(({ commandTypes }) => commandTypes.has(type)));
+  expect(unused, 'add a generator to random-commands.ts, or raise its weight').toEqual([]);
+
+  const events = histories.flatMap(({ commits }) => commits.flatMap((commit) => commit.events));
+  const marked = events.flatMap((event) => Object.entries(event).flatMap(([field, value]) => (markersIn(value).length > 0 ? `${event.type}.${field}` : [])));
+  const personal = Object.entries(eventTypes).flatMap(([type, definition]) => definition.personal.map((field) => `${type}.${field}`));
+  // Numbers cannot hold a marker, so rules.test.ts covers votes.
+  expect(new Set([...marked, 'PollVoted.choices'])).toEqual(new Set(personal));
+});
+
+test.each(seedsToRun(seedCount))('erasure removes all deleted text and changes nothing else (seed %i)', { timeout }, async (seed) => {
+  const { commits } = await writeRandomHistory(seed);
+  const { below, pick } = createChoices(seed);
+  const database = await postgres.createDatabase();
+  const rows = await projectRows(database, commits, 20 + below(60));
+
+  const { redacted, plan } = await eraseAndCompare(database, commits, rows);
+  const live = liveMarkers(commits, rows);
+  const unheld = redacted.filter((commit) => !plan.holds().some((hold) => isEvidence(commit, hold)));
+  expect(unheld.filter((commit) => markersIn(commit).some((marker) => !live.has(marker)))).toEqual([]);
+  const remaining = new Set(markersIn(redacted.map(({ events }) => events)));
+  expect([...live].filter((marker) => !remaining.has(marker))).toEqual([]);
+
+  const { commit: cutoff, time: now } = pick(commits.slice(300))!;
+  const partial = await eraseAndCompare(database, commits, rows, { cutoff, now, deletedBy: now - below(30_000) });
+  expect(partial.redacted.slice(cutoff)).toEqual(commits.slice(cutoff));
+  const next = await erase(partial.redacted);
+  expect(markersIn(next.redacted.map(({ events }) => events)).filter((marker) => !remaining.has(marker))).toEqual([]);
+  expect(actorStates(next.redacted)).toEqual(actorStates(commits));
+});
+
+test.each(['v2', 'v4'])('erasure changes no rows or actors of the released data set %s', { timeout }, async (set) => {
+  const directory = await tempDir('released');
+  await promisify(execFile)('tar', ['xzf', fileURLToPath(new URL(`../../released/data-${set}.tgz`, import.meta.url)), '-C', directory]);
+  const { commits } = await readWholeLog(join(directory, 'data'));
+  const database = await postgres.createDatabase();
+  await eraseAndCompare(database, commits, await projectRows(database, commits, 20));
+});
+
+async function eraseAndCompare(database: Database, commits: Commits, rows: Rows, scope: Partial<ErasureScope> = {}) {
+  const { plan, redacted } = await erase(commits, scope);
+  expect(redacted.some(isRedacted)).toBe(true);
+  expect(redacted.map(isRedacted)).toEqual(redacted.map((commit, index) => !isDeepStrictEqual(commit, commits[index])));
+  expect(redacted.map(structureOf)).toEqual(commits.map(structureOf));
+  expect(redacted, 'storage preserves what the plan returns').toEqual(commits.map(plan.redact));
+  expect(differingRows(rows, await replayRows(database, redacted))).toEqual([]);
+  expect(actorStates(redacted.slice(0, scope.cutoff))).toEqual(actorStates(commits.slice(0, scope.cutoff)));
+  expect(actorStates(redacted)).toEqual(actorStates(commits));
+
+  const again = await erase(redacted, scope);
+  expect(redacted.filter((commit) => again.plan.redact(commit) !== commit), 'erasure is idempotent').toEqual([]);
+  expect(again.plan.holds()).toEqual(plan.holds());
+  return { plan, redacted };
+}
+
+const structureOf = ({ metadata: _metadata, events, ...commit }: RecordedCommit) => ({ ...commit, events: events.length });
+
+/** Uses no redaction rule: text is live if the tables of the original log have it, or if the edit history of a live post shows it. */
+function liveMarkers(commits: Commits, rows: Rows): Set<string> {
+  const posts = new Set(rows['network.posts']!.map(({ id }) => id));
+  const versions = commits
+    .flatMap(({ events }) => events)
+    .filter((event) => event.type === 'PostCreated' || event.type === 'PostEdited')
+    .filter(({ postId }) => posts.has(postId));
+  return new Set(markersIn([rows, versions.map(({ text, details }) => ({ ...details, text, media: null }))]));
+}
+
+function isEvidence({ stream, events }: RecordedCommit, { userId, postId }: Hold): boolean {
+  if (stream !== userStreamOf(userId)) return false;
+  const [event] = events;
+  if (event.type === 'PostCreated' || event.type === 'PostEdited') return event.postId === postId;
+  if (event.type === 'MessageSent') return event.messageId === postId;
+  return postId === undefined && (event.type === 'UserRegistered' || event.type === 'ProfileChanged');
+}

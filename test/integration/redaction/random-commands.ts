@@ -1,0 +1,168 @@
+import type { Command } from '../../../src/actors/decider.ts';
+import { allMeasures } from '../../../src/network/moderation/decisions/events.ts';
+import type { Turn } from './choices.ts';
+import { anyPost, newEdit, newPost } from './random-posts.ts';
+
+/** Returns the fields of a command. The command's own parser drops extra fields, and an invalid or rejected command is skipped. */
+type Generator = (turn: Turn) => object | undefined;
+
+const nothing = () => ({});
+const otherUser: Generator = ({ otherId }) => ({ otherId, followeeId: otherId, followerId: otherId, by: otherId });
+const ownPost: Generator = ({ own, state }) => ({ ...own('PostCreated'), authorId: state.userId });
+const muteTerm = ({ oneIn, time }: Turn) => oneIn(2) && { term: { seconds: 60, until: time + 60_000 } };
+const profile = ({ oneIn, marker }: Turn) => ({ ...(oneIn(2) && { name: marker() }), ...(oneIn(2) && { bio: marker() }) });
+const filterSettings = ({ marker }: Turn) => ({ title: marker(), action: 'hide', contexts: ['home'], expiresAt: null });
+const keyword = ({ numericId, marker, oneIn }: Turn) => ({ id: numericId(), keyword: marker(), wholeWord: oneIn(2) });
+
+/** Every command needs a generator. Put a `marker()` in each personal field. */
+export const generators: Partial<Record<Command['type'], Generator>> = {
+  RegisterUser: ({ all, marker, digest, pick }) => ({
+    handle: `user_${all('UserRegistered').length}`,
+    name: marker(),
+    passwordHash: marker(),
+    ...pick([{}, { identity: digest(marker()) }, { externalId: marker() }]),
+  }),
+  UpdateProfile: profile,
+  ChangeFaces: (turn) => ({ ...profile(turn), faces: turn.pick([{ avatar: turn.image(), header: turn.image() }, { header: turn.image() }, { avatar: null }]) }),
+  ChangePassword: ({ marker, digest, pick }) => ({ passwordHash: marker(), ...pick([{ keptSession: digest() }, { byOperator: true }]) }),
+  RemovePassword: ({ digest }) => ({ keptSession: digest() }),
+  MakeRecoveryCode: ({ marker, digest }) => ({ codeHash: digest(marker()) }),
+  RecoverAccount: ({ state, marker }) => ({ codeHash: state.recoveryCode, passwordHash: marker() }),
+  ResetWaysIn: ({ state, marker, oneIn }) => ({ passwordHash: marker(), kept: state.passkeys.slice(1), keepsIdentity: oneIn(2) }),
+  AddPasskey: ({ marker, digest, below }) => ({ keyId: digest(`key${below(3)}`), credentialId: marker(), publicKey: marker(), domain: 'example.com', name: marker() }),
+  RemovePasskey: ({ own }) => own('PasskeyAdded'),
+  LinkIdentity: ({ marker, digest }) => ({ identity: digest(marker()) }),
+  UnlinkIdentity: nothing,
+  LinkExternalId: ({ marker }) => ({ externalId: marker() }),
+  EndSessions: nothing,
+  DeleteAccount: ({ oneIn }) => ({ byOperator: oneIn(2) }),
+  SuspendAccount: nothing,
+  RestoreAccount: nothing,
+  ChangePrivacy: ({ oneIn }) => ({ strangersApart: oneIn(2), notSuggested: oneIn(2) }),
+  ChooseDefaultVisibility: ({ oneIn }) => ({ visibility: 'unlisted', whileLocked: oneIn(2) }),
+  SetRateLimitExemption: ({ oneIn }) => ({ exempt: oneIn(2) }),
+
+  FollowUser: ({ otherId, oneIn }) => ({ followeeId: otherId, again: oneIn(3) }),
+  UnfollowUser: otherUser,
+  ChangeLock: ({ oneIn }) => ({ locked: oneIn(3) }),
+  AcceptFollower: otherUser,
+  RemoveFollower: otherUser,
+  BlockUser: otherUser,
+  UnblockUser: ({ own }) => ({ otherId: own('UserBlocked')?.blockedId }),
+  MuteUser: (turn) => ({ otherId: turn.otherId, ...muteTerm(turn) }),
+  UnmuteUser: otherUser,
+  SetPrivateNote: ({ otherId, own, marker, pick }) => pick([{ otherId, text: marker() }, { ...own('PrivateNoteSaved'), text: pick(['', marker()]) }]),
+  MuteWord: (turn) => ({ word: turn.pick([turn.marker(), turn.own('WordMuted')?.word.toUpperCase()]), ...muteTerm(turn) }),
+  UnmuteWord: ({ own }) => ({ word: own('WordMuted')?.word.toLowerCase() }),
+  FollowTag: ({ pick, marker, own }) => ({ tag: pick([marker(), own('TagFollowed')?.tag]) }),
+  UnfollowTag: ({ own }) => own('TagFollowed'),
+  CreateFilter: (turn) => ({
+    filter: { id: turn.numericId(), ...filterSettings(turn), keywords: [keyword(turn), keyword(turn)] },
+    replacedWords: turn.oneIn(4) ? [turn.own('WordMuted')?.word] : [],
+    inputHash: '',
+  }),
+  UpdateFilter(turn) {
+    const { filterId, id } = turn.own('FilterKeywordSaved') ?? {};
+    const change = turn.pick([{ settings: filterSettings(turn) }, { savedKeywords: [{ ...keyword(turn), id }] }, { removedKeywordIds: [id] }]);
+    return { filterId, settings: null, savedKeywords: [], removedKeywordIds: [], inputHash: '', ...change };
+  },
+  DeleteFilter: ({ own }) => own('FilterSaved'),
+  CreateList: ({ id, marker }) => ({ listId: id(), title: marker() }),
+  RenameList: ({ own, marker }) => ({ ...own('ListCreated'), title: marker() }),
+  SetListReplyPolicy: ({ own }) => ({ ...own('ListCreated'), replyPolicy: 'none' }),
+  DeleteList: ({ own }) => own('ListCreated'),
+  AddToList: ({ own }) => ({ ...own('ListCreated'), memberId: own('UserFollowed')?.followeeId }),
+  RemoveFromList: ({ own }) => own('ListMemberAdded'),
+
+  CreatePost: newPost,
+  ImportPost: (turn) => ({ ...newPost(turn), history: turn.pick([{}, { editedAt: 1_000 }]) }),
+  EditPost: newEdit,
+  DeletePost: ownPost,
+  PinPost: ownPost,
+  UnpinPost: ({ own }) => own('PostPinned'),
+  LikePost: anyPost,
+  UnlikePost: ({ own }) => own('PostLiked'),
+  Repost: anyPost,
+  UndoRepost: ({ own }) => own('PostReposted'),
+  BookmarkPost: anyPost,
+  RemoveBookmark: ({ own, otherId }) => ({ ...own('PostBookmarked'), authorId: otherId }),
+  Vote: ({ all, pick, below }) => ({ ...pick(all('PostCreated').filter(({ details }) => details?.poll).slice(-4)), choices: [below(2)] }),
+  EndPoll: ownPost,
+  RevokeQuote({ all, pick, state }) {
+    const post = pick(all('PostCreated').filter(({ details }) => details?.quote?.authorId === state.userId));
+    return { ...post, quotedId: post?.details?.quote?.postId };
+  },
+  ChangeAnswerRule: (turn) => ({ ...ownPost(turn), rule: 'nobody' }),
+  HideAnswer: anyPost,
+  UnhideAnswer: ({ own }) => own('AnswerHidden'),
+  LeaveThread: anyPost,
+  RejoinThread: ({ own }) => own('ThreadLeft'),
+  CreateRecord: ({ id, marker, pick, own, any }) => ({
+    recordId: id(),
+    collection: 'kudos',
+    key: pick([marker(), own('RecordDeleted')?.key]),
+    postId: pick([undefined, any('PostCreated')?.postId]),
+    data: JSON.stringify({ note: marker() }),
+  }),
+  DeleteRecord: ({ own }) => own('RecordCreated'),
+
+  SendMessage: ({ id, otherId, marker, image, oneIn, any }) => ({
+    messageId: id(),
+    to: [otherId],
+    text: marker(),
+    standing: 'answered',
+    ...(oneIn(2) && { media: [image()], contentWarning: marker(), sensitive: true, inReplyTo: any('MessageSent')?.messageId }),
+  }),
+  DeleteMessage: ({ own }) => own('MessageSent'),
+  LikeMessage({ any }) {
+    const message = any('MessageSent');
+    return { ...message, senderId: message?.owner };
+  },
+  UnlikeMessage: ({ own }) => own('MessageLiked'),
+
+  MakeReport({ id, marker, any, pick, otherId }) {
+    const [post, message] = [any('PostCreated'), any('MessageSent')];
+    const subject = pick([{ userId: otherId }, { userId: post?.owner, postId: post?.postId }, { userId: message?.owner, postId: message?.messageId }]);
+    return { reportId: id(), reason: marker(), ...subject };
+  },
+  CloseReport: ({ own }) => own('ReportMade'),
+  Decide: ({ id, otherId, own, all, pick, marker, time, state }) => ({
+    decisionId: id(),
+    by: otherId,
+    postId: pick([own('PostCreated')?.postId, own('MessageSent')?.messageId, null]),
+    measures: pick([['DELETE', 'LIMIT'], [pick(allMeasures)]]),
+    rule: 'Be kind',
+    words: marker(),
+    until: time + 60_000,
+    reportIds: all('ReportMade').flatMap(({ userId, reportId }) => (userId === state.userId ? reportId : [])),
+    seen: state.moderated.lastDecision ?? null,
+  }),
+  EndMeasures: ({ own }) => own('ModerationDecided'),
+  Appeal: ({ own, marker }) => ({ ...own('ModerationDecided'), words: marker() }),
+  AnswerAppeal: ({ own, otherId, oneIn, marker }) => ({ ...own('AppealMade'), by: otherId, granted: oneIn(2), words: marker() }),
+  MakeNote: ({ otherId, marker }) => ({ by: otherId, words: marker() }),
+  SetRole: ({ otherId, oneIn }) => ({ by: otherId, moderator: oneIn(2) }),
+  RecordResetLink: otherUser,
+  RecordAdmission: ({ otherId }) => ({ kind: 'APPLICATION_APPROVED', by: otherId, count: null, until: null }),
+  DeleteSuspendedAccount: nothing,
+};
+
+/** How often each command is tried, if not 5 times in a round. Accounts must live long enough to accumulate content. */
+export const weights: Partial<Record<Command['type'], number>> = {
+  RegisterUser: 0,
+  DeleteAccount: 1,
+  DeleteSuspendedAccount: 1,
+  SuspendAccount: 1,
+  RestoreAccount: 25,
+  CreatePost: 20,
+  EditPost: 15,
+  DeletePost: 10,
+  FollowUser: 15,
+  LikePost: 10,
+  Repost: 10,
+  MuteWord: 15,
+  FollowTag: 10,
+  UpdateFilter: 15,
+  CreateRecord: 15,
+  SetPrivateNote: 10,
+};

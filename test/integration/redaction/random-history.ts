@@ -1,0 +1,80 @@
+import { fingerprintOf } from '../../../src/actors/decider.ts';
+import type { Command } from '../../../src/actors/decider.ts';
+import type { EventLog, NonEmpty, RecordedCommit } from '../../../src/events/event-log.ts';
+import type { EventType, UserEvent } from '../../../src/events/event-types.ts';
+import { userStreamOf } from '../../../src/events/ids.ts';
+import type { CommandId } from '../../../src/events/ids.ts';
+import { decider } from '../../../src/network/commands.ts';
+import type { UserState } from '../../../src/network/commands.ts';
+import { readAll } from '../../support/whole-log.ts';
+import { createWriter, startTime } from '../projections/writer.ts';
+import { createChoices, markersIn } from './choices.ts';
+import type { Past, Turn } from './choices.ts';
+import { generators, weights } from './random-commands.ts';
+
+export interface History {
+  readonly log: EventLog;
+  readonly commits: readonly RecordedCommit[];
+  /** The types of the commands that changed something. */
+  readonly commandTypes: ReadonlySet<string>;
+}
+
+const steps = 2_500;
+const concurrentUsers = 5;
+
+/** Decides random commands with the real decider. A new user registers for each one who leaves. */
+export async function writeRandomHistory(seed: number): Promise<History> {
+  const { log, userId, startRun } = createWriter();
+  const choices = createChoices(seed);
+  const { pick, below } = choices;
+  const round = (Object.keys(generators) as Command['type'][]).flatMap((type) => Array.from({ length: weights[type] ?? 5 }, () => type));
+  const users: UserState[] = [];
+  const past: Past<EventType>[] = [];
+  const commandTypes = new Set<string>();
+  const all = <Type extends EventType>(...types: Type[]) => past.filter(({ type }) => types.includes(type as Type)) as unknown as Past<Type>[];
+
+  const turnOf = (state: UserState, time: number): Turn => ({
+    ...choices,
+    state,
+    time,
+    otherId: (pick(users.filter((user) => user !== state && (user.standing !== 'deleted' || choices.oneIn(6)))) ?? state).userId,
+    all,
+    any: (type) => pick(all(type).slice(-12)),
+    own: (type) => pick(all(type).filter(({ owner }) => owner === state.userId).slice(-3)),
+  });
+
+  async function send(type: Command['type'], turn: Turn): Promise<void> {
+    const { state, time } = turn;
+    // As between nodes, JSON drops the fields that are undefined.
+    const command = decider.definitions.get(type)!.parse(JSON.parse(JSON.stringify(generators[type]!(turn) ?? {})));
+    const decision = command && decider.decide(command, state);
+    if (!command || !decision?.accepted) return;
+    const isChange = decision.events.length > 0;
+    if (isChange) commandTypes.add(type);
+    const events = (isChange ? decision.events : [{ type: 'CommandNoted' }]) as NonEmpty<UserEvent>;
+    // This client derives its command ids from the content.
+    const commandId = [past.length, ...markersIn(isChange ? events : command)].join(' ') as CommandId;
+    const stream = userStreamOf(state.userId);
+    await log.append(stream, await log.head(stream), { time, events, metadata: { commandId, fingerprint: fingerprintOf(command, decider) } });
+    for (const event of events) {
+      decider.evolve(state, event);
+      past.push({ ...event, owner: state.userId });
+    }
+  }
+
+  await startRun(1, startTime);
+  for (let step = 0; step < steps; step++) {
+    // Clocks disagree, so times are not in log order.
+    const time = startTime + (step + below(200)) * 100;
+    const present = users.filter(({ standing }) => standing !== 'deleted');
+    if (present.length < concurrentUsers) {
+      users.push(decider.initial(userId(users.length)));
+      await send('RegisterUser', turnOf(users.at(-1)!, time));
+      continue;
+    }
+    const [type, user] = [pick(round)!, pick(choices.oneIn(20) ? users : present)!];
+    // The first two users stay, so that their content is erased only by its own rules.
+    if (users.indexOf(user) >= 2 || !/^Delete\w*Account$/.test(type)) await send(type, turnOf(user, time));
+  }
+  return { log, commits: await readAll(log), commandTypes };
+}

@@ -1,0 +1,56 @@
+import { extractEntities } from '../../../src/text/entities.ts';
+import type { Turn } from './choices.ts';
+
+/** Makes up the fields of `CreatePost`. */
+export function newPost(turn: Turn) {
+  const { id, oneIn, pick, image, marker, time, otherId } = turn;
+  return {
+    postId: id(),
+    text: textOf(turn),
+    ...(oneIn(3) && { inReplyTo: anyPost(turn) }),
+    details: {
+      ...editableDetails(turn),
+      visibility: pick([undefined, undefined, 'unlisted', 'followers']),
+      ...(oneIn(2) && { media: [image(), image()] }),
+      ...(oneIn(4) && { quote: anyPost(turn) }),
+      ...(oneIn(3) && { poll: { options: [marker(), marker()], endsAt: time + 1_000_000 } }),
+      ...(oneIn(4) && { to: [otherId] }),
+      ...(oneIn(5) && { answers: 'followed' }),
+    },
+  };
+}
+
+/** Builds `EditPost` from the latest version, as a gateway does. It can bring back an image that an earlier edit removed. */
+export function newEdit(turn: Turn) {
+  const { own, all, oneIn, image, marker } = turn;
+  const post = own('PostCreated');
+  if (post === undefined) return undefined;
+  const { visibility, poll, media: original = [] } = post.details ?? {};
+  const versions = all('PostCreated', 'PostEdited').filter(({ postId }) => postId === post.postId);
+  const media = [...original, image()].filter(() => oneIn(2));
+  return {
+    postId: post.postId,
+    number: versions.length,
+    text: textOf(turn),
+    asked: '',
+    formerHandles: extractEntities(versions.at(-1)!.text).handles,
+    details: {
+      ...editableDetails(turn),
+      visibility,
+      ...(media.length > 0 && { media }),
+      ...(poll && oneIn(2) && { poll: { ...poll, options: [marker(), marker()] } }),
+    },
+  };
+}
+
+export function anyPost({ any }: Turn) {
+  const post = any('PostCreated');
+  return post && { postId: post.postId, authorId: post.owner };
+}
+
+const textOf = ({ marker, any }: Turn) => `${marker()} #${marker()} @${marker()} @${any('UserRegistered')!.handle}`;
+
+const editableDetails = ({ oneIn, marker, below }: Turn) => ({
+  ...(oneIn(3) && { contentWarning: marker(), sensitive: true, language: marker() }),
+  ...(oneIn(2) && { data: JSON.stringify({ note: marker(), run: { meters: oneIn(4) ? 'invalid' : below(9_000) } }) }),
+});
