@@ -9,10 +9,15 @@ const blockSpans = readModelTable({
   name: 'block_spans',
   columns: { blocker: 'uuid not null', blocked: 'uuid not null', place: 'bigint not null', ended: 'bigint' },
   key: ['blocker', 'blocked', 'place'],
+  indexes: { block_spans_of: '(blocked)' },
   addedBy: { UserBlocked: ({ blockedId }, { user }) => ({ blocker: user, blocked: blockedId, ended: null }) },
-  removedBy: { UserUnblocked: ({ blockedId }, { user }) => ({ blocker: user, blocked: blockedId }) },
+  removedBy: {
+    UserUnblocked: ({ blockedId }, { user }) => ({ blocker: user, blocked: blockedId }),
+    // Without this, the end would depend on whether a later unblock is applied before or after the account's cleanup.
+    AccountDeleted: (_, { user }) => [{ blocker: user }, { blocked: user }],
+  },
   keepsRemovedIn: 'ended',
-  onAccountDeletion: { keepBecause: 'a replay must deliver the same messages' },
+  onAccountDeletion: 'by-feature',
 });
 
 /** When each account was suspended. The other members of a conversation cannot see it during that time, so it receives no messages. */
