@@ -23,7 +23,10 @@ export type Turn = Choices & {
 
 export type Choices = ReturnType<typeof createChoices>;
 
-export const markersIn = (value: unknown): string[] => JSON.stringify(value).toLowerCase().match(/zq\d+x/g) ?? [];
+export const markersIn = (value: unknown): string[] =>
+  JSON.stringify(value)
+    .toLowerCase()
+    .match(/zq\d+x/g) ?? [];
 
 export function createChoices(seed: number) {
   const random = seededRandom(seed);
@@ -39,6 +42,13 @@ export function createChoices(seed: number) {
     id: (): string => postIdOf(++count),
     numericId: (): string => `1${String(++count).padStart(17, '0')}`,
     digest: (text = String(++count)): string => text.padEnd(43, '-'),
-    image: (): Image => ({ id: String(++count).padStart(32, '0'), width: 4, height: 3, animated: false, blurhash: marker(), description: marker() }),
+    image: (): Image => ({
+      id: String(++count).padStart(32, '0'),
+      width: 4,
+      height: 3,
+      animated: false,
+      blurhash: marker(),
+      description: marker(),
+    }),
   };
 }

@@ -40,7 +40,10 @@ export function replayRows(database: Database, commits: readonly RecordedCommit[
     if (loader === undefined) return write(db, schema, commits);
     for (const commit of commits) loader.add(commit);
     await loader.take()(db);
-    await run([...loader.afterLoad(), ...tables.flatMap(({ indexedAfterLoad, indexes, key }) => (indexedAfterLoad ? [...indexes, key] : []))]);
+    await run([
+      ...loader.afterLoad(),
+      ...tables.flatMap(({ indexedAfterLoad, indexes, key }) => (indexedAfterLoad ? [...indexes, key] : [])),
+    ]);
   });
 }
 
@@ -52,7 +55,8 @@ async function buildRows(database: Database, fill: (db: Queryable, projection: P
       await db.query({ text: `drop schema if exists ${schema} cascade; create schema ${schema}` });
       await fill(db, projection);
       while (await cleanUp?.step(db, schema));
-      for (const table of tables) rows[`${name}.${table.name}`] = await db.query({ text: `select * from ${schema}.${table.name} whole order by whole` });
+      for (const table of tables)
+        rows[`${name}.${table.name}`] = await db.query({ text: `select * from ${schema}.${table.name} whole order by whole` });
     });
   return rows;
 }
@@ -66,7 +70,8 @@ export function differingRows(original: Rows, redacted: Rows): string[] {
   ];
 }
 
-const linesOf = (tables: Rows) => new Set(Object.entries(tables).flatMap(([table, rows]) => rows.map((row) => `${table} ${JSON.stringify(row)}`)));
+const linesOf = (tables: Rows) =>
+  new Set(Object.entries(tables).flatMap(([table, rows]) => rows.map((row) => `${table} ${JSON.stringify(row)}`)));
 
 /** Decisions are pure, so actors with equal states decide every later command in the same way. */
 export function actorStates(commits: readonly RecordedCommit[]): unknown {

@@ -17,8 +17,9 @@ import { usePostgres } from '../projections/setup.ts';
 import { createChoices, markersIn } from './choices.ts';
 import { actorStates, differingRows, projectRows, replayRows } from './derived-state.ts';
 import type { Rows } from './derived-state.ts';
-import { erase } from './erase.ts';
+import { erase, farFuture, job, logOf } from './erase.ts';
 import { writeRandomHistory } from './random-history.ts';
+import { compareLiveData } from '../../../src/operations/erase/checks/compare-live-data.ts';
 
 const postgres = usePostgres();
 const seedCount = 3;
@@ -32,7 +33,9 @@ test('the random histories use every command and every personal field', async ()
   expect(unused, 'add a generator to random-commands.ts, or raise its weight').toEqual([]);
 
   const events = histories.flatMap(({ commits }) => commits.flatMap((commit) => commit.events));
-  const marked = events.flatMap((event) => Object.entries(event).flatMap(([field, value]) => (markersIn(value).length > 0 ? `${event.type}.${field}` : [])));
+  const marked = events.flatMap((event) =>
+    Object.entries(event).flatMap(([field, value]) => (markersIn(value).length > 0 ? `${event.type}.${field}` : [])),
+  );
   const personal = Object.entries(eventTypes).flatMap(([type, definition]) => definition.personal.map((field) => `${type}.${field}`));
   // Numbers cannot hold a marker, so rules.test.ts covers votes.
   expect(new Set([...marked, 'PollVoted.choices'])).toEqual(new Set(personal));
@@ -77,8 +80,17 @@ async function eraseAndCompare(database: Database, commits: Commits, rows: Rows,
   expect(actorStates(redacted.slice(0, scope.cutoff))).toEqual(actorStates(commits.slice(0, scope.cutoff)));
   expect(actorStates(redacted)).toEqual(actorStates(commits));
 
+  // The safety check of an erasure must accept the copy. It reads the current tables, which later commits would have changed.
+  if (scope.cutoff === undefined) {
+    const logs = { original: await logOf(commits), copy: await logOf(redacted) };
+    await compareLiveData({ ...logs, cutoff: commits.length, now: farFuture, database, job, pauseIfDue: () => undefined });
+  }
+
   const again = await erase(redacted, scope);
-  expect(redacted.filter((commit) => again.plan.redact(commit) !== commit), 'erasure is idempotent').toEqual([]);
+  expect(
+    redacted.filter((commit) => again.plan.redact(commit) !== commit),
+    'erasure is idempotent',
+  ).toEqual([]);
   expect(again.plan.holds()).toEqual(plan.holds());
   return { plan, redacted };
 }

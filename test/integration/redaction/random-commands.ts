@@ -23,13 +23,22 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
     ...pick([{}, { identity: digest(marker()) }, { externalId: marker() }]),
   }),
   UpdateProfile: profile,
-  ChangeFaces: (turn) => ({ ...profile(turn), faces: turn.pick([{ avatar: turn.image(), header: turn.image() }, { header: turn.image() }, { avatar: null }]) }),
+  ChangeFaces: (turn) => ({
+    ...profile(turn),
+    faces: turn.pick([{ avatar: turn.image(), header: turn.image() }, { header: turn.image() }, { avatar: null }]),
+  }),
   ChangePassword: ({ marker, digest, pick }) => ({ passwordHash: marker(), ...pick([{ keptSession: digest() }, { byOperator: true }]) }),
   RemovePassword: ({ digest }) => ({ keptSession: digest() }),
   MakeRecoveryCode: ({ marker, digest }) => ({ codeHash: digest(marker()) }),
   RecoverAccount: ({ state, marker }) => ({ codeHash: state.recoveryCode, passwordHash: marker() }),
   ResetWaysIn: ({ state, marker, oneIn }) => ({ passwordHash: marker(), kept: state.passkeys.slice(1), keepsIdentity: oneIn(2) }),
-  AddPasskey: ({ marker, digest, below }) => ({ keyId: digest(`key${below(3)}`), credentialId: marker(), publicKey: marker(), domain: 'example.com', name: marker() }),
+  AddPasskey: ({ marker, digest, below }) => ({
+    keyId: digest(`key${below(3)}`),
+    credentialId: marker(),
+    publicKey: marker(),
+    domain: 'example.com',
+    name: marker(),
+  }),
   RemovePasskey: ({ own }) => own('PasskeyAdded'),
   LinkIdentity: ({ marker, digest }) => ({ identity: digest(marker()) }),
   UnlinkIdentity: nothing,
@@ -51,7 +60,11 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   UnblockUser: ({ own }) => ({ otherId: own('UserBlocked')?.blockedId }),
   MuteUser: (turn) => ({ otherId: turn.otherId, ...muteTerm(turn) }),
   UnmuteUser: otherUser,
-  SetPrivateNote: ({ otherId, own, marker, pick }) => pick([{ otherId, text: marker() }, { ...own('PrivateNoteSaved'), text: pick(['', marker()]) }]),
+  SetPrivateNote: ({ otherId, own, marker, pick }) =>
+    pick([
+      { otherId, text: marker() },
+      { ...own('PrivateNoteSaved'), text: pick(['', marker()]) },
+    ]),
   MuteWord: (turn) => ({ word: turn.pick([turn.marker(), turn.own('WordMuted')?.word.toUpperCase()]), ...muteTerm(turn) }),
   UnmuteWord: ({ own }) => ({ word: own('WordMuted')?.word.toLowerCase() }),
   FollowTag: ({ pick, marker, own }) => ({ tag: pick([marker(), own('TagFollowed')?.tag]) }),
@@ -63,7 +76,11 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   }),
   UpdateFilter(turn) {
     const { filterId, id } = turn.own('FilterKeywordSaved') ?? {};
-    const change = turn.pick([{ settings: filterSettings(turn) }, { savedKeywords: [{ ...keyword(turn), id }] }, { removedKeywordIds: [id] }]);
+    const change = turn.pick([
+      { settings: filterSettings(turn) },
+      { savedKeywords: [{ ...keyword(turn), id }] },
+      { removedKeywordIds: [id] },
+    ]);
     return { filterId, settings: null, savedKeywords: [], removedKeywordIds: [], inputHash: '', ...change };
   },
   DeleteFilter: ({ own }) => own('FilterSaved'),
@@ -86,7 +103,14 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   UndoRepost: ({ own }) => own('PostReposted'),
   BookmarkPost: anyPost,
   RemoveBookmark: ({ own, otherId }) => ({ ...own('PostBookmarked'), authorId: otherId }),
-  Vote: ({ all, pick, below }) => ({ ...pick(all('PostCreated').filter(({ details }) => details?.poll).slice(-4)), choices: [below(2)] }),
+  Vote: ({ all, pick, below }) => ({
+    ...pick(
+      all('PostCreated')
+        .filter(({ details }) => details?.poll)
+        .slice(-4),
+    ),
+    choices: [below(2)],
+  }),
   EndPoll: ownPost,
   RevokeQuote({ all, pick, state }) {
     const post = pick(all('PostCreated').filter(({ details }) => details?.quote?.authorId === state.userId));
@@ -122,7 +146,11 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
 
   MakeReport({ id, marker, any, pick, otherId }) {
     const [post, message] = [any('PostCreated'), any('MessageSent')];
-    const subject = pick([{ userId: otherId }, { userId: post?.owner, postId: post?.postId }, { userId: message?.owner, postId: message?.messageId }]);
+    const subject = pick([
+      { userId: otherId },
+      { userId: post?.owner, postId: post?.postId },
+      { userId: message?.owner, postId: message?.messageId },
+    ]);
     return { reportId: id(), reason: marker(), ...subject };
   },
   CloseReport: ({ own }) => own('ReportMade'),

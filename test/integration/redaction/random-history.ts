@@ -31,7 +31,8 @@ export async function writeRandomHistory(seed: number): Promise<History> {
   const users: UserState[] = [];
   const past: Past<EventType>[] = [];
   const commandTypes = new Set<string>();
-  const all = <Type extends EventType>(...types: Type[]) => past.filter(({ type }) => types.includes(type as Type)) as unknown as Past<Type>[];
+  const all = <Type extends EventType>(...types: Type[]) =>
+    past.filter(({ type }) => types.includes(type as Type)) as unknown as Past<Type>[];
 
   const turnOf = (state: UserState, time: number): Turn => ({
     ...choices,
@@ -40,7 +41,12 @@ export async function writeRandomHistory(seed: number): Promise<History> {
     otherId: (pick(users.filter((user) => user !== state && (user.standing !== 'deleted' || choices.oneIn(6)))) ?? state).userId,
     all,
     any: (type) => pick(all(type).slice(-12)),
-    own: (type) => pick(all(type).filter(({ owner }) => owner === state.userId).slice(-3)),
+    own: (type) =>
+      pick(
+        all(type)
+          .filter(({ owner }) => owner === state.userId)
+          .slice(-3),
+      ),
   });
 
   async function send(type: Command['type'], turn: Turn): Promise<void> {
@@ -55,7 +61,11 @@ export async function writeRandomHistory(seed: number): Promise<History> {
     // This client derives its command ids from the content.
     const commandId = [past.length, ...markersIn(isChange ? events : command)].join(' ') as CommandId;
     const stream = userStreamOf(state.userId);
-    await log.append(stream, await log.head(stream), { time, events, metadata: { commandId, fingerprint: fingerprintOf(command, decider) } });
+    await log.append(stream, await log.head(stream), {
+      time,
+      events,
+      metadata: { commandId, fingerprint: fingerprintOf(command, decider) },
+    });
     for (const event of events) {
       decider.evolve(state, event);
       past.push({ ...event, owner: state.userId });

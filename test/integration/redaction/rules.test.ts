@@ -51,12 +51,16 @@ test('a word that is muted again survives, and so does the same word of another 
   expect(events).toMatchObject([{ word: 'Golf' }, { word: '' }, { word: '' }, { word: 'Golf' }]);
 });
 
-test.each([deletion, { type: 'AccountDeleted' }] as const)('the grace period and the cutoff apply to the commit of $type', async (ending) => {
-  const textAfter = async (scope: Partial<ErasureScope>) => (await eraseSteps(by(1, { ...post, history: { editedAt: 0 } }, ending), scope)).events[0];
-  expect(await textAfter({ deletedBy: 1 })).toMatchObject({ text: 'hello' });
-  expect(await textAfter({ cutoff: 1 })).toMatchObject({ text: 'hello' });
-  expect(await textAfter({ deletedBy: 2 })).toMatchObject({ text: '' });
-});
+test.each([deletion, { type: 'AccountDeleted' }] as const)(
+  'the grace period and the cutoff apply to the commit of $type',
+  async (ending) => {
+    const textAfter = async (scope: Partial<ErasureScope>) =>
+      (await eraseSteps(by(1, { ...post, history: { editedAt: 0 } }, ending), scope)).events[0];
+    expect(await textAfter({ deletedBy: 1 })).toMatchObject({ text: 'hello' });
+    expect(await textAfter({ cutoff: 1 })).toMatchObject({ text: 'hello' });
+    expect(await textAfter({ deletedBy: 2 })).toMatchObject({ text: '' });
+  },
+);
 
 test('an image that was edited out is erased, unless a later edit or post uses it again', async () => {
   const { image } = createChoices(1);
@@ -72,7 +76,8 @@ test('an image that was edited out is erased, unless a later edit or post uses i
   const { plan, events, redacted } = await eraseSteps(steps, { deletedBy: 2, cutoff: 3 });
   expect(markersIn(events[0])).toEqual(markersIn([kept, restored]));
   // The next run must find the same images, in case this one is interrupted before it has deleted their files.
-  for (const { hasImage } of [plan, (await erase(redacted)).plan]) expect(media.filter(({ id }) => hasImage(id, userId(1)))).toEqual([removed]);
+  for (const { hasImage } of [plan, (await erase(redacted)).plan])
+    expect(media.filter(({ id }) => hasImage(id, userId(1)))).toEqual([removed]);
   expect(markersIn((await eraseSteps(steps, { deletedBy: 1 })).events[0])).toEqual(markersIn(media));
 });
 
@@ -86,11 +91,15 @@ test('a vote is erased with its poll', async () => {
 test('only threads, messages, moderation and decisions about followers still link a deleted account to others', async () => {
   const { redacted } = await erase((await writeRandomHistory(1)).commits);
   const deleted = new Set(redacted.filter(({ events }) => events[0].type === 'AccountDeleted').map(({ stream }) => stream));
-  const withIds = redacted.flatMap(({ stream, events }) => (deleted.has(stream) ? events.filter((event) => /-[\da-f]{12}"/.test(JSON.stringify(event))) : []));
+  const withIds = redacted.flatMap(({ stream, events }) =>
+    deleted.has(stream) ? events.filter((event) => /-[\da-f]{12}"/.test(JSON.stringify(event))) : [],
+  );
   const ownContent = /^(Post(Created|Edited|Deleted|Pinned|Unpinned)|PollEnded|AnswerRuleChanged|Message(Sent|Deleted)|List(?!Member))/;
   const affectsOthers = /^(User(Blocked|Unblocked)|Follower|QuoteRevoked)/;
   const moderation = /^(Report|Moderation|Measures|Appeal|Note|Role|ResetLink|Admission)/;
-  const unexpected = withIds.map(({ type }) => type).filter((type) => ![ownContent, affectsOthers, moderation].some((kept) => kept.test(type)));
+  const unexpected = withIds
+    .map(({ type }) => type)
+    .filter((type) => ![ownContent, affectsOthers, moderation].some((kept) => kept.test(type)));
   expect([...new Set(unexpected)]).toEqual([]);
 });
 
@@ -126,7 +135,12 @@ test('large, sparse commit numbers give the same result, in any order', async ()
   async function* renumberAll(batches: AsyncIterable<readonly RecordedCommit[]>) {
     for await (const batch of batches) yield batch.map(renumber);
   }
-  const sparse: EventLog = { ...log, dense: false, read: (stream) => renumberAll(log.read(stream)), subscribe: (...args) => renumberAll(log.subscribe(...args)) };
+  const sparse: EventLog = {
+    ...log,
+    dense: false,
+    read: (stream) => renumberAll(log.read(stream)),
+    subscribe: (...args) => renumberAll(log.subscribe(...args)),
+  };
   const plan = await planErasure(sparse, { cutoff: renumber(commits.at(-1)!).commit, deletedBy: Infinity, now: Infinity }, { job });
   expect(commits.toReversed().map(renumber).map(plan.redact)).toEqual((await erase(commits)).redacted.toReversed().map(renumber));
 });
