@@ -4,7 +4,7 @@ import { capitalize, code, page, table } from './markdown.ts';
 const stores = [
   [
     '[Event log](#event-log)',
-    'Accounts, posts, follows, direct messages and most other user actions',
+    'Accounts, their settings, posts, follows, direct messages and other user actions',
     '`log/`',
     'NATS JetStream or EventStoreDB',
     'Yes',
@@ -20,11 +20,11 @@ const stores = [
   ],
   [
     '[State tables](#state-tables)',
-    'Sessions, email addresses, invitations, read markers and more',
+    'Sessions, read markers, queues and more',
     'PostgreSQL',
     'Shared PostgreSQL',
     'Yes, except short-lived rows',
-    'Restore a backup, or [continue without them](#after-losing-the-database).',
+    '[Users log in again](#after-losing-the-database).',
   ],
   [
     '[Media store](../running/media.md)',
@@ -86,9 +86,10 @@ const memory = [
 export function dataPage(): string {
   const stateRows = stateTables
     .toSorted((a, b) => Number(a.backup === 'none') - Number(b.backup === 'none'))
-    .map(({ name, description, backup }) => [
+    .map(({ name, description, notInLogBecause, backup }) => [
       capitalize(description),
       code(name),
+      capitalize(notInLogBecause),
       typeof backup === 'string' ? { all: 'Yes', none: 'No' }[backup] : capitalize(backup.description),
     ]);
   return page(
@@ -99,23 +100,32 @@ export function dataPage(): string {
     '## Event log',
     'The event log is the source of truth for:',
     [
-      '- accounts, profiles, privacy settings and login methods (password hashes, passkeys, recovery code hashes and identity provider links)',
+      '- accounts, profiles, confirmed email addresses, privacy settings, posting defaults and login methods (password hashes, passkeys, recovery code hashes and identity provider links)',
       '- posts with their edits, alt text, polls, votes, likes, reposts, bookmarks, pins and reply controls',
       '- follows, follow requests, followed hashtags, lists, blocks, mutes, filters and private notes',
-      '- direct messages',
-      '- reports, moderation actions, appeals and moderator roles',
+      '- direct messages, and which conversations are muted or archived',
+      '- invitations and their uses, the apps that users have authorized, and the definitions of trackers',
+      '- reports, moderation actions, appeals, moderator roles and rate limit exemptions',
       "- the site's description, rules and registration mode",
     ].join('\n'),
-    'The log is append-only, so deleted content remains in it and in its backups. To erase that content, use [`starling log copy --forget`](commands.md#log).',
+    'Deleted content remains in the log until it is [erased](../running/erasure.md).',
     '## Read models',
     'Projections derive the read models from the event log. They contain the current state of the data listed above, as well as notifications, counts, search indexes and statistics. Starling builds them when it starts with an empty database, and [`starling replay`](commands.md#replay) rebuilds them while the site is running.',
     '## State tables',
-    'State tables are in the same PostgreSQL database as the read models, but **cannot be rebuilt from the event log**. A replay does not change them.',
-    table(['Data', 'Table', 'In a backup'], stateRows),
+    'State tables are in the same PostgreSQL database as the read models, but hold data that does not belong in the event log. A replay does not change them.',
+    table(['Data', 'Table', 'Why it is not in the log', 'In a backup'], stateRows),
     'Backups omit short-lived rows, so that a restore neither sends old emails again nor revives a link that was already used. `starling log copy` includes those rows, because the copy takes over from its source.',
     '### After losing the database',
-    'If Starling starts with an empty database and an existing log, it logs a warning, and `starling status` repeats the warning for a week. To get the state tables back, restore a backup or start with the previous database.',
-    "If you continue without them, users have to log in again, confirm their email addresses again, and add the server to their apps again. Nothing becomes more public, because the registration mode and each user's default post visibility are in the event log.",
+    'Start Starling with an empty database, and it rebuilds the read models. No setting, email address, invitation or authorized app is lost, and nothing becomes more public. Starling logs a warning, which `starling status` repeats for a week, because the state tables are empty:',
+    [
+      '- Users have to log in again, on the website and in their apps, and turn on push notifications again.',
+      '- Notifications and conversations appear unread, and dismissed notifications return.',
+      '- Applicants who were waiting for approval have to apply again.',
+      '- Queued email is not sent, and links that reset a password or confirm or restore an address stop working.',
+      '- Trackers resume without the messages that they had collected.',
+    ].join('\n'),
+    'If the previous database still exists, start with it instead. Restoring a backup also brings the state tables back, but discards every change since that backup.',
+    'After an upgrade from version 0.2.0 or earlier, some settings exist only in the database [until they are migrated](../running/upgrading.md#settings-from-version-020-and-earlier). The same applies to an email address, invitation or app that changes while the log is unavailable. `starling status` warns you in both cases.',
     'Gateways rebuild the records of posted images from the log and the media store, and compute new checksums from the existing files. Files that were uploaded but never posted remain in the store; `starling verify --media` lists them.',
     '## Data directory',
     'The data directory is `./data` unless you set `--data`.',

@@ -4,12 +4,11 @@ import { runsStream } from '../events/ids.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { StateTableSql } from '../projections/migrate.ts';
 import type { Queryable } from '../projections/postgres/database.ts';
-import { describeState } from './state-tables.ts';
 
 // If the database is lost but the log is not, a new database looks healthy once its read models are rebuilt, although its state tables are
 // empty. One row records whether that has happened.
 
-/** After this time, restoring a backup would probably lose more than it brings back. */
+/** By this time, most users have logged in again. */
 const warningDays = 7;
 
 export const stateOriginTable: StateTableSql = {
@@ -53,8 +52,9 @@ export async function stateLossWarnings(db: Queryable): Promise<string[]> {
   // The row is missing if a running node has recreated the tables.
   const when = origin ? `on ${origin.day}` : 'while Starling was running';
   return [
-    `the tables outside the event log were lost: the database was found empty ${when}. This affects ${describeState()}. ` +
-      `To get them back, restore a backup or use the previous database. This warning ends ${warningDays} days after ${origin ? 'that date' : 'the next start'}`,
+    `the tables outside the event log were lost: the database was found empty ${when}. Content and settings are rebuilt from the log, ` +
+      "but users have to log in again, and read markers, applications for an account, queued email and trackers' messages are gone " +
+      `(see docs/reference/data.md). If the previous database still exists, use it instead. This warning ends ${warningDays} days after ${origin ? 'that date' : 'the next start'}`,
   ];
 }
 

@@ -6,6 +6,7 @@ import type { StateTable } from './model/state-table.ts';
 export const sessionsState: StateTable = {
   name: 'starling.sessions',
   description: 'sessions and app authorizations',
+  notInLogBecause: 'they are credentials that users renew by logging in',
   backup: 'all',
   onAccountDeletion: 'by-feature',
   owner: 'user_id',
@@ -20,6 +21,7 @@ export const stateTables: readonly StateTable[] = [
   {
     name: 'starling.log_in_attempts',
     description: 'counters of login attempts',
+    notInLogBecause: 'the data is short-lived',
     backup: {
       where: `window_start = ${Number.MAX_SAFE_INTEGER}`,
       description: 'only the row from which earlier versions read the registration mode',

@@ -9,10 +9,13 @@ import { runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { readWholeLog } from '../support/whole-log.ts';
+import { tokenOf } from '../support/lived-in/log-in.ts';
+import { password } from '../support/lived-in/people.ts';
+import { chooseSettings, readSettings } from '../support/user-settings.ts';
 
-test('nodes of two versions share the registration mode and default visibility, which become events after the upgrade', async ({
-  skip,
-}) => {
+const patient = { timeout: 90_000, interval: 1_000 };
+
+test('nodes of two versions share their settings, which become events after the upgrade', async ({ skip }) => {
   const released = await releasedProgram('last');
   if ('missing' in released) return skip(released.missing);
   const [nats, postgres, copy] = await Promise.all([startNatsServer({ jetStream: true }), startTestPostgres(), tempDir('copy')]);
@@ -34,6 +37,18 @@ test('nodes of two versions share the registration mode and default visibility, 
   const { token } = await register(old.url, 'ada');
   const current = await start();
   await eventually(async () => (await gql(current.url, '{ user(handle: "ada") { id } }')).user, 'the new read model is built');
+  const partners = ['pam', 'pat', 'pia'];
+  for (const handle of partners) await register(old.url, handle);
+  const chosen = new Map<string, unknown>();
+  for (const [handle, writer, reader] of [
+    ['ben', old, current],
+    ['cyd', current, old],
+  ] as const) {
+    const user = await register(writer.url, handle, password);
+    await chooseSettings(writer.url, user.token, partners);
+    chosen.set(handle, await readSettings(writer.url, user.token));
+    await expect.poll(() => readSettings(reader.url, user.token), patient).toEqual(chosen.get(handle));
+  }
   for (const [writer, reader, mode, privacy] of [
     [current, old, 'closed', 'private'],
     [old, current, 'invited', 'unlisted'],
@@ -46,11 +61,24 @@ test('nodes of two versions share the registration mode and default visibility, 
   }
   expect(await recorded()).toEqual([]);
 
+  const status = async () => (await runStarling(['status', '--data', current.dataDirectory])).output;
+  expect(await status()).toContain('some settings are not');
+
   await old.stop();
-  await expect.poll(recorded, { timeout: 90_000, interval: 1_000 }).toEqual(
+  await expect.poll(recorded, patient).toEqual(
     expect.arrayContaining([
       { type: 'RegistrationModeChanged', mode: 'INVITED' },
       { type: 'DefaultVisibilityChosen', visibility: 'unlisted', whileLocked: false },
     ]),
   );
+  await expect.poll(status, patient).not.toContain('some settings are not');
+
+  await current.stop();
+  env.DATABASE_URL = await newDatabaseUrl(postgres);
+  const { url } = await start();
+  await eventually(async () => (await fetch(`${url}/readyz`)).ok, 'the read models are rebuilt', 60_000);
+  for (const [handle, settings] of chosen) {
+    const newToken = await tokenOf(url, handle);
+    await expect.poll(() => readSettings(url, newToken), patient).toEqual(settings);
+  }
 }, 240_000);

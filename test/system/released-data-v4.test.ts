@@ -14,6 +14,7 @@ import { startSmtpServer } from '../support/smtp-server.ts';
 import { runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
+import { loseDatabase, readSettings } from '../support/user-settings.ts';
 
 // Opens the data of b93d5a16 and repeats the requests that were recorded with it. See test/released/README.md.
 
@@ -46,6 +47,38 @@ test.for<[string, Need[]]>([
   await starling('verify', ...(available.includes('database') ? ['--media'] : []));
 });
 
+test.for(['data-v4.txz', 'backup-v4.tar.gz'])(
+  'the settings in %s survive kill -9 and the loss of the database',
+  { timeout: 240_000 },
+  async (file) => {
+    const patient = { timeout: 90_000, interval: 500 };
+    const { node, start, starling, dataDirectory } = await startOn(file);
+    // The migration begins as the node becomes ready.
+    await node.kill();
+    const resumed = await start();
+    const before = await readAllSettings(resumed.url, await logInAll(resumed.url));
+    expect(JSON.stringify(before)).toMatch(/ada@new\.example.*"track".*sleet/);
+    await expect.poll(() => starling('status', '--json'), patient).not.toContain('not in the event log yet');
+    const invitations = await starling('invitation', 'list', '--json');
+    await resumed.stop();
+
+    await loseDatabase(dataDirectory);
+    const { url } = await start();
+    const tokens = await logInAll(url);
+    await expect.poll(() => readAllSettings(url, tokens), patient).toEqual(before);
+    expect(await starling('invitation', 'list', '--json')).toEqual(invitations);
+    await starling('verify');
+  },
+);
+
+function readAllSettings(url: string, tokens: Record<string, string>): Promise<unknown[]> {
+  const read = async (token: string) => [
+    await gql(url, '{ about { joining } email { address language } }', {}, token),
+    await readSettings(url, token),
+  ];
+  return Promise.all(Object.values(tokens).map(read));
+}
+
 async function startOn(file: string) {
   const dataDirectory = join(await tempDir('released'), 'data');
   const [provider, smtp] = [await startIdentityProvider({}, recording.outsidePort), await startSmtpServer()];
@@ -66,10 +99,14 @@ async function startOn(file: string) {
     STARLING_MAIL: smtp.settings.mail,
     STARLING_PUSH_SERVICES: provider.url,
   };
-  const node = await startStarling({ dataDirectory, args: recording.flags, env });
-  onTestFinished(async () => void (await node.stop()));
-  await eventually(async () => (await fetch(`${node.url}/readyz`)).ok, 'the read models are built', 60_000, 50);
-  return { url: node.url, provider, starling };
+  async function start() {
+    const node = await startStarling({ dataDirectory, args: recording.flags, env });
+    onTestFinished(async () => void (await node.stop()));
+    await eventually(async () => (await fetch(`${node.url}/readyz`)).ok, 'the read models are built', 60_000, 50);
+    return node;
+  }
+  const first = await start();
+  return { url: first.url, node: first, start, provider, starling, dataDirectory };
 }
 
 async function logInAll(url: string): Promise<Record<string, string>> {

@@ -24,7 +24,7 @@ export const spec: CommandSpec = {
     'The live read models keep serving requests during the replay. If any rows differ, the command lists the affected tables, swaps nothing and exits with code 1.',
     'A running server replays the extension that it has loaded, and --extension is ignored. If only the rows of the extension differ, the other read models are still swapped.',
     'Without --force, the replay waits until the rows of deleted accounts have been removed.',
-    'You do not need a replay after losing the database, because the next start rebuilds the read models. A replay never changes the state tables, and only a backup can restore them. They contain data such as sessions and email addresses (see docs/reference/data.md).',
+    'You do not need a replay after losing the database, because the next start rebuilds the read models, including the settings of users. A replay neither changes nor recovers the state tables, which contain data such as sessions and read markers (see docs/reference/data.md).',
   ],
 };
 

@@ -6,6 +6,8 @@ export interface StateTable {
   readonly name: string;
   /** A noun phrase that tells an operator what is lost with the table. */
   readonly description: string;
+  /** Why the data is not an event, for docs/reference/data.md. A setting belongs in the log, so that it survives the loss of the database. */
+  readonly notInLogBecause: string;
   /**
    * The rows that a backup includes; `where` is an SQL condition. Leave out what must not take effect twice, such as queued email and single-use
    * links. `log copy` carries all rows regardless, because a copy continues where its source stopped.

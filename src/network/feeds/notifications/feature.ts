@@ -14,6 +14,7 @@ export const notificationsFeature: Feature = {
       {
         name: 'starling.read_marks',
         description: 'read markers of notifications',
+        notInLogBecause: 'the log should not record when people read',
         backup: 'all',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',

@@ -9,6 +9,7 @@ export const webPushFeature: Feature = {
       {
         name: 'starling.push_keys',
         description: 'Web Push keys',
+        notInLogBecause: 'they are secret, and only the current subscriptions need them',
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: 'never',
@@ -17,6 +18,7 @@ export const webPushFeature: Feature = {
       {
         name: 'starling.push_subscriptions',
         description: 'Web Push subscriptions',
+        notInLogBecause: 'each belongs to a session',
         backup: { where: `subscription ? 'app'`, description: 'only those of apps; browsers renew theirs' },
         onAccountDeletion: 'by-feature',
         parent: { table: 'starling.sessions', key: 'token_hash', by: 'token_hash' },
@@ -27,6 +29,7 @@ export const webPushFeature: Feature = {
       {
         name: 'starling.pushes',
         description: 'queued Web Push notifications',
+        notInLogBecause: 'a rebuild must not send anything twice',
         backup: 'none',
         onAccountDeletion: 'by-feature',
         parent: { table: 'starling.push_subscriptions', key: 'token_hash', by: 'token_hash' },
@@ -37,6 +40,7 @@ export const webPushFeature: Feature = {
       {
         name: 'starling.push_checkpoints',
         description: 'the log position up to which Web Push notifications were queued',
+        notInLogBecause: 'a rebuild must not send anything twice',
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: 'never',

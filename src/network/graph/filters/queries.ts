@@ -20,6 +20,17 @@ export async function findRules(db: Queryable, user: UserId): Promise<Rules> {
   return (await db.query<Rules>({ name: 'filter-rules', text: `select ${ruleColumns('$1')}`, values: [user] }))[0]!;
 }
 
+/** The log position at which each pattern was last added, as a muted word or as a keyword. */
+export async function findPatternPositions(db: Queryable, user: UserId): Promise<ReadonlyMap<string, number>> {
+  const rows = await db.query<{ pattern: string; place: string }>({
+    name: 'pattern-positions',
+    text: `select pattern, place from ${live}.muted_words where user_id = $1
+      union all select pattern, place from ${live}.filter_keywords where user_id = $1 order by place`,
+    values: [user],
+  });
+  return new Map(rows.map(({ pattern, place }) => [pattern, Number(place)]));
+}
+
 /** Pages through all users who have rules. The page after the last user is empty. */
 export function findRulesAfter(db: Queryable, user: UserId | undefined) {
   const page = 'order by user_id limit 2000';

@@ -20,6 +20,7 @@ export const accountsFeature: Feature<'accounts'> = {
       {
         name: 'starling.challenges',
         description: 'logins in progress and OAuth codes',
+        notInLogBecause: 'the data is short-lived',
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: 'by-feature',

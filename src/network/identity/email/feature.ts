@@ -17,6 +17,7 @@ export const emailFeature: Feature<'email'> = {
       {
         name: 'starling.addresses',
         description: 'changes of email addresses that are not in the event log yet',
+        notInLogBecause: 'the rows only wait to be recorded',
         backup: 'all',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'by-feature',
@@ -25,6 +26,7 @@ export const emailFeature: Feature<'email'> = {
       {
         name: 'starling.refused_addresses',
         description: 'which email addresses the mail server has rejected',
+        notInLogBecause: 'the next rejected email sets the mark again',
         backup: 'all',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',

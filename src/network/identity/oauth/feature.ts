@@ -14,6 +14,7 @@ export const oauthFeature: Feature<'oauth'> = {
       {
         name: 'starling.apps',
         description: 'apps that no user has authorized yet',
+        notInLogBecause: 'anonymous requests must not fill the log',
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: 'by-feature',
@@ -22,6 +23,7 @@ export const oauthFeature: Feature<'oauth'> = {
       {
         name: 'starling.app_tokens',
         description: 'client credentials tokens',
+        notInLogBecause: 'apps can request new tokens',
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: 'by-feature',
@@ -30,6 +32,7 @@ export const oauthFeature: Feature<'oauth'> = {
       {
         name: 'starling.code_redemptions',
         description: 'recently used OAuth codes',
+        notInLogBecause: 'the data is short-lived',
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'expires_at' },
@@ -38,6 +41,7 @@ export const oauthFeature: Feature<'oauth'> = {
       {
         name: 'starling.app_notes',
         description: 'timeline markers and dismissed notifications of Mastodon apps',
+        notInLogBecause: 'the log should not record when people read',
         backup: 'all',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',

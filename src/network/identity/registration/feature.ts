@@ -23,6 +23,7 @@ export const registrationFeature: Feature<'registration'> = {
       {
         name: 'starling.invitations',
         description: 'changes of invitations that are not in the event log yet',
+        notInLogBecause: 'the rows only wait to be recorded',
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: 'by-feature',
@@ -31,6 +32,7 @@ export const registrationFeature: Feature<'registration'> = {
       {
         name: 'starling.applications',
         description: 'applications for an account',
+        notInLogBecause: 'applicants have no account yet, and anonymous requests must not fill the log',
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: { epochMs: 'expires_at' },

@@ -8,6 +8,7 @@ export const deliveryFeature: Feature = {
       {
         name: 'starling.delivery_destinations',
         description: 'paused destinations of email and Web Push',
+        notInLogBecause: 'the data is short-lived',
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'expires_at' },

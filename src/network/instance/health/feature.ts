@@ -8,6 +8,7 @@ export const healthFeature: Feature = {
       {
         name: 'starling.dependency_health',
         description: 'recent failures of external systems',
+        notInLogBecause: 'the data is short-lived',
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'expires_at' },

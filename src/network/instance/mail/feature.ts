@@ -7,6 +7,7 @@ import { mailTables, linkIssuerColumns } from './tables.ts';
 export const mailsState: StateTable = {
   name: 'starling.mails',
   description: 'queued email',
+  notInLogBecause: 'a rebuild must not send anything twice',
   backup: 'none',
   onAccountDeletion: { deleteBy: 'user_id' },
   expiry: { timestamp: 'expires_at' },
@@ -21,6 +22,7 @@ export const mailFeature: Feature<'mail'> = {
       {
         name: 'starling.links',
         description: 'links that reset a password, or confirm or restore an email address',
+        notInLogBecause: 'they are short-lived secrets that work once',
         backup: 'none',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: { timestamp: 'expires_at' },
@@ -30,6 +32,7 @@ export const mailFeature: Feature<'mail'> = {
       {
         name: 'starling.mail_counts',
         description: 'counters of sent email',
+        notInLogBecause: 'the data is short-lived',
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'expires_at' },

@@ -7,6 +7,7 @@ import { uploadsTable } from './uploads.ts';
 export const uploadsState: StateTable = {
   name: 'starling.uploads',
   description: 'unposted uploads and image checksums',
+  notInLogBecause: 'unposted uploads expire, and checksums are computed from the files',
   backup: 'all',
   onAccountDeletion: 'by-feature',
   expiry: 'by-feature',
@@ -21,6 +22,7 @@ export const mediaFeature: Feature<'media'> = {
       {
         name: 'starling.sweeper_rests',
         description: 'the pause in deleting unused images after a restore',
+        notInLogBecause: 'the data is short-lived',
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'until' },

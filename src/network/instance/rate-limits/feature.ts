@@ -18,6 +18,7 @@ export const rateLimitsFeature: Feature<'rateLimits'> = {
       {
         name: 'starling.rate_limit_upgrade',
         description: 'the rate limit exemption of accounts that predate rate limits',
+        notInLogBecause: 'the row is a cache, which the next start restores from the log',
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: 'never',

@@ -18,6 +18,7 @@ export const directMessagesFeature: Feature<'directMessages'> = {
       {
         name: 'starling.conversation_marks',
         description: 'read markers of conversations',
+        notInLogBecause: 'the log should not record when people read',
         backup: 'all',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',

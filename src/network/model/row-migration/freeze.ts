@@ -23,6 +23,8 @@ export function writeUnlessFrozen<Value>(
   write: (db: Queryable) => Promise<Value>,
 ): Promise<{ readonly value: Value } | undefined> {
   return database.transaction({}, async (db) => {
+    // Saving a filter sends a command for each keyword before it writes the row.
+    await db.query({ text: `set local idle_in_transaction_session_timeout = '30s'` });
     const unfrozen = await db.query({ text: 'select from starling.row_migration where not frozen for share' });
     return unfrozen.length > 0 ? { value: await write(db) } : undefined;
   });

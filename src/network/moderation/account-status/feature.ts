@@ -10,6 +10,7 @@ export const accountStatusFeature: Feature = {
       {
         name: 'starling.standing_marks',
         description: 'read markers of moderation notices',
+        notInLogBecause: 'the log should not record when people read',
         backup: 'all',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',
@@ -19,6 +20,7 @@ export const accountStatusFeature: Feature = {
       {
         name: 'starling.passes',
         description: 'temporary access of suspended users to their account status',
+        notInLogBecause: 'the data is short-lived',
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'until' },

@@ -11,6 +11,7 @@ export const casesFeature: Feature<'cases'> = {
       {
         name: 'starling.case_looks',
         description: 'which moderator is viewing which case',
+        notInLogBecause: 'the data is short-lived',
         backup: 'none',
         onAccountDeletion: 'keep',
         expiry: { timestamp: 'until' },

@@ -19,6 +19,7 @@ export const trackersFeature: Feature<'trackers'> = {
       {
         name: 'trackers.sources',
         description: 'cursors of tracker sources',
+        notInLogBecause: 'they change with every batch of messages',
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: 'never',
@@ -27,6 +28,7 @@ export const trackersFeature: Feature<'trackers'> = {
       {
         name: 'trackers.trackers',
         description: 'counters of trackers',
+        notInLogBecause: 'they change with every batch of messages; the log defines the trackers',
         backup: 'all',
         onAccountDeletion: 'by-feature',
         owner: 'owner',
@@ -36,6 +38,7 @@ export const trackersFeature: Feature<'trackers'> = {
       {
         name: 'trackers.messages',
         description: 'messages collected by trackers',
+        notInLogBecause: "they are copies of other people's posts",
         backup: 'all',
         onAccountDeletion: 'by-feature',
         parent: { table: 'trackers.trackers', key: 'id', by: 'tracker' },

@@ -10,6 +10,7 @@ export const webhooksFeature: Feature<'webhooks'> = {
       {
         name: 'starling.webhook',
         description: "the webhook's latest checkpoint",
+        notInLogBecause: 'it changes with every delivery; the log has a recent copy',
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: 'never',

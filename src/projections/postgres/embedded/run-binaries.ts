@@ -30,7 +30,7 @@ export function spawnUnprivileged(binary: string, args: readonly string[], libra
 
 /** Explains the consequences of discarding PostgreSQL's files. */
 export const dataLossWarning =
-  'read models are rebuilt from the log, but all tables outside the log stay behind in that folder ("starling replay --help" lists them), so restore a backup instead if you have a recent one';
+  'read models are rebuilt from the log, but sessions and the other tables outside the log stay behind in that folder, as do any settings that have not been migrated from version 0.2.0 (see docs/reference/data.md)';
 
 /** Builds an error for the operator from a failed binary's standard error, `output`. */
 export function explainFailure(summary: string, output: string, cause?: unknown): Error {

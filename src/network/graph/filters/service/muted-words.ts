@@ -13,7 +13,7 @@ import { actsAsMutedWord, isActive } from '../filter.ts';
 import { wordGroupsMigration } from '../migration.ts';
 import { parseMutedWord } from '../parse-word.ts';
 import { toPattern } from '../patterns.ts';
-import { findRules } from '../queries.ts';
+import { findPatternPositions, findRules } from '../queries.ts';
 import { effectiveMutedWords } from '../rules.ts';
 import type { MutedWord } from '../rules.ts';
 
@@ -26,10 +26,16 @@ export interface WordInput {
 export const muteWord = (context: Context, input: WordInput): Promise<Result> => changeMutedWord(context, 'MuteWord', input);
 export const unmuteWord = (context: Context, input: WordInput): Promise<Result> => changeMutedWord(context, 'UnmuteWord', input);
 
+/** Newest first. */
 export async function listMutedWords(context: Context, { atLeast }: AtLeast = {}): Promise<readonly MutedWord[]> {
   const viewerId = viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
-  return effectiveMutedWords(await findRules(context.services.database, viewerId), context.services.clock.now());
+  const { database, clock } = context.services;
+  const rules = await findRules(database, viewerId);
+  if (rules.filters.length === 0) return rules.words;
+  const positions = await findPatternPositions(database, viewerId);
+  const positionOf = ({ pattern }: MutedWord) => positions.get(pattern) ?? 0;
+  return effectiveMutedWords(rules, clock.now()).toSorted((a, b) => positionOf(b) - positionOf(a));
 }
 
 async function changeMutedWord(context: Context, type: 'MuteWord' | 'UnmuteWord', input: WordInput): Promise<Result> {
