@@ -43,6 +43,12 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   LinkIdentity: ({ marker, digest }) => ({ identity: digest(marker()) }),
   UnlinkIdentity: nothing,
   LinkExternalId: ({ marker }) => ({ externalId: marker() }),
+  RecordEmailAddress: ({ state, below, oneIn, marker, time }) => ({
+    revision: state.emailRevision + below(3),
+    address: oneIn(4) ? '' : marker(),
+    language: 'de',
+    trustedSince: time,
+  }),
   EndSessions: nothing,
   DeleteAccount: ({ oneIn }) => ({ byOperator: oneIn(2) }),
   SuspendAccount: nothing,

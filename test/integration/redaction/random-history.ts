@@ -6,11 +6,13 @@ import { userStreamOf } from '../../../src/events/ids.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 import { decider } from '../../../src/network/commands.ts';
 import type { UserState } from '../../../src/network/commands.ts';
+import { invitationStreamOf } from '../../../src/network/identity/registration/invitations/events.ts';
 import { readAll } from '../../support/whole-log.ts';
 import { createWriter, startTime } from '../projections/writer.ts';
 import { createChoices, markersIn } from './choices.ts';
 import type { Past, Turn } from './choices.ts';
 import { generators, weights } from './random-commands.ts';
+import { nextInvitationEvent } from './random-invitations.ts';
 
 export interface History {
   readonly log: EventLog;
@@ -72,6 +74,13 @@ export async function writeRandomHistory(seed: number): Promise<History> {
     }
   }
 
+  async function changeInvitation(turn: Turn): Promise<void> {
+    const event = nextInvitationEvent(turn);
+    const stream = invitationStreamOf(event.invitationId);
+    await log.append(stream, await log.head(stream), { time: turn.time, events: [event] });
+    past.push({ ...event, owner: turn.state.userId });
+  }
+
   await startRun(1, startTime);
   for (let step = 0; step < steps; step++) {
     // Clocks disagree, so times are not in log order.
@@ -83,6 +92,7 @@ export async function writeRandomHistory(seed: number): Promise<History> {
       continue;
     }
     const [type, user] = [pick(round)!, pick(choices.oneIn(20) ? users : present)!];
+    if (step % 100 === 0) await changeInvitation(turnOf(user, time));
     // The first two users stay, so that their content is erased only by its own rules.
     if (users.indexOf(user) >= 2 || !/^Delete\w*Account$/.test(type)) await send(type, turnOf(user, time));
   }
