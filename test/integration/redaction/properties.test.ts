@@ -17,9 +17,11 @@ import { usePostgres } from '../projections/setup.ts';
 import { createChoices, markersIn } from './choices.ts';
 import { actorStates, differingRows, projectRows, replayRows } from './derived-state.ts';
 import type { Rows } from './derived-state.ts';
-import { erase, farFuture, job, logOf } from './erase.ts';
+import { erase, job, logOf } from './erase.ts';
 import { writeRandomHistory } from './random-history.ts';
 import { compareLiveData } from '../../../src/operations/erase/checks/compare-live-data.ts';
+import { packEventPosition } from '../../../src/events/position.ts';
+import { live as liveSchema } from '../../../src/network/model/live-schema.ts';
 
 const postgres = usePostgres();
 const seedCount = 3;
@@ -48,6 +50,7 @@ test.each(seedsToRun(seedCount))('erasure removes all deleted text and changes n
   const rows = await projectRows(database, commits, 20 + below(60));
 
   const { redacted, plan } = await eraseAndCompare(database, commits, rows);
+  await passSafetyCheck(database, commits);
   const live = liveMarkers(commits, rows);
   const unheld = redacted.filter((commit) => !plan.holds().some((hold) => isEvidence(commit, hold)));
   expect(unheld.filter((commit) => markersIn(commit).some((marker) => !live.has(marker)))).toEqual([]);
@@ -68,6 +71,7 @@ test.each(['v2', 'v4'])('erasure changes no rows or actors of the released data 
   const { commits } = await readWholeLog(join(directory, 'data'));
   const database = await postgres.createDatabase();
   await eraseAndCompare(database, commits, await projectRows(database, commits, 20));
+  await passSafetyCheck(database, commits);
 });
 
 async function eraseAndCompare(database: Database, commits: Commits, rows: Rows, scope: Partial<ErasureScope> = {}) {
@@ -80,12 +84,6 @@ async function eraseAndCompare(database: Database, commits: Commits, rows: Rows,
   expect(actorStates(redacted.slice(0, scope.cutoff))).toEqual(actorStates(commits.slice(0, scope.cutoff)));
   expect(actorStates(redacted)).toEqual(actorStates(commits));
 
-  // The safety check of an erasure must accept the copy. It reads the current tables, which later commits would have changed.
-  if (scope.cutoff === undefined) {
-    const logs = { original: await logOf(commits), copy: await logOf(redacted) };
-    await compareLiveData({ ...logs, cutoff: commits.length, now: farFuture, database, job, pauseIfDue: () => undefined });
-  }
-
   const again = await erase(redacted, scope);
   expect(
     redacted.filter((commit) => again.plan.redact(commit) !== commit),
@@ -93,6 +91,17 @@ async function eraseAndCompare(database: Database, commits: Commits, rows: Rows,
   ).toEqual([]);
   expect(again.plan.holds()).toEqual(plan.holds());
   return { plan, redacted };
+}
+
+/** A false alarm from this check would stop every erasure. It reads the tables that were built last. */
+async function passSafetyCheck(database: Database, commits: Commits): Promise<void> {
+  const { commit: cutoff, time: now } = commits.at(-1)!;
+  const [original, copy] = [await logOf(commits), await logOf((await erase(commits, { now })).redacted)];
+  await database.query({
+    text: 'insert into starling.checkpoints (projection, log_id, version, epoch, place) values ($1, $2, 0, 0, $3)',
+    values: [liveSchema, original.id, packEventPosition(cutoff, 0)],
+  });
+  await compareLiveData({ original, copy, cutoff, now, database, job, pauseIfDue: () => undefined });
 }
 
 const structureOf = ({ metadata: _metadata, events, ...commit }: RecordedCommit) => ({ ...commit, events: events.length });

@@ -2,6 +2,7 @@ import type { Command } from '../../../src/actors/decider.ts';
 import { allMeasures } from '../../../src/network/moderation/decisions/events.ts';
 import type { Turn } from './choices.ts';
 import { anyPost, newEdit, newPost } from './random-posts.ts';
+import { conversationIdOf } from '../../../src/network/messaging/direct-messages/events.ts';
 
 /** Returns the fields of a command. The command's own parser drops extra fields, and an invalid or rejected command is skipped. */
 type Generator = (turn: Turn) => object | undefined;
@@ -13,6 +14,31 @@ const muteTerm = ({ oneIn, time }: Turn) => oneIn(2) && { term: { seconds: 60, u
 const profile = ({ oneIn, marker }: Turn) => ({ ...(oneIn(2) && { name: marker() }), ...(oneIn(2) && { bio: marker() }) });
 const filterSettings = ({ marker }: Turn) => ({ title: marker(), action: 'hide', contexts: ['home'], expiresAt: null });
 const keyword = ({ numericId, marker, oneIn }: Turn) => ({ id: numericId(), keyword: marker(), wholeWord: oneIn(2) });
+
+const newFilter: Generator = (turn) => ({
+  filter: { id: turn.numericId(), ...filterSettings(turn), keywords: [keyword(turn), keyword(turn)] },
+  replacedWords: turn.oneIn(4) ? [turn.own('WordMuted')?.word] : [],
+  inputHash: '',
+});
+
+const postingDefault: Generator = ({ pick, marker }) =>
+  pick([
+    { name: 'privacy', value: 'unlisted' },
+    { name: 'sensitive', value: true },
+    { name: 'language', value: pick([marker(), marker(), null]) },
+  ]);
+
+const newTracker: Generator = ({ id, marker, time, pick }) => ({
+  tracker: { trackerId: id(), track: [marker()], source: 'STARLING', endpoint: null, launchedAt: time },
+  stoppedAt: pick([time, null]),
+});
+
+const conversationSettings: Generator = ({ all, pick, state, oneIn }) => {
+  const message = pick(all('MessageSent').filter(({ to }) => to.includes(state.userId)));
+  if (message === undefined) return undefined;
+  const { owner, to, messageId } = message;
+  return { conversationId: conversationIdOf([owner!, ...to]), messageId, muted: oneIn(2), unarchive: messageId, archivedUpTo: messageId };
+};
 
 /** Every command needs a generator. Put a `marker()` in each personal field. */
 export const generators: Partial<Record<Command['type'], Generator>> = {
@@ -54,7 +80,8 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   SuspendAccount: nothing,
   RestoreAccount: nothing,
   ChangePrivacy: ({ oneIn }) => ({ strangersApart: oneIn(2), notSuggested: oneIn(2) }),
-  ChooseDefaultVisibility: ({ oneIn }) => ({ visibility: 'unlisted', whileLocked: oneIn(2) }),
+  ChoosePostingDefault: postingDefault,
+  MigratePostingDefault: postingDefault,
   SetRateLimitExemption: ({ oneIn }) => ({ exempt: oneIn(2) }),
 
   FollowUser: ({ otherId, oneIn }) => ({ followeeId: otherId, again: oneIn(3) }),
@@ -75,11 +102,8 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   UnmuteWord: ({ own }) => ({ word: own('WordMuted')?.word.toLowerCase() }),
   FollowTag: ({ pick, marker, own }) => ({ tag: pick([marker(), own('TagFollowed')?.tag]) }),
   UnfollowTag: ({ own }) => own('TagFollowed'),
-  CreateFilter: (turn) => ({
-    filter: { id: turn.numericId(), ...filterSettings(turn), keywords: [keyword(turn), keyword(turn)] },
-    replacedWords: turn.oneIn(4) ? [turn.own('WordMuted')?.word] : [],
-    inputHash: '',
-  }),
+  CreateFilter: newFilter,
+  MigrateFilter: newFilter,
   UpdateFilter(turn) {
     const { filterId, id } = turn.own('FilterKeywordSaved') ?? {};
     const change = turn.pick([
@@ -149,6 +173,13 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
     return { ...message, senderId: message?.owner };
   },
   UnlikeMessage: ({ own }) => own('MessageLiked'),
+  ArchiveConversation: conversationSettings,
+  MuteConversation: conversationSettings,
+  MigrateConversation: conversationSettings,
+
+  LaunchTracker: newTracker,
+  MigrateTracker: newTracker,
+  StopTracker: ({ own, time }) => ({ ...own('TrackerLaunched'), stoppedAt: time }),
 
   MakeReport({ id, marker, any, pick, otherId }) {
     const [post, message] = [any('PostCreated'), any('MessageSent')];

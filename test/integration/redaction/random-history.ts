@@ -91,7 +91,9 @@ export async function writeRandomHistory(seed: number): Promise<History> {
       await send('RegisterUser', turnOf(users.at(-1)!, time));
       continue;
     }
-    const [type, user] = [pick(round)!, pick(choices.oneIn(20) ? users : present)!];
+    // Commands whose preconditions are rarely met get extra attempts.
+    const unused = step > steps / 3 && choices.oneIn(5) ? round.filter((type) => !commandTypes.has(type)) : [];
+    const [type, user] = [pick(unused) ?? pick(round)!, pick(choices.oneIn(20) ? users : present)!];
     if (step % 100 === 0) await changeInvitation(turnOf(user, time));
     // The first two users stay, so that their content is erased only by its own rules.
     if (users.indexOf(user) >= 2 || !/^Delete\w*Account$/.test(type)) await send(type, turnOf(user, time));

@@ -18,7 +18,7 @@ test('the feature tutorial works when followed step by step in a copy of the che
       else await writeFile(join(cwd, path), code, { flag: 'wx' });
     }
   }
-  expect(output).toContain('Test Files  3 passed (3)');
+  expect(output).toContain('Test Files  4 passed (4)');
   // These tests enforce the conventions that every feature must follow.
   await runShell('npx vitest run network/features.test schema-descriptions unit/architecture', { cwd });
 }, 400_000);
