@@ -2,6 +2,7 @@ import type { CommandClient } from '../actors/command-client.ts';
 import { createCommandClient } from '../actors/command-client.ts';
 import type { Membership } from '../actors/cluster/members.ts';
 import type { ActorHost } from '../actors/runtime/host.ts';
+import type { SnapshotStore } from '../actors/snapshots/snapshots.ts';
 import type { Clock } from '../platform/clock.ts';
 import { systemClock } from '../platform/clock.ts';
 import type { Config } from '../config/config.ts';
@@ -33,6 +34,7 @@ import { loadGateway } from './load-gateway.ts';
 import { LogLossGuard } from './log-loss-guard.ts';
 import { startMetrics } from './node-metrics.ts';
 import { openLog } from './open-log.ts';
+import { prepareSnapshots } from './open-snapshots.ts';
 import { openTransport } from './open-transport.ts';
 import type { ReadSide } from './read-side.ts';
 import { openReadSide, withoutOptional } from './read-side.ts';
@@ -72,6 +74,7 @@ export interface Node {
   /** Undefined on a node that runs only actors. */
   readonly readSide: ReadSide | undefined;
   readonly actors: ActorHost | undefined;
+  readonly openSnapshots: () => Promise<SnapshotStore>;
   readonly commands: CommandClient;
   /** Slows down background jobs while the site is busy. */
   readonly throttle: Throttle;
@@ -165,7 +168,8 @@ export async function startNode(application: Application, config: Config, option
   const target = await options.database?.target;
   const readSide = target && (await startReadSide(target));
 
-  if (roles.includes('actors')) actors = await startActors(config, directory, ports, stack);
+  const openSnapshots = await prepareSnapshots(config, ports, stack);
+  if (roles.includes('actors')) actors = await startActors(config, { ...ports, openSnapshots }, stack);
   // Only an external log needs to be checked continuously for lost commits. An embedded log is opened only once, so comparing it with the
   // database at startup is enough.
   const lossGuard = readSide && !embeddedLog ? new LogLossGuard({ ...ports, database: readSide.database }) : undefined;
@@ -180,6 +184,7 @@ export async function startNode(application: Application, config: Config, option
   logger.info({ node: id, roles, elapsedMs: clock.now() - startedAt }, 'node started');
   return {
     ...node,
+    openSnapshots,
     workerFailed: workers?.failed,
     url: gateway?.url,
     publicUrl: config.publicUrl,

@@ -1,3 +1,4 @@
+import { connect } from 'nats';
 import { afterEach, expect, test } from 'vitest';
 import { openKvSnapshots } from '../../src/actors/snapshots/in-jetstream.ts';
 import { systemClock } from '../../src/platform/clock.ts';
@@ -6,7 +7,11 @@ import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { recover } from '../../src/actors/runtime/recovery.ts';
-import { createSnapshotWriter } from '../../src/actors/runtime/host.ts';
+import { createSnapshotWriter } from '../../src/actors/runtime/snapshot-writer.ts';
+import { eraseSnapshots } from '../../src/operations/erase/erase-snapshots.ts';
+import { secret } from '../support/editions.ts';
+import { findMarkers } from '../support/find-markers.ts';
+import { startNatsCluster } from '../support/nats-cluster.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import type { NatsServer } from '../support/nats-server.ts';
 import { eventTypes } from '../../src/network/events.ts';
@@ -23,16 +28,17 @@ async function start(options: Parameters<typeof startNatsServer>[0] = { jetStrea
   return server;
 }
 
-async function openStore(server: NatsServer, space = 'test') {
+async function openStore(server: NatsServer, space = 'test', replicas = 1) {
   const store = await openKvSnapshots({
     servers: [server.url],
     name: 'test',
     space,
-    replicas: 1,
+    replicas,
     random: systemRandom,
     clock: systemClock,
   });
   cleanups.push(() => store.close());
+  await store.openBucket();
   return store;
 }
 
@@ -41,20 +47,20 @@ const stream = userStreamOf(userIdOf(parseHandle('ada')!, 'b3b8a3a0-6b0c-4f6e-9c
 test('shares snapshots between nodes, but not between spaces', async () => {
   const server = await start();
   const [mine, theirs, others] = [await openStore(server), await openStore(server), await openStore(server, 'other')];
-  expect(await mine.load(stream)).toBeUndefined();
-  await mine.save(stream, 1_000, Buffer.from('first'));
-  await mine.save(stream, 2_000, Buffer.from('second'));
-  expect(Buffer.from((await theirs.load(stream))!).toString()).toBe('second');
-  expect(await others.load(stream)).toBeUndefined();
+  expect(await mine.load(stream, mine.epoch)).toBeUndefined();
+  await mine.save(stream, 1_000, Buffer.from('first'), mine.epoch);
+  await mine.save(stream, 2_000, Buffer.from('second'), mine.epoch);
+  expect(Buffer.from((await theirs.load(stream, theirs.epoch))!).toString()).toBe('second');
+  expect(await others.load(stream, others.epoch)).toBeUndefined();
 });
 
 test('rejects a snapshot that exceeds the message size limit, and keeps the previous one', async () => {
   const store = await openStore(await start({ jetStream: true, maxPayloadBytes: 8_192 }));
-  await store.save(stream, 1_000, Buffer.from('small'));
-  await expect(store.save(stream, 2_000, Buffer.alloc(10_000))).rejects.toThrow(
+  await store.save(stream, 1_000, Buffer.from('small'), store.epoch);
+  await expect(store.save(stream, 2_000, Buffer.alloc(10_000), store.epoch)).rejects.toThrow(
     'exceeds the message size limit of this NATS server (max_payload)',
   );
-  expect(Buffer.from((await store.load(stream))!).toString()).toBe('small');
+  expect(Buffer.from((await store.load(stream, store.epoch))!).toString()).toBe('small');
 });
 
 test("a node that takes over an actor starts from the previous node's snapshot", async () => {
@@ -72,9 +78,9 @@ test("a node that takes over an actor starts from the previous node's snapshot",
 
   const recovery = { decider, log, logger: silentLogger, snapshotEveryEvents: 10 };
   const [mine, theirs] = [await openStore(server), await openStore(server)];
-  const writer = createSnapshotWriter({ decider, store: mine, everyEvents: 10, logger: silentLogger });
+  const writer = createSnapshotWriter({ ...recovery, snapshots: mine });
   writer.saveIfDue(await recover(userId, { ...recovery, snapshots: mine }));
-  await writer.settled();
+  await writer.stop();
 
   const readFrom: number[] = [];
   const watched = {
@@ -88,4 +94,43 @@ test("a node that takes over an actor starts from the previous node's snapshot",
   expect(recovered.head).toEqual(head);
   // Reading starts at the snapshot's last commit, and skips the 20 commits before it.
   expect(Math.min(...readFrom)).toBe(head.version);
+});
+
+test('reads the bucket of an earlier version, and refuses saves for it once it is erased', async () => {
+  const server = await start();
+  const client = await connect({ servers: server.url });
+  cleanups.push(() => client.close());
+  const bucket = await client.jetstream().views.kv('starling_snapshots_test');
+  await bucket.put(stream, secret);
+  const store = await openStore(server);
+  expect(Buffer.from((await store.load(stream, store.epoch))!).toString()).toBe(secret);
+  await store.erase();
+  await expect(bucket.put(stream, secret)).rejects.toThrow('503');
+  await expect.poll(() => findMarkers([server.store], [secret])).toEqual({});
+});
+
+test('erases all replicas, and fences a node that missed the erasure', { timeout: 90_000 }, async () => {
+  const cluster = await startNatsCluster();
+  cleanups.push(() => cluster.remove());
+  const stores = await Promise.all(cluster.servers.map((server) => openStore(server, 'test', 3)));
+  expect(new Set(stores.map(({ epoch }) => epoch)).size).toBe(1);
+  const leader = await cluster.leaderOf('KV_starling_snapshots_test');
+  const [eraser, unaware, absent] = [stores[leader]!, stores[(leader + 1) % 3]!, cluster.servers[(leader + 2) % 3]!];
+  const erase = () => eraseSnapshots({ openSnapshots: async () => eraser }, new AbortController().signal);
+  const folders = cluster.servers.map(({ store }) => store);
+  const { epoch } = unaware;
+  await unaware.save(stream, 1, Buffer.from(secret), epoch);
+  await expect.poll(() => findMarkers([absent.store], [secret]), { timeout: 10_000 }).not.toEqual({});
+
+  await absent.kill();
+  await expect(erase()).rejects.toThrow(/the NATS server n. has a replica .* but is not responding/);
+  await absent.restart();
+  await expect.poll(erase, { timeout: 30_000 }).toBeUndefined();
+
+  await unaware.save(stream, 2, Buffer.from(secret), epoch);
+  expect(unaware.epoch).toBe(eraser.epoch);
+  expect(await eraser.load(stream, eraser.epoch)).toBeUndefined();
+  await expect.poll(() => findMarkers(folders, [secret]), { timeout: 10_000 }).toEqual({});
+  await unaware.save(stream, 3, Buffer.from('new'), unaware.epoch);
+  await expect.poll(() => eraser.load(stream, eraser.epoch)).toHaveLength(3);
 });

@@ -15,6 +15,8 @@ export interface CachedStream {
   time: number;
   /** The stream version of the latest snapshot, or -1 if there is none. */
   snapshotVersion: number;
+  /** The epoch of the snapshot store when this state began to load. */
+  snapshotEpoch: string | undefined;
 }
 
 export interface LogIdentity {
@@ -23,7 +25,14 @@ export interface LogIdentity {
 }
 
 export function emptyCachedStream(userId: UserId, decider: Decider): CachedStream {
-  return { state: decider.initial(userId), recentCommands: new RecentCommands(), head: 'no-stream', time: 0, snapshotVersion: -1 };
+  return {
+    state: decider.initial(userId),
+    recentCommands: new RecentCommands(),
+    head: 'no-stream',
+    time: 0,
+    snapshotVersion: -1,
+    snapshotEpoch: undefined,
+  };
 }
 
 export function versionOf(head: ExpectedVersion): number {

@@ -16,10 +16,7 @@ import type { SnapshotStore } from '../snapshots/snapshots.ts';
 import { createLogLimiter } from '../../platform/log-limiter.ts';
 import type { ActorLimits, ActorPorts } from './actor.ts';
 import { recover } from './recovery.ts';
-import { createInFlight } from '../../platform/in-flight.ts';
-import { versionOf } from './cached-stream.ts';
-import type { CachedStream } from './cached-stream.ts';
-import { encodeSnapshot } from './snapshot-format.ts';
+import { createSnapshotWriter } from './snapshot-writer.ts';
 import type { Decider } from '../decider.ts';
 import { ActorTable } from './actor-table.ts';
 import type { ActorTableLimits } from './actor-table.ts';
@@ -98,7 +95,7 @@ export interface ActorHostPorts {
 export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> {
   const { log, transport, membership, clock, random, logger, decider, metrics, meters } = ports;
   const hostLimits: ActorHostLimits = { ...defaultLimits, ...ports.limits };
-  const snapshots = createSnapshotWriter({ store: ports.snapshots, everyEvents: hostLimits.snapshotEveryEvents, decider, logger });
+  const snapshots = createSnapshotWriter({ ...ports, snapshotEveryEvents: hostLimits.snapshotEveryEvents });
   // Add jitter, so that senders that failed together do not retry together.
   const retryAfterMs = () => Math.round(hostLimits.overloadedRetryMs * (1 + random.float()));
   const tracing = ports.tracer && new ActorTracing(ports.tracer, (traced) => publishTracedCommit(ports, traced));
@@ -137,7 +134,7 @@ export async function startActorHost(ports: ActorHostPorts): Promise<ActorHost> 
     stopWatching();
     await passivation;
     actors.evictAll();
-    await snapshots.settled();
+    await snapshots.stop();
   }
 
   let stopping: Promise<void> | undefined;
@@ -181,24 +178,5 @@ function createActorPorts(
       limitLog((skipped) =>
         logger.error({ stream: userStreamOf(actor.userId), err: error, skipped }, 'an actor cannot access the event log'),
       ),
-  };
-}
-
-/** Saves snapshots in the background. Commands never wait for one, and a failure is only logged. */
-export function createSnapshotWriter(ports: { store: SnapshotStore; everyEvents: number; decider: Decider; logger: Logger }) {
-  const saving = createInFlight();
-
-  function saveIfDue(cached: CachedStream): void {
-    const version = versionOf(cached.head);
-    if (version - cached.snapshotVersion < ports.everyEvents) return;
-    const stream = userStreamOf(cached.state.userId);
-    cached.snapshotVersion = version;
-    const saved = ports.store.save(stream, version, encodeSnapshot(cached, ports.decider));
-    void saving.add(saved.catch((error: unknown) => ports.logger.warn({ stream, err: error }, 'a snapshot could not be saved')));
-  }
-
-  return {
-    saveIfDue,
-    settled: () => saving.drained(),
   };
 }

@@ -26,10 +26,8 @@ export interface RecoveryPorts {
 export async function recover(userId: UserId, ports: RecoveryPorts, known?: CachedStream): Promise<CachedStream> {
   const stream = userStreamOf(userId);
   const head = await ports.log.head(stream, { allowStale: true });
-  if (head === 'no-stream') return known ?? emptyCachedStream(userId, ports.decider);
-  const mayHaveSnapshot = head.version + 1 >= ports.snapshotEveryEvents;
-  const cached =
-    known ?? (mayHaveSnapshot ? await loadValidSnapshot(userId, stream, ports) : undefined) ?? emptyCachedStream(userId, ports.decider);
+  const cached = known ?? (await startingState(userId, versionOf(head), ports));
+  if (head === 'no-stream') return cached;
   for await (const batch of ports.log.read(stream, versionOf(cached.head) + 1)) {
     for (const commit of batch) applyRecorded(cached, commit, ports.log, ports.decider);
   }
@@ -38,10 +36,20 @@ export async function recover(userId: UserId, ports: RecoveryPorts, known?: Cach
   return cached;
 }
 
+async function startingState(userId: UserId, version: number, ports: RecoveryPorts): Promise<CachedStream> {
+  // Note the epoch before reading any content, so that an erasure during the recovery outdates its result.
+  const { epoch } = ports.snapshots;
+  const mayHaveSnapshot = version + 1 >= ports.snapshotEveryEvents;
+  const cached = (mayHaveSnapshot ? await loadValidSnapshot(userId, epoch, ports) : undefined) ?? emptyCachedStream(userId, ports.decider);
+  cached.snapshotEpoch = epoch;
+  return cached;
+}
+
 /** Returns the snapshot if it is intact and the log still contains its last commit, which may not be the case after a restore. */
-async function loadValidSnapshot(userId: UserId, stream: StreamName, ports: RecoveryPorts): Promise<CachedStream | undefined> {
+async function loadValidSnapshot(userId: UserId, epoch: string, ports: RecoveryPorts): Promise<CachedStream | undefined> {
+  const stream = userStreamOf(userId);
   try {
-    const bytes = await ports.snapshots.load(stream);
+    const bytes = await ports.snapshots.load(stream, epoch);
     if (bytes === undefined) return undefined;
     const cached = decodeSnapshot(bytes, userId, ports.log, ports.decider);
     if (cached !== undefined && (await isInLog(cached, stream, ports.log))) return cached;

@@ -94,5 +94,6 @@ export function decodeSnapshot(bytes: Uint8Array, userId: UserId, log: LogIdenti
     head: { version: header.version, position: { logId: header.logId, commit: header.commit, index: header.index } },
     time: header.time,
     snapshotVersion: header.version,
+    snapshotEpoch: undefined,
   };
 }

@@ -1,6 +1,9 @@
 import { mkdir, readFile, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { StreamName } from '../../events/ids.ts';
+import { syncPath } from '../../platform/disk/sync-path.ts';
+import { createInFlight } from '../../platform/in-flight.ts';
+import { Semaphore } from '../../platform/semaphore.ts';
 import type { SnapshotStore } from './snapshots.ts';
 
 /**
@@ -13,7 +16,22 @@ export async function openFileSnapshots(directory: string): Promise<SnapshotStor
   await removeHalfWritten(directory);
   const folderOf = (stream: StreamName) => join(directory, stream.slice(-2));
   const fileOf = (stream: StreamName) => join(folderOf(stream), `${stream}.snapshot`);
+  const saving = createInFlight();
+  const erasing = new Semaphore(1);
+  let erasures = 0;
+
+  async function write(stream: StreamName, version: number, bytes: Uint8Array): Promise<void> {
+    await mkdir(folderOf(stream), { recursive: true, mode: 0o700 });
+    // Including the version gives concurrent saves of the same stream separate temporary files.
+    const tempFile = `${fileOf(stream)}.${version}.new`;
+    await writeFile(tempFile, bytes, { mode: 0o600 });
+    await rename(tempFile, fileOf(stream));
+  }
+
   return {
+    get epoch() {
+      return String(erasures);
+    },
     async load(stream) {
       try {
         return await readFile(fileOf(stream));
@@ -22,13 +40,18 @@ export async function openFileSnapshots(directory: string): Promise<SnapshotStor
         throw error;
       }
     },
-    async save(stream, version, bytes) {
-      await mkdir(folderOf(stream), { recursive: true, mode: 0o700 });
-      // Including the version gives concurrent saves of the same stream separate temporary files.
-      const tempFile = `${fileOf(stream)}.${version}.new`;
-      await writeFile(tempFile, bytes, { mode: 0o600 });
-      await rename(tempFile, fileOf(stream));
+    async save(stream, version, bytes, epoch) {
+      if (erasing.size === 0 && epoch === String(erasures)) await saving.add(write(stream, version, bytes));
     },
+    erase: () =>
+      erasing.run(async () => {
+        await saving.drained();
+        await mkdir(directory, { recursive: true, mode: 0o700 });
+        for (const name of await readdir(directory)) await rm(join(directory, name), { recursive: true, force: true });
+        await syncPath(directory);
+        // The epoch ends last, because an actor could load an old snapshot until now.
+        erasures += 1;
+      }),
   };
 }
 

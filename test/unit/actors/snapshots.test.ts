@@ -17,7 +17,8 @@ import type { PostId } from '../../../src/network/model/post-id.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
-import { startNode } from './actor-node.ts';
+import { allCommits } from '../../support/editions.ts';
+import { createGate, startNode } from './actor-node.ts';
 import { ann, annRegistered, bob } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
@@ -82,7 +83,7 @@ test('recovering from a snapshot and later events gives the same state as a full
       const log = await logOf(commits);
       const early = cutAfter(log, 1 + (where % (commits.length + 1)));
       const snapshots = createMemorySnapshots();
-      await snapshots.save(stream, 0, await bytesOf(early));
+      await snapshots.save(stream, 0, await bytesOf(early), snapshots.epoch);
       const recovered = await recoverFrom(log, snapshots);
       expect(recovered.snapshotVersion).toBeGreaterThanOrEqual(0);
       expect(encodeSnapshot(recovered, decider)).toEqual(await bytesOf(log));
@@ -99,7 +100,7 @@ describe('a snapshot is ignored', () => {
 
   async function expectIgnored(log: EventLog, bytes: Uint8Array): Promise<void> {
     const snapshots = createMemorySnapshots();
-    await snapshots.save(stream, 0, bytes);
+    await snapshots.save(stream, 0, bytes, snapshots.epoch);
     const recovered = await recoverFrom(log, snapshots);
     expect(recovered.snapshotVersion).toBe(-1);
     expect(encodeSnapshot(recovered, decider)).toEqual(await bytesOf(log));
@@ -145,7 +146,7 @@ describe('a snapshot is ignored', () => {
 
   test('when it cannot be read', async () => {
     const log = await logOf(commits);
-    const broken: SnapshotStore = { load: () => Promise.reject(new Error('EIO')), save: async () => {} };
+    const broken: SnapshotStore = { ...createMemorySnapshots(), load: () => Promise.reject(new Error('EIO')) };
     expect(await bytesOf(log, broken)).toEqual(await bytesOf(log));
   });
 });
@@ -165,14 +166,45 @@ test('an actor saves a snapshot every snapshotEveryEvents events, and recovers f
   const user = await node.register('ann');
   const follow = (n: number) => node.send(user, { type: 'FollowUser', followeeId: userIds[n]! }, { commandId: `c${n}` });
   for (let n = 0; n < 8; n++) await follow(n);
-  expect(await node.snapshots.load(userStreamOf(user))).toBeUndefined();
+  expect(await node.snapshots.load(userStreamOf(user), node.snapshots.epoch)).toBeUndefined();
   await follow(8);
-  const stored = decodeSnapshot((await node.snapshots.load(userStreamOf(user)))!, user, node.realLog, decider);
+  const stored = decodeSnapshot((await node.snapshots.load(userStreamOf(user), node.snapshots.epoch))!, user, node.realLog, decider);
   expect(stored).toMatchObject({ snapshotVersion: 9, state: { registered: true } });
   expect((stored!.state as UserState).followees?.size).toBe(9);
   await node.register('ben');
   expect(await follow(0)).toMatchObject({ outcome: 'accepted', repeated: true });
   expect(node.logged).toEqual([]);
+});
+
+test('after an erasure, the snapshots of resident actors are rebuilt from the log one at a time, while commands continue', async () => {
+  const gate = createGate();
+  let reads = 0;
+  const wrapLog = (log: EventLog): EventLog => ({
+    ...log,
+    async *read(...args) {
+      reads += 1;
+      await gate.opened;
+      yield* log.read(...args);
+    },
+  });
+  const node = await startNode({ limits: { snapshotEveryEvents: 3 }, wrapLog });
+  const users = [await node.register('ann'), await node.register('ben')];
+  const follow = (n: number) => Promise.all(users.map((user) => node.send(user, { type: 'FollowUser', followeeId: userIds[n]! })));
+  await follow(0);
+  const draft = await node.realLog.editions!.begin();
+  await draft.append((await allCommits(node.realLog)).map(({ metadata: _metadata, ...commit }) => commit));
+  await draft.activate();
+  await node.snapshots.erase();
+
+  await follow(1);
+  await follow(2);
+  expect(reads).toBe(1);
+  gate.open();
+  await node.clock.advance(1);
+  for (const user of users) {
+    const bytes = await node.snapshots.load(userStreamOf(user), node.snapshots.epoch);
+    expect(decodeSnapshot(bytes!, user, node.realLog, decider)).toMatchObject({ snapshotVersion: 3, recentCommands: { size: 2 } });
+  }
 });
 
 describe('the file snapshot store', () => {
@@ -186,29 +218,42 @@ describe('the file snapshot store', () => {
     const directory = await folder();
     const log = await logOf([]);
     const before = await openFileSnapshots(join(directory, 'new'));
-    expect(await before.load(stream)).toBeUndefined();
-    await before.save(stream, 1, Buffer.from('old'));
-    await before.save(stream, 2, await bytesOf(log));
+    expect(await before.load(stream, before.epoch)).toBeUndefined();
+    await before.save(stream, 1, Buffer.from('old'), before.epoch);
+    await before.save(stream, 2, await bytesOf(log), before.epoch);
     const after = await openFileSnapshots(join(directory, 'new'));
-    expect(Buffer.from((await after.load(stream))!)).toEqual(Buffer.from(await bytesOf(log)));
+    expect(Buffer.from((await after.load(stream, after.epoch))!)).toEqual(Buffer.from(await bytesOf(log)));
     expect(await readdir(join(directory, 'new', stream.slice(-2)))).toEqual([`${stream}.snapshot`]);
   });
 
   test('removes only leftover temporary files at startup', async () => {
     const directory = await folder();
     const before = await openFileSnapshots(directory);
-    await before.save(stream, 1, Buffer.from('whole'));
+    await before.save(stream, 1, Buffer.from('whole'), before.epoch);
     const inside = join(directory, stream.slice(-2));
     await writeFile(join(inside, `${stream}.snapshot.2.new`), 'ha');
     await openFileSnapshots(directory);
     expect(await readdir(inside)).toEqual([`${stream}.snapshot`]);
   });
 
+  test('erases all files, including saves in flight, and then accepts only the new epoch', async () => {
+    const directory = await folder();
+    const store = await openFileSnapshots(directory);
+    const { epoch } = store;
+    const saveOld = (version: number) => store.save(stream, version, Buffer.alloc(1e6), epoch);
+    await saveOld(1);
+    await Promise.all([saveOld(2), store.erase(), saveOld(3)]);
+    await saveOld(4);
+    expect(await readdir(directory)).toEqual([]);
+    await store.save(stream, 5, Buffer.from('new'), store.epoch);
+    expect(await store.load(stream, store.epoch)).toEqual(Buffer.from('new'));
+  });
+
   test('ignores a truncated snapshot during recovery', async () => {
     const directory = await folder();
     const log = await logOf([{ events: [{ type: 'CommandNoted' }], pauseMs: 1 }]);
     const snapshots = await openFileSnapshots(directory);
-    await snapshots.save(stream, 1, await bytesOf(log));
+    await snapshots.save(stream, 1, await bytesOf(log), snapshots.epoch);
     await writeFile(join(directory, stream.slice(-2), `${stream}.snapshot`), (await bytesOf(log)).subarray(0, 20));
     expect((await recoverFrom(log, snapshots)).snapshotVersion).toBe(-1);
   });
