@@ -13,6 +13,7 @@ import { silentLogger } from '../../src/platform/logger.ts';
 import { createMetrics } from '../../src/platform/metrics.ts';
 import type { Metrics } from '../../src/platform/metrics.ts';
 import { seededRandom } from '../../src/platform/random.ts';
+import { redactedDraft } from '../support/editions.ts';
 import { fixedMembership } from '../support/fixed-membership.ts';
 import { withAppend, appendTo, createFaultyLog, withoutAppendAll } from './faulty-log.ts';
 import type { Faults, LogMutant } from './faulty-log.ts';
@@ -95,6 +96,16 @@ export async function simulate(seed: number, mutant?: LogMutant): Promise<readon
     }
   }
 
+  /** Switches to an identical edition and erases the snapshots, which the actors must then rebuild. */
+  async function runErasures(): Promise<void> {
+    while (faults.on) {
+      const draft = await redactedDraft(memory);
+      await clock.sleep(random.float() * 10_000);
+      await draft.activate();
+      await snapshots.erase();
+    }
+  }
+
   function newCommand(user: number): Command {
     const userId = users[user]!;
     const roll = random.float();
@@ -139,6 +150,7 @@ export async function simulate(seed: number, mutant?: LogMutant): Promise<readon
     }
   }
 
+  if (seed % 3 === 0) void runErasures();
   const lives = nodes.map(runNode);
   void Promise.all(Array.from({ length: clients }, (_, n) => runClient(`client${n}`))).then(() => (clientsDone = true));
   assert(await clock.runUntil(() => clientsDone, 3_600_000), 'a client never got a reply');

@@ -1,3 +1,4 @@
+import { readFile, readdir, readlink } from 'node:fs/promises';
 import type { DraftEdition } from '../../src/events/editions.ts';
 import type { EventLog, NewCommit, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
 import type { StreamName } from '../../src/events/ids.ts';
@@ -50,4 +51,14 @@ export async function redactedDraft(log: EventLog): Promise<DraftEdition> {
 export async function rewrite(log: EventLog): Promise<void> {
   await (await redactedDraft(log)).activate();
   await log.editions!.removeOthers();
+}
+
+/** The contents of the embedded log's directory when it has no draft. */
+export const logFiles = ['journal', 'log.mdb', 'log.mdb-lock'];
+
+/** Lists the deleted files of a directory that this process still has open or mapped. Linux only. */
+export async function deletedFilesInUse(directory: string): Promise<string[]> {
+  const open = await Promise.all((await readdir('/proc/self/fd')).map((fd) => readlink(`/proc/self/fd/${fd}`).catch(() => '')));
+  const mapped = (await readFile('/proc/self/maps', 'utf8')).split('\n');
+  return [...open, ...mapped].filter((line) => line.includes(directory) && line.endsWith('(deleted)'));
 }

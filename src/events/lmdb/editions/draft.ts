@@ -13,7 +13,7 @@ import type { EditionFiles } from './files.ts';
 import { findSpaceShortage } from './space.ts';
 
 /** Bounds the length of a pause. Only one group is appended between two pauses, so the draft always catches up. */
-export const commitsPerPauseMax = 4 * appendsPerGroupMax;
+const commitsPerStepMax = 4 * appendsPerGroupMax;
 
 /** How often free space is checked while a draft exists, because other programs can fill the disk too. */
 export const spaceCheckMs = 500;
@@ -73,21 +73,19 @@ export function createDraft(store: LmdbStore, { live, files, clock, logger, paus
   }
 
   async function activate(): Promise<{ pausedMs: number }> {
-    // Catch up without pausing, for as long as the lag shrinks quickly.
-    let lag: number;
-    do {
-      lag = writer.lag();
-      await writer.catchUp(lag);
-    } while (writer.lag() < lag / 2);
-
     let pausedMs = 0;
     while (former === undefined) {
-      await pauseAppends(async () => {
-        const startedAt = clock.monotonicMs();
-        await writer.catchUp(commitsPerPauseMax);
-        if (writer.lag() === 0) former = await switchTo(store);
-        pausedMs += clock.monotonicMs() - startedAt;
-      });
+      const lagGoal = writer.lag() - commitsPerStepMax / 2;
+      await writer.catchUp(commitsPerStepMax);
+      // Pause for the last step, and also while writers are so fast that the draft would never reach it.
+      while (former === undefined && (writer.lag() <= commitsPerStepMax || writer.lag() > lagGoal)) {
+        await pauseAppends(async () => {
+          const startedAt = clock.monotonicMs();
+          await writer.catchUp(commitsPerStepMax);
+          if (writer.lag() === 0) former = await switchTo(store);
+          pausedMs = Math.max(pausedMs, clock.monotonicMs() - startedAt);
+        });
+      }
     }
     // The store now belongs to the log, so calls that are waiting for the lock must not write to it.
     void close();
