@@ -61,7 +61,10 @@ const stores = [
 ];
 
 const files = [
-  ['`log/`', 'The embedded event log: the LMDB file `log.mdb` and its write-ahead `journal`. Both are needed.'],
+  [
+    '`log/`',
+    'The embedded event log: the LMDB file `log.mdb` and its write-ahead `journal`. Both are needed. A `draft-*` folder is the temporary copy that an erasure writes.',
+  ],
   ['`postgres/`', 'The embedded PostgreSQL, unless you set `DATABASE_URL`'],
   ['`media/`', 'Image files, unless you set `STARLING_MEDIA`'],
   ['`site.key`', 'The site key, unless you set `STARLING_SITE_KEY`'],

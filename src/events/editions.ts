@@ -47,9 +47,11 @@ export interface DraftEdition {
   /**
    * Copies the commits that the draft lacks unchanged, makes it durable, and switches to it. Appends to the log wait during the switch, and
    * reads and subscriptions continue in every process. A read that starts afterwards returns the draft's commits.
+   * `confirm` runs at the last moment at which the switch can be canceled. It may read the log, but must be quick and must not append. If it
+   * throws, nothing is switched and its error is rethrown.
    * @throws {LogUnavailable} after which either edition may be the current one. No acknowledged commit is lost.
    */
-  activate(): Promise<{ readonly pausedMs: number }>;
+  activate(confirm?: () => Promise<void>): Promise<{ readonly pausedMs: number }>;
   /** Deletes the draft, unless the current edition has been fenced in its favor. It is safe to call at any time. */
   discard(): Promise<void>;
 }

@@ -10,10 +10,11 @@ interface MemoryStorage {
   createEmpty(): EventLog;
   /** Replaces the commits that have the same numbers. */
   replace(commits: readonly RecordedCommit[]): void;
+  pauseAppends(work: () => Promise<void>): Promise<void>;
   assertOpen(): void;
 }
 
-/** Implements editions for the in-memory log. The switch is synchronous, so appends never wait. */
+/** Implements editions for the in-memory log. */
 export function createMemoryEditions(storage: MemoryStorage): LogEditions {
   let draft: DraftEdition | undefined;
   return {
@@ -53,7 +54,9 @@ function createDraft(storage: MemoryStorage): DraftEdition {
         copied.push((await copy.commitAt(position))!);
       }
     },
-    async activate() {
+    async activate(confirm) {
+      assertOpen();
+      if (confirm) await storage.pauseAppends(confirm);
       assertOpen();
       storage.replace(copied);
       await discard();

@@ -30,6 +30,7 @@ export function createMemoryLog(options: MemoryLogOptions): EventLog {
   const heads = new Map<StreamName, StreamHead>();
   const feed = createCommitFeed({ logId: id, last: 0, readCommits: (from) => takeBatch(elementsFrom(all, from - 1)) });
   let closed = false;
+  let paused: Promise<unknown> | undefined;
 
   function assertOpen(): void {
     if (closed) throw new LogUnavailable('the log is closed');
@@ -64,6 +65,11 @@ export function createMemoryLog(options: MemoryLogOptions): EventLog {
       commits: all,
       createEmpty: () => createMemoryLog({ ...options, id, namespace }),
       assertOpen,
+      pauseAppends(work) {
+        const working = Promise.resolve().then(work);
+        paused = Promise.allSettled([working]).then(() => (paused = undefined));
+        return working;
+      },
       replace(commits) {
         // `streams` and the reads in progress share these entries.
         for (const recorded of commits)
@@ -73,11 +79,13 @@ export function createMemoryLog(options: MemoryLogOptions): EventLog {
     }),
 
     async append(stream, expected, commit) {
+      if (paused) await paused;
       const [head] = appendAll(stream, expected, [commit]);
       return head;
     },
 
     async appendAll(stream, expected, commits) {
+      if (paused) await paused;
       return appendAll(stream, expected, commits);
     },
 

@@ -123,7 +123,7 @@ test('erases all replicas, and fences a node that missed the erasure', { timeout
   await expect.poll(() => findMarkers([absent.store], [secret]), { timeout: 10_000 }).not.toEqual({});
 
   await absent.kill();
-  await expect(erase()).rejects.toThrow(/the NATS server n. has a replica .* but is not responding/);
+  await expect(erase()).rejects.toThrow(/snapshots could not be deleted.*not all replicas .* \(n\d\)/);
   await absent.restart();
   await expect.poll(erase, { timeout: 30_000 }).toBeUndefined();
 

@@ -154,6 +154,19 @@ export function logEditionsContract(
       await appendPost(other, 0, 'new');
     });
 
+    it('cancels the switch if its confirmation fails', async () => {
+      const draft = await redactedDraft(log);
+      const veto = new Error('canceled');
+      const confirm = async () => {
+        expect(await allCommits(log)).toEqual(original);
+        throw veto;
+      };
+      await expect(draft.activate(confirm)).rejects.toBe(veto);
+      await draft.discard();
+      expect(await allCommits(other)).toEqual(original);
+      await appendPost(other, 0, 'new');
+    });
+
     it('keeps the newer draft when an older one is discarded', async () => {
       const older = await editions.begin();
       const newer = await redactedDraft(log);

@@ -21,15 +21,12 @@ export interface Bucket {
   readonly stream: string;
   /** Creates the bucket if it is missing, and returns the prefix of its subjects. */
   open(): Promise<string>;
-  /** @throws if a replica is down, because it would keep its copy. */
+  exists(): Promise<boolean>;
   delete(): Promise<void>;
 }
 
 /** From errors.json in nats-server. */
 const nameInUse = 10_058;
-
-/** Replicas reply to a heartbeat every second. */
-const silentAfterNs = 3e9;
 
 export function snapshotBucket({ streams }: JetStreamManager, { space, replicas, clock, random }: BucketOptions): Bucket {
   const name = `starling_snapshots_${space}`;
@@ -64,11 +61,8 @@ export function snapshotBucket({ streams }: JetStreamManager, { space, replicas,
       if (info === undefined) throw new Error(`the stream ${stream} can be neither found nor created`);
       return info.config.subjects[0]!.slice(0, -'>'.length);
     },
+    exists: async () => (await find()) !== undefined,
     async delete() {
-      const info = await find();
-      if (info === undefined) return;
-      const silent = info.cluster?.replicas?.find(({ offline, active }) => offline || active > silentAfterNs);
-      if (silent) throw new Error(`the NATS server ${silent.name} has a replica of ${stream}, but is not responding`);
       await unless(notFoundCodes.stream, () => streams.delete(stream));
     },
   };

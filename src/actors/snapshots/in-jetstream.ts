@@ -1,4 +1,5 @@
 import { createJetStreamApi, replyTimeoutMs } from '../../events/jetstream/api.ts';
+import { findAbsentReplicas } from '../../events/jetstream/editions/obstacles.ts';
 import { limits } from '../../config/limits.ts';
 import { settlesWithin } from '../../platform/clock.ts';
 import { openNatsConnection } from '../../platform/nats/nats-connection.ts';
@@ -44,6 +45,11 @@ export async function openKvSnapshots(options: NatsOptions & BucketOptions): Pro
       .then((prefix) => void (current = prefix))
       .finally(() => (opening = undefined)));
 
+  async function assertReplicasPresent(): Promise<void> {
+    const problem = await findAbsentReplicas({ ...options, api }, bucket.stream);
+    if (problem !== undefined) throw new Error(problem);
+  }
+
   return {
     get epoch() {
       return current;
@@ -69,9 +75,13 @@ export async function openKvSnapshots(options: NatsOptions & BucketOptions): Pro
       }
     },
     async erase() {
+      if (!(await bucket.exists())) return;
+      // A server that is absent would keep its files.
+      await assertReplicasPresent();
       await bucket.delete();
-      // The snapshots are gone even if this fails, and the next save tries again.
-      await openBucket().catch(() => undefined);
+      // Servers apply changes to streams in order, so one that has joined the new bucket has deleted the old one.
+      current = await bucket.open();
+      await assertReplicasPresent();
     },
     async close() {
       requests.close();

@@ -11,7 +11,7 @@ export async function eraseSnapshots(node: Pick<Node, 'openSnapshots'>, signal: 
   try {
     await (await node.openSnapshots()).erase();
   } catch (cause) {
-    const message = `the actor snapshots could not be deleted (${(cause as Error).message}): fix that, and run "starling erase" again`;
+    const message = `the actor snapshots could not be deleted, so "starling erase" must be run again: ${(cause as Error).message}`;
     throw new JobFailed('ERASURE_INCOMPLETE', message, { cause });
   }
 }

@@ -34,6 +34,8 @@ export function createDraft(store: LmdbStore, { live, files, clock, logger, paus
   const writer = createDraftWriter(live, store, assertWritable);
   const lock = new Semaphore(1);
   let former: LmdbStore | undefined;
+  /** The error with which the caller canceled the switch. */
+  let veto: unknown;
   let closeReason: string | undefined;
   let closed: Promise<void> | undefined;
 
@@ -68,11 +70,11 @@ export function createDraft(store: LmdbStore, { live, files, clock, logger, paus
       return await lock.run(work);
     } catch (error) {
       await close();
-      throw toEditionError(error);
+      throw error === veto ? error : toEditionError(error);
     }
   }
 
-  async function activate(): Promise<{ pausedMs: number }> {
+  async function activate(confirm?: () => Promise<void>): Promise<{ pausedMs: number }> {
     let pausedMs = 0;
     while (former === undefined) {
       const lagGoal = writer.lag() - commitsPerStepMax / 2;
@@ -82,7 +84,10 @@ export function createDraft(store: LmdbStore, { live, files, clock, logger, paus
         await pauseAppends(async () => {
           const startedAt = clock.monotonicMs();
           await writer.catchUp(commitsPerStepMax);
-          if (writer.lag() === 0) former = await switchTo(store);
+          if (writer.lag() === 0) {
+            await confirm?.().catch((error: unknown) => Promise.reject((veto = error)));
+            former = await switchTo(store);
+          }
           pausedMs = Math.max(pausedMs, clock.monotonicMs() - startedAt);
         });
       }
@@ -96,7 +101,7 @@ export function createDraft(store: LmdbStore, { live, files, clock, logger, paus
     log,
     directory: dirname(store.path),
     append: (commits) => runOrClose(() => writer.append(commits)),
-    activate: () => runOrClose(activate).finally(close),
+    activate: (confirm) => runOrClose(() => activate(confirm)).finally(close),
     discard: () => close(),
   };
 }
