@@ -46,6 +46,11 @@ groups:
         for: 5m
         annotations:
           summary: 'Webhook delivery is {{ $value | humanizeDuration }} behind: the receiver is failing or too slow, and `starling status` shows the last error'
+      - alert: StarlingErasureOverdue
+        expr: max(starling_erasure_overdue_seconds) > 86400
+        for: 1h
+        annotations:
+          summary: 'Deleted content is not being erased on schedule: `starling status` shows the reason'
       - alert: StarlingMailLost
         expr: sum(increase(starling_mails_total{outcome="expired"}[1h])) > 0
         annotations:

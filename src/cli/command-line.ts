@@ -18,8 +18,9 @@ export const commands: Readonly<Record<string, { readonly summary: string; load(
   replay: { summary: 'rebuild the read models from the event log', load: () => import('./commands/replay.ts') },
   backup: { summary: 'back up the event log, state tables, images and site key to one file', load: () => import('./commands/backup.ts') },
   restore: { summary: 'restore a backup into an empty data directory', load: () => import('./commands/restore.ts') },
+  erase: { summary: 'permanently erase deleted content, now or on a schedule', load: () => import('./commands/erase.ts') },
   log: {
-    summary: 'copy the event log to another location or engine, or erase deleted content',
+    summary: 'copy the event log to another location or engine',
     load: () => import('./commands/log-copy.ts'),
   },
   verify: { summary: 'check the event log and the read models for inconsistencies', load: () => import('./commands/verify.ts') },

@@ -30,6 +30,8 @@ export interface Application {
   /** The name of the extension module that the application includes. Nodes advertise it in their heartbeats. */
   readonly extension?: string;
   readonly stateMigrations?: readonly StateTableSql[];
+  /** Called on every node before it appends anything else, so that the application can write its defaults to a new log. */
+  initializeLog?(log: EventLog, clock: Clock): Promise<void>;
   /** Starts background tasks on the nodes that have the `projections` role. */
   startBackgroundTasks?(ports: BackgroundTaskPorts, config: Config, stack: ShutdownStack): Promise<void>;
   /** Called only on gateways, concurrently with the rest of startup, because GraphQL is the slowest part to load. */

@@ -6,6 +6,7 @@ import { decider } from '../network/commands.ts';
 import { startTrackerWorker } from '../network/reporting/trackers/worker.ts';
 import type { Application } from './application.ts';
 import { stateMigrations, projections } from '../network/tables.ts';
+import { scheduleNewLog } from '../network/instance/erasure/schedule.ts';
 
 /** The social network, packaged as an application for the engine. */
 const network: Application = {
@@ -13,6 +14,7 @@ const network: Application = {
   decider,
   projections,
   stateMigrations,
+  initializeLog: scheduleNewLog,
   async startBackgroundTasks(ports, config, stack) {
     stack.push('retention', startRetention(ports));
     const findSource = createSources(config.sources, ports);

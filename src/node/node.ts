@@ -167,6 +167,7 @@ export async function startNode(application: Application, config: Config, option
   // Open the database before starting the actors, so that a database that is ahead of the log is rejected before anything is appended.
   const target = await options.database?.target;
   const readSide = target && (await startReadSide(target));
+  await application.initializeLog?.(log, clock);
 
   const openSnapshots = await prepareSnapshots(config, ports, stack);
   if (roles.includes('actors')) actors = await startActors(config, { ...ports, openSnapshots }, stack);

@@ -15,6 +15,7 @@ import { systemClock } from '../platform/clock.ts';
 import { exists } from '../platform/disk/exists.ts';
 import { eventTypes } from '../network/events.ts';
 import { refuseClusterDirectory } from './cluster/local-cluster.ts';
+import { startErasureScheduler } from './erase/scheduler.ts';
 
 /** A node in this process, with its data directory and control socket. */
 export interface LocalNode {
@@ -55,6 +56,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
     const runJob = createJobs(node);
     const control = await serveControl(directory.controlSocket, runJob, { logger });
     stack.push('control socket', () => control.close());
+    if (roles.includes('gateway') && node.log.editions) stack.push('erasure schedule', startErasureScheduler(node));
     return { node, runJob, stop: () => stack.stop() };
   } catch (error) {
     await stack.stop();

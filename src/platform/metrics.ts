@@ -72,6 +72,7 @@ export function createMetrics(options: { process?: boolean } = {}) {
     webhookRequests: counter('starling_webhook_requests_total', 'Webhook requests by outcome: the HTTP status, timeout or network-error', [
       'outcome',
     ]),
+    erasureOverdue: gauge('starling_erasure_overdue_seconds', 'How long the scheduled erasure has been due'),
     webhookLag: gauge('starling_webhook_lag_seconds', 'Age of the oldest event that is waiting for webhook delivery'),
     dependencyFailing: gauge('starling_dependency_failing', '1 while "starling status" reports DEGRADED because of this external system', [
       'dependency',

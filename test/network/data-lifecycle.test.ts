@@ -24,6 +24,7 @@ import { extensionStream } from '../../src/network/extension/rule/events.ts';
 import { outboundStream } from '../../src/network/instance/outbound/events.ts';
 import { upgradeExemptionStream } from '../../src/network/instance/rate-limits/events.ts';
 import { conversationIdOf } from '../../src/network/messaging/direct-messages/events.ts';
+import { recordAttempt } from '../../src/operations/erase/history.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const digestOf = (text: string) => hash('sha256', text, 'base64url');
@@ -63,6 +64,8 @@ test('data from every feature stays consistent through a backup, a restore and l
   });
   const block = await system.node.log.append(outboundStream, 'no-stream', { time: Date.now(), events: [{ type: 'OutboundBlocked' }] });
   await system.node.log.append(outboundStream, block, { time: Date.now(), events: [{ type: 'OutboundAllowed' }] });
+  await recordAttempt(system.node, quiet, () => Promise.reject(new Error('no space'))).catch(() => undefined);
+  await system.runJob({ job: 'erase', arguments: {} }, quiet);
   const used = new Set<string>((await readAll(system.node.log)).flatMap(({ events }) => events.map(({ type }) => type)));
   expect(Object.entries(eventTypes).flatMap(([type, { generation }]) => (generation >= 4 && !used.has(type) ? type : []))).toEqual([]);
   const before = await inspect(system, token);

@@ -43,9 +43,9 @@ export function aboutPage(about: About): PageContent {
   };
 }
 
-export function privacyPage(about: About): PageContent {
+export function privacyPage(about: About, erasedWithinDays: number | null): PageContent {
   const t = translatorOf(about.language);
-  const policy = privacyParagraphs.map((text) => paragraph(t(text)));
+  const policy = privacyParagraphs(t, erasedWithinDays).map((text) => paragraph(text));
   return {
     title: `${t('privacy.title')} · ${about.name}`,
     body: html`<h1>${t('privacy.title')}</h1>

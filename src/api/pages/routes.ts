@@ -123,7 +123,10 @@ export async function addSiteRoutes(
     for (const route of clientRoutes) site.get(`/${route}`, sendApp).get(`/${route}/:part`, sendApp);
     site.get('/oauth/authorize', sendApp);
     site.get('/about', (request, reply) => send(request, reply, 200, aboutPage));
-    site.get('/privacy', (request, reply) => send(request, reply, 200, privacyPage));
+    site.get('/privacy', async (request, reply) => {
+      const days = await about.erasedWithinDays();
+      return send(request, reply, 200, (description) => privacyPage(description, days));
+    });
     for (const list of ['followers', 'following']) site.get(`/@:handle/${list}`, sendApp);
     site.get<ProfileRoute>('/@:handle', { onRequest: admit }, (request, reply) => {
       const after = typeof request.query.after === 'string' ? request.query.after : null;

@@ -1,9 +1,10 @@
 import { resolve } from 'node:path';
 import { existingSystem } from '../command.ts';
-import type { CommandContext } from '../command.ts';
+import type { CommandContext, JobTarget } from '../command.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { counted } from '../../text/counted.ts';
-import { backupJob, requireSessions } from '../../operations/backup/job.ts';
+import { backupJob } from '../../operations/backup/job.ts';
+import { requireDatabase } from '../../operations/backup/require-database.ts';
 
 export const spec: CommandSpec = {
   name: 'backup',
@@ -25,7 +26,10 @@ export const spec: CommandSpec = {
 
 export async function run(args: Arguments, context: CommandContext): Promise<number> {
   const file = resolve(args.positionals[0]!);
-  const system = { ...(await existingSystem(args)), beforeTemporaryNode: requireSessions };
+  const system: JobTarget = {
+    ...(await existingSystem(args)),
+    beforeTemporaryNode: (config) => requireDatabase(config, 'the sessions cannot be backed up'),
+  };
   // The argument is omitted unless it is set, because a running node of an older version would reject it.
   const withoutMedia = args.switches.has('without-media') && { withoutMedia: true };
   const { commits, sessions, pictures, lacking, unreadable } = await context.doJob(

@@ -15,6 +15,7 @@ import { duration } from '../terminal/progress.ts';
 import type { LogStatus, NodeStatus, StatusReport } from '../../operations/status/node-status.ts';
 import type { MediaStatus } from '../../network/reporting/dashboard/media-status.ts';
 import { findLocalCluster, localClusterSettings } from '../../operations/cluster/local-cluster.ts';
+import { describeErasureStatus } from '../output/erasure.ts';
 
 /** This is longer than a node needs to detect that its log or database is unavailable. */
 const statusTimeoutMs = 30_000;
@@ -189,6 +190,7 @@ function table(rows: readonly (readonly [string, string])[], report: Omit<Cluste
       ? section('Nodes', nodes)
       : ['', 'No nodes found. Check that they are running and that --space (STARLING_SPACE) matches theirs.']),
     ...(projections ? section('Read models', projections) : ['', 'Set DATABASE_URL to see the status of the read models.']),
+    ...describeErasureStatus(report.erasure),
     ...describeWebhook(report),
     ...describeExemptions(report),
     '',

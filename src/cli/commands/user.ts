@@ -158,7 +158,7 @@ const remove: CommandModule = {
     positionals: [{ name: 'HANDLE', description: 'the account to delete' }],
     options: { yes: { description: 'skip the confirmation prompt, which appears only on a terminal' }, ...jsonOption },
     notes: [
-      'To hide an account temporarily, use "starling user suspend". Deleted content remains in the event log and in backups. To erase it, use "starling log copy --forget".',
+      'To hide an account temporarily, use "starling user suspend". Deleted content remains on the server until the next erasure. To erase it now, use "starling erase --grace 0".',
     ],
   },
   async run(args, context) {

@@ -25,6 +25,22 @@ export const operationsLimits = {
   /** How long a failing Web Push subscription is retained during an outage of its service. */
   pushFailingMsMax: 7 * 24 * 3_600_000,
 
+  // ---- Erasure
+  /** Interval between erasures on a new system. Each one rewrites the whole log. */
+  erasureIntervalMsDefault: 7 * 24 * 3_600_000,
+  /** Shortest interval between scheduled erasures. */
+  erasureIntervalMsMin: 3_600_000,
+  /** How long deleted content is kept by default, so that it can still be reported and retried commands are recognized. */
+  erasureGraceMsDefault: 24 * 3_600_000,
+  /** Longest interval or grace period. */
+  erasurePeriodMsMax: 3_650 * 24 * 3_600_000,
+  /** Initial backoff after a failed erasure. It doubles with each failure. */
+  erasureBackoffMsMin: 15 * 60_000,
+  /** Maximum backoff after a failed erasure. */
+  erasureBackoffMsMax: 24 * 3_600_000,
+  /** How long a scheduled erasure can be late before `status` warns. A run on a busy site can take hours. */
+  erasureOverdueMs: 24 * 3_600_000,
+
   // ---- Readiness
   /** Commits that a read model can lag behind before the node is no longer ready. At full load, this is only a moment. */
   readyLagCommitsMax: 5_000,

@@ -134,11 +134,51 @@ export const aboutTexts = {
     ar: 'يحتفظ متصفحك بجلستك وإعداداتك. لا تحمّل هذه الصفحات إعلانات ولا برامج نصية من جهات أخرى.',
   },
   'privacy.deletion': {
-    en: 'You can export your data or delete your account in Settings. Deleted content disappears from the site, but remains on the server and in its backups until the operators remove it.',
-    de: 'In den Einstellungen kannst du deine Daten exportieren und dein Konto löschen. Was du löschst, verschwindet von der Website, bleibt aber in ihrem Protokoll und in Sicherungen, bis die Betreiber es entfernen.',
-    es: 'En los ajustes puedes exportar tus datos y eliminar tu cuenta. Lo que eliminas desaparece del sitio, pero queda en su registro y sus copias de seguridad hasta que los administradores lo borren.',
-    fr: 'Dans les paramètres, tu peux exporter tes données et supprimer ton compte. Ce que tu supprimes disparaît du site, mais reste dans son journal et ses sauvegardes jusqu’à ce que les administrateurs l’effacent.',
-    ja: '設定からデータのエクスポートとアカウントの削除ができます。削除したものはサイトから消えますが、運営者が消去するまでログとバックアップに残ります。',
-    ar: 'يمكنك من الإعدادات تصدير بياناتك وحذف حسابك. ما تحذفه يختفي من الموقع، لكنه يبقى في سجله ونسخه الاحتياطية حتى يزيله المشغّلون.',
+    en: 'You can export your data or delete your account in Settings. What you delete disappears from the site immediately.',
+    de: 'In den Einstellungen kannst du deine Daten exportieren und dein Konto löschen. Was du löschst, verschwindet sofort von der Website.',
+    es: 'En los ajustes puedes exportar tus datos y eliminar tu cuenta. Lo que eliminas desaparece del sitio al instante.',
+    fr: 'Dans les paramètres, tu peux exporter tes données et supprimer ton compte. Ce que tu supprimes disparaît aussitôt du site.',
+    ja: '設定からデータのエクスポートとアカウントの削除ができます。削除したものはすぐにサイトから消えます。',
+    ar: 'يمكنك من الإعدادات تصدير بياناتك وحذف حسابك. ما تحذفه يختفي من الموقع فورًا.',
+  },
+  'privacy.erasureScheduled': {
+    en: {
+      one: 'Deleted content is normally erased from the server within {count} day, unless it is needed for a report or an appeal. Backups may keep it longer.',
+      other:
+        'Deleted content is normally erased from the server within {count} days, unless it is needed for a report or an appeal. Backups may keep it longer.',
+    },
+    de: {
+      one: 'Gelöschte Inhalte werden in der Regel innerhalb von {count} Tag endgültig vom Server entfernt, sofern sie nicht für eine Meldung oder einen Einspruch gebraucht werden. In Sicherungen können sie länger bleiben.',
+      other:
+        'Gelöschte Inhalte werden in der Regel innerhalb von {count} Tagen endgültig vom Server entfernt, sofern sie nicht für eine Meldung oder einen Einspruch gebraucht werden. In Sicherungen können sie länger bleiben.',
+    },
+    es: {
+      one: 'El contenido eliminado normalmente se borra del servidor en un plazo de {count} día, salvo que se necesite para una denuncia o una apelación. Las copias de seguridad pueden conservarlo más tiempo.',
+      other:
+        'El contenido eliminado normalmente se borra del servidor en un plazo de {count} días, salvo que se necesite para una denuncia o una apelación. Las copias de seguridad pueden conservarlo más tiempo.',
+    },
+    fr: {
+      one: 'Le contenu supprimé est normalement effacé du serveur sous {count} jour, sauf s’il est nécessaire à un signalement ou à un appel. Les sauvegardes peuvent le conserver plus longtemps.',
+      other:
+        'Le contenu supprimé est normalement effacé du serveur sous {count} jours, sauf s’il est nécessaire à un signalement ou à un appel. Les sauvegardes peuvent le conserver plus longtemps.',
+    },
+    ja: '削除した内容は、通報や異議申し立てに必要な場合を除き、通常{count}日以内にサーバーから消去されます。バックアップにはそれより長く残ることがあります。',
+    ar: 'يُمحى المحتوى المحذوف من الخادم عادةً خلال مدة محددة (بالأيام: {count})، ما لم يلزم لبلاغ أو اعتراض. وقد يبقى مدة أطول في النسخ الاحتياطية.',
+  },
+  'privacy.erasureOnRequest': {
+    en: 'Deleted content remains on the server and in its backups until the operators erase it. You can ask them to do so.',
+    de: 'Gelöschte Inhalte bleiben auf dem Server und in Sicherungen, bis die Betreiber sie endgültig löschen. Du kannst sie darum bitten.',
+    es: 'El contenido eliminado permanece en el servidor y en sus copias de seguridad hasta que los administradores lo borren definitivamente. Puedes pedírselo.',
+    fr: 'Le contenu supprimé reste sur le serveur et dans ses sauvegardes jusqu’à ce que les administrateurs l’effacent. Tu peux le leur demander.',
+    ja: '削除した内容は、運営者が消去するまでサーバーとバックアップに残ります。運営者に消去を依頼できます。',
+    ar: 'يبقى المحتوى المحذوف على الخادم وفي نسخه الاحتياطية حتى يمحوه المشغّلون. يمكنك أن تطلب منهم ذلك.',
+  },
+  'privacy.afterErasure': {
+    en: 'After erasure, the server still has your username, the times of your activity, who you replied to or messaged, and moderation records.',
+    de: 'Nach der endgültigen Löschung bleiben auf dem Server dein Nutzername, die Zeitpunkte deiner Aktivität, wem du geantwortet oder geschrieben hast, und Moderationsvorgänge.',
+    es: 'Tras el borrado definitivo, el servidor conserva tu nombre de usuario, las fechas de tu actividad, a quién respondiste o escribiste y los registros de moderación.',
+    fr: 'Après l’effacement, le serveur conserve ton nom d’utilisateur, les dates de ton activité, à qui tu as répondu ou écrit, et les dossiers de modération.',
+    ja: '消去後も、ユーザー名、操作の日時、返信やメッセージの相手、モデレーションの記録はサーバーに残ります。',
+    ar: 'بعد المحو، يحتفظ الخادم باسم المستخدم وأوقات نشاطك ومن رددت عليهم أو راسلتهم وسجلات الإشراف.',
   },
 } as const satisfies Texts;

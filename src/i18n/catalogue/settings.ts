@@ -122,12 +122,12 @@ export const settingsTexts = {
     ar: 'حُذف حسابك.',
   },
   'deleteAccount.intro': {
-    en: 'Your posts will disappear from the site immediately, and your username cannot be used again. Your data remains on the server and in its backups.',
-    de: 'Deine Beiträge verschwinden sofort von der Website, und dein Nutzername wird nicht neu vergeben. Deine Daten bleiben im Ereignisprotokoll und in den Sicherungen des Servers.',
-    es: 'Lo que escribiste deja de verse al instante y nadie podrá usar tu nombre de usuario. Los administradores lo conservan en su registro y sus copias de seguridad.',
-    fr: 'Ce que tu as écrit disparaît aussitôt, et personne ne pourra reprendre ton nom d’utilisateur. Les administrateurs du site le gardent dans leur journal et leurs sauvegardes.',
-    ja: '投稿はすぐに見えなくなり、ユーザー名は二度と使えません。運営者のログとバックアップには残ります。',
-    ar: 'يختفي ما كتبته فورًا، ولن يأخذ أحد اسم المستخدم الخاص بك. لكنه يبقى في سجل القائمين على الموقع ونسخهم الاحتياطية.',
+    en: 'Your posts will disappear from the site immediately, and your username cannot be used again.',
+    de: 'Deine Beiträge verschwinden sofort von der Website, und dein Nutzername wird nicht neu vergeben.',
+    es: 'Lo que escribiste deja de verse al instante y nadie podrá usar tu nombre de usuario.',
+    fr: 'Ce que tu as écrit disparaît aussitôt, et personne ne pourra reprendre ton nom d’utilisateur.',
+    ja: '投稿はすぐに見えなくなり、ユーザー名は二度と使えません。',
+    ar: 'يختفي ما كتبته فورًا، ولن يأخذ أحد اسم المستخدم الخاص بك.',
   },
   'deleteAccount.start': {
     en: 'Delete account…',

@@ -1,8 +1,6 @@
-import { access, open, stat, writeFile } from 'node:fs/promises';
+import { open, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Config } from '../../config/config.ts';
-import { DataDirectoryError } from '../../platform/disk/data-directory-error.ts';
-import { logFolder, postgresFolder } from '../../platform/disk/data-directory.ts';
+import { logFolder } from '../../platform/disk/data-directory.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import { readSiteKey, siteKeyFile, writeSiteKey } from '../../platform/disk/site-key-file.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
@@ -18,7 +16,6 @@ import { describeCopy } from './describe-copy.ts';
 import { createManifest, formatFor, manifestName } from './manifest.ts';
 import { withStagingFolder } from './partial.ts';
 import { requireSpace } from './require-space.ts';
-import { copiedTablesName } from '../log-copy/copied-tables.ts';
 import { readMediaStatus } from '../../network/reporting/dashboard/media-status.ts';
 import { saveSessions, savedSessionsName } from './saved-sessions.ts';
 import { backUpInBackground } from '../jobs/background.ts';
@@ -29,6 +26,7 @@ import { nameOfStore } from '../../config/addresses/media-store.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { imageEntries, saveUploads } from './saved-images.ts';
 import type { JobContext } from '../jobs/context.ts';
+import { withoutErasure } from '../jobs/log-file-lock.ts';
 
 const parameters = { file: pathArg, force: booleanArg, withoutMedia: booleanArg };
 
@@ -47,7 +45,7 @@ export const backupJob = defineJob('backup', parameters, async (node, { file, fo
   const pauseIfDue = createPauser(node.throttle, node.clock);
   const write = (path: string, writing: Promise<void>) =>
     node.throttle.isThrottling() ? syncWhileWriting(writing, () => syncPath(path), node.clock) : writing;
-  return withStagingFolder(file, async (folder) => {
+  const backUp = async (folder: string) => {
     step('saving sessions');
     const { database } = requireReadSide(node);
     await requireSpace(file, node.directory.path, {
@@ -89,7 +87,8 @@ export const backupJob = defineJob('backup', parameters, async (node, { file, fo
     // The backup is already complete, so errors are ignored: the copy is then removed with its folder.
     if (node.throttle.isThrottling()) await truncateGradually(join(folder, logFileName), node.clock, context.signal).catch(() => undefined);
     return { ...manifest, lacking, unreadable };
-  }).catch((cause: unknown) => {
+  };
+  return withoutErasure(node, context, () => withStagingFolder(file, backUp)).catch((cause: unknown) => {
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;
     const advice = 'make the media store available, set its location with STARLING_MEDIA, or skip images with --without-media';
     throw new JobFailed(cause.code, `cannot back up the images (${cause.message}): ${advice}`, { cause });
@@ -122,17 +121,4 @@ function requireEmbeddedLog(node: Node): LmdbEventLog {
     'NO_EMBEDDED_LOG',
     'only an embedded log can be backed up, and this system uses JetStream: copy the log into a data directory with "starling log copy"',
   );
-}
-
-/** Without this check, the node would start an empty PostgreSQL, and the backup would succeed without any sessions. */
-export async function requireSessions({ databaseUrl, logEngine, dataDirectory }: Config): Promise<void> {
-  if (databaseUrl !== undefined || logEngine !== 'lmdb') return;
-  // After a restore or a copy the sessions are in a file, until the first start.
-  const checks = [postgresFolder, savedSessionsName, copiedTablesName].map((name) => access(join(dataDirectory, name)));
-  await Promise.any(checks).catch((cause: unknown) => {
-    throw new DataDirectoryError(
-      `there is no PostgreSQL database in ${dataDirectory}, so the sessions cannot be backed up: set DATABASE_URL or, if the database was lost, start Starling once`,
-      { cause },
-    );
-  });
 }

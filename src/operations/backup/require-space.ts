@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import { freeBytes } from '../../platform/disk/disk-space.ts';
 import { limits } from '../../config/limits.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
+import { megabytes } from '../../text/megabytes.ts';
 
 /** The log is copied next to the backup and then compressed into it. This assumes that it compresses to half its size. */
 const logFactor = 1.5;
@@ -26,5 +27,3 @@ export async function requireSpace(
     `${file} cannot be written: its disk has ${megabytes(free)} free, but the backup needs ${needs}${leaves}. Free some space or choose another disk`,
   );
 }
-
-const megabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6).toLocaleString('en-US')} MB`;

@@ -1,7 +1,5 @@
 import { once } from 'node:events';
-import { join } from 'node:path';
 import { systemClock as clock } from '../../platform/clock.ts';
-import { logFolder } from '../../platform/disk/data-directory.ts';
 import { useIdleTime } from '../../platform/disk/process-priority.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import { openLmdbLog } from '../../events/lmdb/log.ts';
@@ -36,7 +34,7 @@ export type Task =
 
 export interface ReplayStep {
   readonly step: 'load' | 'catch up';
-  /** The data directory, the connection to its PostgreSQL, and PostgreSQL's cluster directory. */
+  /** The log's directory, the connection to PostgreSQL, and PostgreSQL's cluster directory. */
   readonly places: { readonly directory: string; readonly target: DatabaseTarget; readonly cluster: string };
   readonly shadows: readonly (Omit<LoadTarget, 'projection'> & { readonly name: string })[];
 }
@@ -88,8 +86,8 @@ function runTask(task: Task): Promise<unknown> {
   }
 }
 
-async function withLog<T>(dataDirectory: string, work: (log: LmdbEventLog) => Promise<T>): Promise<T> {
-  const log = await openLmdbLog({ eventTypes, directory: join(dataDirectory, logFolder), readOnly: true, clock, random, logger });
+async function withLog<T>(directory: string, work: (log: LmdbEventLog) => Promise<T>): Promise<T> {
+  const log = await openLmdbLog({ eventTypes, directory, readOnly: true, clock, random, logger });
   return work(log).finally(() => log.close());
 }
 

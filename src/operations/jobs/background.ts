@@ -1,7 +1,7 @@
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
 import { settlesWithin } from '../../platform/clock.ts';
-import { postgresFolder } from '../../platform/disk/data-directory.ts';
+import { logFolder, postgresFolder } from '../../platform/disk/data-directory.ts';
 import { projections as builtInProjections } from '../../network/tables.ts';
 import type { Node } from '../../node/node.ts';
 import { findEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
@@ -50,7 +50,7 @@ export async function backUpInBackground(node: Node, signal: AbortSignal): Promi
   const { clock, directory } = node;
   return {
     // A copy is never aborted: a killed process would leak its reader slot, which stops LMDB from reusing pages.
-    copy: (to) => runInChild({ step: 'copy', directory: directory.path, to }, { signal: new AbortController().signal, clock }),
+    copy: (to) => runInChild({ step: 'copy', directory: directory.inside(logFolder), to }, { signal: new AbortController().signal, clock }),
     describeCopy: (folder) => runInChild({ step: 'describe', folder }, { signal, clock }),
     createManifest: (about, files) => runInChild({ step: 'check', about, files }, { signal, clock }),
     packFiles: (files) => runInChild({ step: 'pack', files }, { signal, clock }),
@@ -60,9 +60,9 @@ export async function backUpInBackground(node: Node, signal: AbortSignal): Promi
 /**
  * Sets up a replay at idle CPU priority. It uses separate connections to the embedded PostgreSQL, because a lowered priority cannot be
  * raised again, and reads the embedded log in a child process. Returns undefined if the site is idle, the log is short, or PostgreSQL is
- * external.
+ * external. `draftDirectory` makes the child load the tables from a draft of the log.
  */
-export async function openBackground(node: Node): Promise<ReplayOptions['background']> {
+export async function openBackground(node: Node, draftDirectory?: string): Promise<ReplayOptions['background']> {
   if (!(await shouldRunInBackground(node))) return undefined;
   const folder = node.directory.inside(postgresFolder);
   const target = await findEmbeddedPostgres(folder);
@@ -70,12 +70,12 @@ export async function openBackground(node: Node): Promise<ReplayOptions['backgro
   const text = `select from pg_settings where name = 'unix_socket_directories' and setting = $1 and current_database() = $2`;
   if ((await requireReadSide(node).database.query({ text, values: [target.host, target.database] })).length === 0) return undefined;
   const connection = await openDatabase(target, { logger: node.logger, applicationName: 'starling background' });
-  const places = { directory: node.directory.path, target, cluster: join(folder, 'cluster') };
+  const places = { directory: node.directory.inside(logFolder), target, cluster: join(folder, 'cluster') };
   const database = withLowPriorityBackends(connection, places.cluster);
   if (node.embeddedLog === undefined) return { database };
   return {
     database,
-    load: (shadows, options) => loadShadows(places, shadows, options),
+    load: (shadows, options) => loadShadows({ ...places, directory: draftDirectory ?? places.directory }, shadows, options),
     async catchUp(shadows, work) {
       const { inChild, here } = divideShadows(shadows);
       await catchUp(here, work);

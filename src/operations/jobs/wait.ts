@@ -6,21 +6,28 @@ import { readProjectionStatus } from '../../projections/runner/statuses.ts';
 import { requireReadSide } from './job.ts';
 import { JobFailed } from './job-failed.ts';
 import type { JobContext } from './context.ts';
+import type { Projection } from '../../projections/projection.ts';
 
 /** The wait fails after `unleasedPollsMax` consecutive polls in which no node holds the projection's lease. */
 const pollMs = 1_000;
 const unleasedPollsMax = 10;
 
-/** Waits until the `network` read model has reached `position` (by default the head of the log), on whichever node runs the projection. */
-export async function waitUntilReadable(node: Node, { signal, report }: JobContext, position?: Position): Promise<void> {
+/** Waits until a read model has reached `position` (by default the head of the log), on whichever node runs the projection. */
+export async function waitUntilReadable(
+  node: Node,
+  { signal, report }: JobContext,
+  position?: Position,
+  projection: Projection = networkProjection,
+): Promise<void> {
   const { database, caughtUp } = requireReadSide(node);
   const until = position ?? (await node.log.tail())?.position;
   if (until === undefined) return;
   let unleasedPolls = 0;
-  while (!(await caughtUp.waitFor(['network'], until, pollMs))) {
+  while (!(await caughtUp.waitFor([projection.name], until, pollMs))) {
     signal.throwIfAborted();
-    const status = await readProjectionStatus(database, node.log, networkProjection);
-    if (status.stoppedBy !== null) throw new JobFailed('PROJECTION_STOPPED', `the read model "network" has stopped: ${status.stoppedBy}`);
+    const status = await readProjectionStatus(database, node.log, projection);
+    if (status.stoppedBy !== null)
+      throw new JobFailed('PROJECTION_STOPPED', `the read model "${projection.name}" has stopped: ${status.stoppedBy}`);
     unleasedPolls = status.heldBy === null ? unleasedPolls + 1 : 0;
     if (unleasedPolls === unleasedPollsMax)
       throw new JobFailed('PROJECTION_MISSING', 'no node is updating the read models: start one with the projections role');

@@ -28,9 +28,13 @@ import {
 } from './node-status.ts';
 import type { NodeStatus, ReadModelStatus, StatusReport } from './node-status.ts';
 import { readMediaStatus } from '../../network/reporting/dashboard/media-status.ts';
+import { loadErasureStatus } from './erasure-status.ts';
 
 /** The status of a cluster, read by a process that is not a member. */
-export interface ClusterReport extends Pick<StatusReport, 'pictures' | 'rateLimitExemptions' | 'dependencyFailures' | 'webhook'> {
+export interface ClusterReport extends Pick<
+  StatusReport,
+  'pictures' | 'erasure' | 'rateLimitExemptions' | 'dependencyFailures' | 'webhook'
+> {
   /** True if `problems` is empty. */
   readonly healthy: boolean;
   readonly problems: readonly string[];
@@ -73,6 +77,7 @@ export async function readClusterStatus(
     ]);
     const dependencyFailures = await loadDependencyFailures(database, pictures);
     const extensionTables = await readExtensionTables(database, log);
+    const erasure = await loadErasureStatus({ ...ports, log, database });
     signal.throwIfAborted();
     const nodes = members.map(toNodeStatus);
     const projections = statuses?.map(toReadModelStatus) ?? null;
@@ -84,6 +89,7 @@ export async function readClusterStatus(
         ...(await outboundWarnings(log)),
         ...(await missingExtensionWarnings(log, members)),
         ...findReplicaWarnings(logStatus),
+        ...(erasure?.warnings ?? []),
         ...findExtensionTableWarnings(extensionTables),
         ...dependencyFailures.map(describeFailure),
         ...(database ? await stateLossWarnings(database) : []),
@@ -93,6 +99,7 @@ export async function readClusterStatus(
       nodes,
       projections: projections && [...projections, ...extensionTables.map(toReadModelStatus)],
       pictures,
+      erasure,
       rateLimitExemptions: await loadRateLimitExemptions(database),
       dependencyFailures,
       webhook: await loadWebhookStatus(database, log, ports.clock),

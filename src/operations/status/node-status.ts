@@ -25,6 +25,8 @@ import type { Exemptions } from '../../network/instance/rate-limits/exemptions.t
 import { readWebhookStatus } from '../../network/reporting/webhooks/status.ts';
 import type { WebhookStatus } from '../../network/reporting/webhooks/status.ts';
 import type { Clock } from '../../platform/clock.ts';
+import { loadErasureStatus } from './erasure-status.ts';
+import type { ErasureStatus } from './erasure-status.ts';
 
 /** The sampling interval for the command rate. */
 const statusSampleMs = 250;
@@ -57,6 +59,8 @@ export interface StatusReport {
   readonly dependencyFailures?: readonly DependencyFailure[];
   /** Null without a database, or if a webhook has never been configured. Older nodes omit this field. */
   readonly webhook?: WebhookStatus | null;
+  /** Null on EventStoreDB. Older nodes omit this field. */
+  readonly erasure?: ErasureStatus | null;
 }
 
 export interface LogStatus {
@@ -111,6 +115,7 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
   const media = node.roles.includes('gateway') ? node.media : undefined;
   const mediaStatus = node.readSide ? await readMediaStatus(node.readSide.database, media, clock) : null;
   const dependencyFailures = await loadDependencyFailures(node.readSide?.database, mediaStatus);
+  const erasure = await loadErasureStatus({ ...node, database: node.readSide?.database });
   const { problems: known = [] } = (await node.ready()).details;
   const problems = [
     ...known,
@@ -127,6 +132,7 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
       ...(await outboundWarnings(node.log)),
       ...(await missingExtensionWarnings(node.log, node.membership.members())),
       ...findReplicaWarnings(log),
+      ...(erasure?.warnings ?? []),
       ...findExtensionTableWarnings(extensionTables),
       ...dependencyFailures.map(describeFailure),
       ...(node.readSide ? await stateLossWarnings(node.readSide.database) : []),
@@ -146,6 +152,7 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
     nodes,
     projections: [...projections, ...extensionTables.map(toReadModelStatus)],
     pictures: mediaStatus,
+    erasure,
     rateLimitExemptions: await loadRateLimitExemptions(node.readSide?.database),
     dependencyFailures,
     webhook: await loadWebhookStatus(node.readSide?.database, node.log, clock),

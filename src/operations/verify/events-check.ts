@@ -15,6 +15,7 @@ import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
 import { createSorter } from './sorter.ts';
 import type { Group, SortContext } from './sorter.ts';
+import { erasureStreams, isErasureEvent } from '../../network/instance/erasure/events.ts';
 
 // Events are checked in two passes. The first groups them by user, and tracks less state than an actor does. Checks that involve other
 // users are forwarded to the second pass, which groups by entity: a post, message, report or account.
@@ -45,6 +46,7 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
       if (event.type === 'RunStarted') return before !== undefined && 'occurs while another run is open';
       return before !== event.runId && 'ends a run that is not open';
     }
+    if (isErasureEvent(event)) return stream !== erasureStreams[event.type] && 'is outside its erasure stream';
     if (event.type === 'WebhookCheckpointed') return stream !== webhookStream && 'is outside the webhook stream';
     if (event.type === 'OutboundBlocked' || event.type === 'OutboundAllowed')
       return stream !== outboundStream && 'is outside the outbound stream';

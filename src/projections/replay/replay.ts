@@ -56,6 +56,8 @@ export interface ReplayOptions {
     | undefined;
   /** Swaps even if the rows differ. */
   readonly force?: boolean;
+  /** Swaps nothing unless every projection has been compared and found equal. */
+  readonly requireEqual?: boolean;
   readonly onProgress?: (progress: ReplayProgress) => void;
   /** The number of events per transaction while loading. */
   readonly eventsPerBatch?: number;
@@ -96,7 +98,8 @@ export function replay(options: ReplayOptions): Promise<ReplayReport> {
   });
 }
 
-async function rebuild(options: ReplayOptions, assertLockHeld: () => Promise<void>): Promise<ReplayReport> {
+/** The body of `replay`, for a caller that already holds the replay lock. */
+export async function rebuild(options: ReplayOptions, assertLockHeld: () => Promise<void>): Promise<ReplayReport> {
   const { projections, log, database, clock, logger, throttle = fullSpeed } = options;
   const signal = options.signal ?? new AbortController().signal;
   const background = options.background ? withoutTimeouts(options.background.database) : database;
@@ -131,7 +134,8 @@ async function rebuild(options: ReplayOptions, assertLockHeld: () => Promise<voi
     );
     await assertLockHeld();
     const unsafe = shadows.filter(({ aheadOfLog }, at) => !options.force && (aheadOfLog || compared[at]!.outcome === 'different'));
-    const rejected = unsafe.some(({ projection }) => isRequired(projection)) ? shadows : unsafe;
+    const isUnproven = options.requireEqual && compared.some(({ outcome }) => outcome !== 'equal');
+    const rejected = isUnproven || unsafe.some(({ projection }) => isRequired(projection)) ? shadows : unsafe;
     const results = compared.map((each, at) => ({ ...each, swapped: !rejected.includes(shadows[at]!) }));
     const accepted = shadows.filter((shadow) => !rejected.includes(shadow));
     if (accepted.length > 0) {
@@ -226,11 +230,11 @@ export function rollback(
 }
 
 /**
- * Allows one replay or rollback at a time per database. The advisory lock is released when its connection closes, even if this process
+ * Allows one replay, rollback or erasure at a time per database. The advisory lock is released when its connection closes, even if this process
  * dies.
  * `assertLockHeld` checks that the connection is still open, which also proves that the server has not crashed in the meantime.
  */
-async function withReplayLock<T>(database: Database, work: (assertLockHeld: () => Promise<void>) => Promise<T>): Promise<T> {
+export async function withReplayLock<T>(database: Database, work: (assertLockHeld: () => Promise<void>) => Promise<T>): Promise<T> {
   return database.transaction({}, async (db) => {
     await takeReplayLock(db);
     // This statement must come last and have no parameters. A parameterized statement holds its snapshot until the next statement, which

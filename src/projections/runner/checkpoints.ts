@@ -151,8 +151,13 @@ export async function rejectForeignSchema(db: Queryable, schema: SchemaName): Pr
   );
 }
 
-/** The advisory lock that allows only one replay or rollback per database. */
+/** The advisory lock that allows only one replay, rollback or erasure per database. */
 export const replayLock = 7_254_113_003;
+
+/** An SQL condition that is true while any process holds `replayLock`. */
+export const isReplayLockedSql = `exists (
+  select from pg_locks where locktype = 'advisory' and objsubid = 1 and classid::bigint << 32 | objid::bigint = ${replayLock}
+    and database = (select oid from pg_database where datname = current_database()))`;
 
 export class ReplayRunning extends Error {
   readonly code = 'REPLAY_RUNNING';
@@ -165,7 +170,7 @@ export class ReplayRunning extends Error {
  */
 export async function takeReplayLock(db: Queryable): Promise<void> {
   const [lock] = await db.query<{ taken: boolean }>({ text: 'select pg_try_advisory_xact_lock($1) as taken', values: [replayLock] });
-  if (!lock!.taken) throw new ReplayRunning('another replay or rollback is running on this database: wait for it to finish');
+  if (!lock!.taken) throw new ReplayRunning('another replay, rollback or erasure is running on this database: wait for it to finish');
 }
 
 /** Serializes creating, swapping and claiming schemas. The lock is held until the transaction ends. */

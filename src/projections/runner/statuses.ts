@@ -1,4 +1,4 @@
-import { replayLock } from './checkpoints.ts';
+import { isReplayLockedSql } from './checkpoints.ts';
 import { LogCorrupt } from '../../events/event-log.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import { comparePositions, positionOrNull } from '../../events/position.ts';
@@ -106,9 +106,7 @@ async function readRows(database: Database, projections: readonly Pick<Projectio
  * shadow.
  */
 const rebuildingSql = (schema: string): string =>
-  `(exists (select from starling.checkpoints where projection = ${schema} || '_shadow') and exists (
-      select from pg_locks where locktype = 'advisory' and objsubid = 1 and classid::bigint << 32 | objid::bigint = ${replayLock}
-        and database = (select oid from pg_database where datname = current_database())))`;
+  `(exists (select from starling.checkpoints where projection = ${schema} || '_shadow') and ${isReplayLockedSql})`;
 
 /** Returns the lag in events. Nearly every commit has one event, so with consecutive commit numbers their difference is close enough. */
 export async function measureLag(log: EventLog, position: Position | null, tail: Position | undefined): Promise<number> {

@@ -11,6 +11,7 @@ import { digestOf, digestsOf } from './model-rows.ts';
 import type { ModelPost, ModelUser, When } from './model-rows.ts';
 import { applyReport } from './reports.ts';
 import type { ReportModel } from './reports.ts';
+import { isErasureEvent } from '../../../src/network/instance/erasure/events.ts';
 
 // A reference model of users, follows and posts. It applies one event at a time, as simply as possible, whereas the real projection uses
 // batches, SQL counters and bulk loading. Texts are stored as hashes to save memory.
@@ -31,6 +32,7 @@ export function createNetworkModel(namespace: string, findings: Findings): Netwo
     apply(commit) {
       const id = streamOwner(commit.stream);
       for (const [index, event] of commit.events.entries()) {
+        if (isErasureEvent(event)) continue;
         if (event.type === 'WebhookCheckpointed' || event.type === 'SiteDescribed' || event.type === 'RegistrationModeChanged') continue;
         if (event.type === 'RequiredExtensionChanged') continue;
         if (event.type === 'OutboundBlocked' || event.type === 'OutboundAllowed') continue;

@@ -17,6 +17,7 @@ import type { ReportId } from '../../../src/network/model/report-id.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { outboundStream } from '../../../src/network/instance/outbound/events.ts';
 import type { ConversationId, MessageId } from '../../../src/network/messaging/direct-messages/events.ts';
+import { erasureStreams } from '../../../src/network/instance/erasure/events.ts';
 
 const userId = '5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10' as UserId;
 const otherId = '9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21' as UserId;
@@ -159,6 +160,25 @@ const version1: Record<
   DefaultVisibilityChosen: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["DefaultVisibilityChosen",1,"followers",false]]]`,
     recordedOf({ type: 'DefaultVisibilityChosen', visibility: 'followers', whileLocked: false }),
+  ],
+  ErasureScheduled: [
+    `[1,"erasure-schedule",3,8,1763700000123,null,[["ErasureScheduled",1,604800000,86400000]]]`,
+    { ...recordedOf({ type: 'ErasureScheduled', intervalMs: 604_800_000, graceMs: 86_400_000 }), stream: erasureStreams.ErasureScheduled },
+  ],
+  ErasureStarted: [
+    `[1,"erasure-attempts",3,8,1763700000123,null,[["ErasureStarted",1,2]]]`,
+    { ...recordedOf({ type: 'ErasureStarted', attempt: 2 }), stream: erasureStreams.ErasureStarted },
+  ],
+  ErasureFailed: [
+    `[1,"erasure-attempts",3,8,1763700000123,null,[["ErasureFailed",1,2,"no space"]]]`,
+    { ...recordedOf({ type: 'ErasureFailed', attempt: 2, reason: 'no space' }), stream: erasureStreams.ErasureFailed },
+  ],
+  ErasureCompleted: [
+    `[1,"erasure-results",3,8,1763700000123,null,[["ErasureCompleted",1,7,1763700000000,1]]]`,
+    {
+      ...recordedOf({ type: 'ErasureCompleted', cutoff: 7, deletedBy: 1_763_700_000_000, holds: 1 }),
+      stream: erasureStreams.ErasureCompleted,
+    },
   ],
   WebhookCheckpointed: [
     `[1,"webhook",3,8,1763700000123,null,[["WebhookCheckpointed",1,"01a1b2c3000000000000000700000badcafe"]]]`,
@@ -727,6 +747,10 @@ describe('the codec', () => {
       TrackerStopped: [],
       UpgradeExemptionSet: [],
       DefaultVisibilityChosen: [],
+      ErasureScheduled: [],
+      ErasureStarted: [],
+      ErasureFailed: [],
+      ErasureCompleted: [],
       WebhookCheckpointed: [],
       RegistrationModeChanged: [],
       RequiredExtensionChanged: [],

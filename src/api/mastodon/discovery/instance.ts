@@ -27,7 +27,7 @@ export const instanceRoutes = [
   route(
     'GET instance/privacy_policy',
     null,
-    pageHandler(({ privacy, language }) => [privacy, ...privacyParagraphs.map((text) => translatorOf(language)(text))]),
+    pageHandler(({ privacy, language }, erasedWithinDays) => [privacy, ...privacyParagraphs(translatorOf(language), erasedWithinDays)]),
   ),
   route('GET instance/translation_languages', null, () => ({})),
   ...['peers', 'activity', 'languages', 'domain_blocks'].map((list) => route(`GET instance/${list}`, null, () => [])),
@@ -133,10 +133,10 @@ function emailOf({ about }: SiteInfo): string {
 }
 
 /** Apps require `updated_at`. `About` has no timestamp, so the current time is used. */
-function pageHandler(paragraphsOf: (about: About) => string[]) {
+function pageHandler(paragraphsOf: (about: About, erasedWithinDays: number | null) => string[]) {
   return async ({ context: { services, clientInfo } }: Call) => ({
     content: textToHtml(
-      paragraphsOf(await services.about.read())
+      paragraphsOf(await services.about.read(), await services.about.erasedWithinDays())
         .join('\n\n')
         .trim(),
       clientInfo.publicUrl,

@@ -8,6 +8,7 @@ import { noSiblings } from '../../../gateway/siblings.ts';
 import type { Siblings } from '../../../gateway/siblings.ts';
 import { siteStream } from './events.ts';
 import type { Description } from './events.ts';
+import { createRetentionPeriod } from '../erasure/retention-period.ts';
 
 export interface About extends Description {
   /** Incremented on every edit. */
@@ -17,6 +18,8 @@ export interface About extends Description {
 export interface AboutSite {
   /** Cached for one second. Never fails: while the log is unavailable, it returns the last known value. */
   read(): Promise<About>;
+  /** Null if the site has no erasure schedule. It is cached like `read`. */
+  erasedWithinDays(): Promise<number | null>;
   /**
    * `expectedVersion` is the version that the operator edited. Returns false after a concurrent edit.
    * @throws the errors of `EventLog.append`.
@@ -59,6 +62,8 @@ export function createAbout(ports: { readonly log: EventLog; readonly clock: Clo
       await refreshing;
       return cached;
     },
+
+    erasedWithinDays: createRetentionPeriod(log, clock),
 
     async describe(description, expectedVersion, by) {
       const head = await log.head(siteStream);

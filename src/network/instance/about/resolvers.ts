@@ -14,6 +14,10 @@ export const resolvers = {
     about: (_, __, { services }) => services.about.read(),
   },
 
+  About: {
+    erasedWithinDays: (_, __, { services }) => services.about.erasedWithinDays(),
+  },
+
   Mutation: {
     describeSite: async (_, { input }, context) => ({
       ...(await toPayload(describeSite(context, input))),

@@ -510,6 +510,7 @@ export interface ObjectTypes {
   About: {
     readonly contact: string;
     readonly description: string;
+    readonly erasedWithinDays?: number | null;
     readonly joining: Joining;
     readonly language: string;
     readonly name: string;

@@ -11,6 +11,9 @@ import { loginMethods } from './login-methods.ts';
 import { withReauthentication } from './reauthentication.tsx';
 import { navigate } from '../../navigation/router.ts';
 import type { FormValues } from '../../../ui/form.tsx';
+import { Query } from '../../components/query.tsx';
+import { erasurePeriodQuery } from './operations.generated.ts';
+import { erasureParagraph } from '../../../../src/i18n/privacy.ts';
 
 export function DeleteAccount() {
   const [isConfirming, setConfirming] = useState(false);
@@ -32,6 +35,7 @@ export function DeleteAccount() {
         <Dialog title={t('deleteAccount.confirm', { handle: viewer.peek()?.handle ?? '' })} onClose={() => setConfirming(false)}>
           <Form submit={t('deleteAccount.submit')} kind="danger" onSubmit={leave}>
             <p>{t('deleteAccount.warning')}</p>
+            <Query query={erasurePeriodQuery}>{({ about }) => <p>{erasureParagraph(t, about.erasedWithinDays)}</p>}</Query>
             {loginMethods.value?.password !== false && <PasswordField />}
           </Form>
         </Dialog>

@@ -135,3 +135,8 @@ export type LoginByLinkMutation = {
 export const loginByLinkMutation = (
   "mutation($input:LoginByLinkInput!){result:loginByLink(input:$input){token pass userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<LoginByLinkMutation, { readonly input: LoginByLinkInput }>;
+
+export type ErasurePeriodQuery = { readonly about: { readonly erasedWithinDays: number | null } };
+export const erasurePeriodQuery = (
+  "{about{erasedWithinDays}}"
+) as Operation<ErasurePeriodQuery, Record<string, never>>;

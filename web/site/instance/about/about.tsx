@@ -54,8 +54,8 @@ export function PrivacyPage() {
             <Paragraph text={about.privacy} />
             <section>
               <h2>{t('privacy.heading')}</h2>
-              {privacyParagraphs.map((text) => (
-                <p key={text}>{t(text)}</p>
+              {privacyParagraphs(t, about.erasedWithinDays).map((text) => (
+                <p key={text}>{text}</p>
               ))}
             </section>
             <Contact contact={about.contact} />

@@ -26,8 +26,9 @@ export type About = {
   readonly language: string;
   readonly version: number;
   readonly joining: Joining;
+  readonly erasedWithinDays: number | null;
 };
-export const aboutFragment = "fragment About on About{name description rules contact privacy language version joining}";
+export const aboutFragment = "fragment About on About{name description rules contact privacy language version joining erasedWithinDays}";
 
 export type AboutQuery = { readonly about: About; readonly viewerRole: Role | null };
 export const aboutQuery = (

@@ -1,0 +1,14 @@
+import type { Feature } from '../../model/feature.ts';
+import { erasureEvents } from './events.ts';
+
+/** The schedule and the results of erasure. The job itself is in `operations/erase`. */
+export const erasureFeature: Feature<'erasure'> = {
+  events: erasureEvents,
+  export: { noneBecause: 'it stores nothing about users' },
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    erasure: { events: typeof erasureEvents };
+  }
+}

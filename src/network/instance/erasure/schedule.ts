@@ -1,0 +1,46 @@
+import { limits } from '../../../config/limits.ts';
+import { WrongExpectedVersion } from '../../../events/event-log.ts';
+import type { EventLog } from '../../../events/event-log.ts';
+import type { Clock } from '../../../platform/clock.ts';
+import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
+import type { SystemStreamPorts } from '../../model/system-stream.ts';
+import { erasureStreams } from './events.ts';
+
+// The schedule is in the log, so that all nodes and the privacy page agree on it. A log of an earlier release has none.
+
+export interface ErasureSchedule {
+  /** Null if erasure runs only on request. */
+  readonly intervalMs: number | null;
+  readonly graceMs: number;
+  /** When the schedule was set, or null if it never was. */
+  readonly setAt: number | null;
+}
+
+const stream = erasureStreams.ErasureScheduled;
+
+/** A copy keeps its positions only if commits are numbered consecutively, which excludes EventStoreDB. */
+export const supportsOnlineErasure = (log: EventLog): boolean => log.dense;
+
+/** @throws {LogUnavailable} */
+export async function readSchedule(log: EventLog): Promise<ErasureSchedule> {
+  const event = supportsOnlineErasure(log) ? (await readLastEvent(log, stream, 'ErasureScheduled')).event : undefined;
+  return { intervalMs: event?.intervalMs ?? null, graceMs: event?.graceMs ?? limits.erasureGraceMsDefault, setAt: event?.time ?? null };
+}
+
+/** Setting the same schedule again changes nothing, so a deployment script cannot postpone the next run. */
+export async function setSchedule(ports: SystemStreamPorts, intervalMs: number | null, graceMs: number): Promise<void> {
+  for (;;) {
+    const { head, event } = await readLastEvent(ports.log, stream, 'ErasureScheduled');
+    if (event?.intervalMs === intervalMs && event.graceMs === graceMs) return;
+    if (await appendSystemEvent(ports, stream, head, { type: 'ErasureScheduled', intervalMs, graceMs })) return;
+  }
+}
+
+/** Gives an empty log the default schedule. */
+export async function scheduleNewLog(log: EventLog, clock: Clock): Promise<void> {
+  if (!supportsOnlineErasure(log) || (await log.tail()) !== undefined) return;
+  const event = { type: 'ErasureScheduled', intervalMs: limits.erasureIntervalMsDefault, graceMs: limits.erasureGraceMsDefault } as const;
+  await log.append(stream, 'no-stream', { time: clock.now(), events: [event] }).catch((error: unknown) => {
+    if (!(error instanceof WrongExpectedVersion)) throw error;
+  });
+}

@@ -1,0 +1,38 @@
+import { limits } from '../../../config/limits.ts';
+import type { EventLog } from '../../../events/event-log.ts';
+import { readLastEvent } from '../../model/system-stream.ts';
+import type { LastEvent } from '../../model/system-stream.ts';
+import { erasureStreams } from './events.ts';
+import { readSchedule } from './schedule.ts';
+import type { ErasureSchedule } from './schedule.ts';
+
+export interface ErasureState {
+  readonly schedule: ErasureSchedule;
+  readonly completed: LastEvent<'ErasureCompleted'>['event'];
+  /** The latest run, if it is still running, has failed or was killed. */
+  readonly unfinished: LastEvent<'ErasureStarted' | 'ErasureFailed'>['event'];
+}
+
+/** @throws {LogUnavailable} */
+export async function readErasureState(log: EventLog): Promise<ErasureState> {
+  const [schedule, { event: attempt }, { event: completed }] = await Promise.all([
+    readSchedule(log),
+    readLastEvent(log, erasureStreams.ErasureStarted, 'ErasureStarted', 'ErasureFailed'),
+    readLastEvent(log, erasureStreams.ErasureCompleted, 'ErasureCompleted'),
+  ]);
+  return { schedule, completed, unfinished: attempt && attempt.commit > (completed?.commit ?? 0) ? attempt : undefined };
+}
+
+/** Returns the time at which the schedule requires a run, or null without a schedule. */
+export function dueAt({ schedule: { intervalMs, graceMs, setAt }, completed }: ErasureState): number | null {
+  if (intervalMs === null || setAt === null) return null;
+  // A manual run with a longer grace period has left content that the schedule promises to erase.
+  return Math.max(setAt, completed ? Math.min(completed.time, completed.deletedBy + graceMs) : 0) + intervalMs;
+}
+
+/** Like `dueAt`, but backs off after failures. That includes crashes, so a run that kills its node cannot cause a restart loop. */
+export function nextRunAt(state: ErasureState): number | null {
+  const [due, { unfinished }] = [dueAt(state), state];
+  if (due === null || unfinished === undefined) return due;
+  return Math.max(due, unfinished.time + Math.min(limits.erasureBackoffMsMax, limits.erasureBackoffMsMin * 2 ** (unfinished.attempt - 1)));
+}

@@ -1,0 +1,45 @@
+import { LogUnavailable } from '../../events/event-log.ts';
+import { erasureStreams } from '../../network/instance/erasure/events.ts';
+import type { ErasureCompleted, ErasureFailed, ErasureStarted } from '../../network/instance/erasure/events.ts';
+import { readErasureState } from '../../network/instance/erasure/state.ts';
+import { printableReason } from '../../network/instance/health/describe.ts';
+import { appendSystemEvent } from '../../network/model/system-stream.ts';
+import type { Node } from '../../node/node.ts';
+import type { JobContext } from '../jobs/context.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import { requireReadSide } from '../jobs/job.ts';
+import type { ErasureScope } from './plan.ts';
+
+/** Records the start of `work`, and its failure, for `status` and for the schedule on every node. */
+export async function recordAttempt<T>(node: Node, { signal }: JobContext, work: () => Promise<T>): Promise<T> {
+  const attempt = ((await readErasureState(node.log)).unfinished?.attempt ?? 0) + 1;
+  await record(node, { type: 'ErasureStarted', attempt });
+  try {
+    return await work();
+  } catch (error) {
+    node.logger.warn({ error: String(error) }, 'erasure failed');
+    // If this fails too, `status` reports the run as interrupted.
+    if (!signal.aborted) await record(node, { type: 'ErasureFailed', attempt, reason: reasonOf(error) }).catch(() => undefined);
+    throw error;
+  }
+}
+
+export async function recordCompletion(node: Node, { cutoff, deletedBy }: ErasureScope, holds: number): Promise<void> {
+  // An earlier run may have had a shorter grace period.
+  const { completed } = await readErasureState(node.log);
+  await record(node, { type: 'ErasureCompleted', cutoff, deletedBy: Math.max(deletedBy, completed?.deletedBy ?? 0), holds });
+}
+
+async function record(node: Node, event: ErasureStarted | ErasureFailed | ErasureCompleted): Promise<void> {
+  const stream = erasureStreams[event.type];
+  if (!(await appendSystemEvent({ ...node, ...requireReadSide(node) }, stream, await node.log.head(stream), event)))
+    throw new JobFailed('ERASURE_BLOCKED', 'another node is running an erasure: wait for it to finish');
+}
+
+/** The reason stays in the log forever, and errors from PostgreSQL or an extension can quote a user's text. */
+function reasonOf(error: unknown): string {
+  const isOwnText = error instanceof LogUnavailable || (error instanceof JobFailed && error.code.startsWith('ERASURE_'));
+  if (isOwnText) return printableReason(error.message);
+  const { code = 'INTERNAL' } = error as { code?: string };
+  return `error ${code}. The server's log has the details`;
+}

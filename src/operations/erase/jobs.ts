@@ -1,0 +1,33 @@
+import { limits } from '../../config/limits.ts';
+import { readSchedule, setSchedule } from '../../network/instance/erasure/schedule.ts';
+import type { Node } from '../../node/node.ts';
+import { defineJob, integerArg, optional, requireReadSide } from '../jobs/job.ts';
+import { readErasureStatus } from '../status/erasure-status.ts';
+import { assertUpgraded, requireEditions } from './preconditions.ts';
+import { previewErasure } from './preview.ts';
+import { erase } from './run.ts';
+
+const periodArg = (min: number) => optional(integerArg(min, min, limits.erasurePeriodMsMax));
+
+const graceOf = async ({ log }: Node, graceMs: number | undefined): Promise<number> => graceMs ?? (await readSchedule(log)).graceMs;
+
+export const eraseJob = defineJob('erase', { graceMs: periodArg(0) }, async (node, { graceMs }, job) =>
+  erase(node, { graceMs: await graceOf(node, graceMs), job }),
+);
+
+export const previewErasureJob = defineJob('preview-erasure', { graceMs: periodArg(0) }, async (node, { graceMs }, job) =>
+  previewErasure(node, await graceOf(node, graceMs), job),
+);
+
+/** Without `intervalMs`, turns the schedule off. */
+export const scheduleErasureJob = defineJob(
+  'schedule-erasure',
+  { intervalMs: periodArg(limits.erasureIntervalMsMin), graceMs: periodArg(0) },
+  async (node, { intervalMs, graceMs }) => {
+    const ports = { ...node, ...requireReadSide(node) };
+    requireEditions(node.log);
+    await assertUpgraded(node);
+    await setSchedule(ports, intervalMs ?? null, await graceOf(node, graceMs));
+    return readErasureStatus(ports);
+  },
+);

@@ -1,0 +1,67 @@
+import { limits } from '../../config/limits.ts';
+import type { LogEditions } from '../../events/editions.ts';
+import type { EventLog } from '../../events/event-log.ts';
+import { erasureEvents } from '../../network/instance/erasure/events.ts';
+import { rowMigrationWarnings } from '../../network/row-migrations.ts';
+import type { Node } from '../../node/node.ts';
+import { postgresFolder } from '../../platform/disk/data-directory.ts';
+import { freeBytes } from '../../platform/disk/disk-space.ts';
+import { findEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
+import type { JobContext } from '../jobs/context.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import { requireReadSide } from '../jobs/job.ts';
+import { waitUntilReadable } from '../jobs/wait.ts';
+import { megabytes } from '../../text/megabytes.ts';
+
+export function requireEditions({ editions }: EventLog): LogEditions {
+  if (editions) return editions;
+  throw new JobFailed(
+    'ERASURE_UNSUPPORTED',
+    'a log in EventStoreDB cannot be erased while it is in use: follow the offline procedure in docs/running/eventstoredb.md',
+  );
+}
+
+/** An older node could neither read redacted events nor follow the switch. */
+export async function assertUpgraded({ membership, transport }: Node): Promise<void> {
+  if (transport.name !== 'local') await membership.settled();
+  const { generation } = erasureEvents.ErasureStarted;
+  if (membership.supportedVersions().events >= generation) return;
+  const older = membership.members().flatMap(({ id, name = id, understands }) => (understands.events < generation ? [name] : []));
+  throw new JobFailed(
+    'ERASURE_BLOCKED',
+    older.length > 0
+      ? `an older version of Starling is running on ${older.join(', ')}: upgrade or stop every older node first`
+      : 'this node cannot yet confirm that all nodes run this version of Starling: check "starling status", and try again in a moment',
+  );
+}
+
+export async function assertNoObstacle(node: Node): Promise<void> {
+  const obstacle =
+    (await requireEditions(node.log).obstacle()) ??
+    (await rowMigrationWarnings(requireReadSide(node).database))[0] ??
+    (await lackOfSpace(node));
+  if (obstacle !== undefined) throw new JobFailed('ERASURE_BLOCKED', obstacle);
+}
+
+/** The free space of an external PostgreSQL server cannot be queried. */
+async function lackOfSpace(node: Node): Promise<string | undefined> {
+  const folder = node.directory.inside(postgresFolder);
+  if ((await findEmbeddedPostgres(folder)) === undefined) return undefined;
+  const { database, projections } = requireReadSide(node);
+  const [tables] = await database.query<{ bytes: string }>({
+    text: `select coalesce(sum(pg_total_relation_size(oid)), 0) as bytes from pg_class
+      where relkind = 'r' and relnamespace in (select oid from pg_namespace where nspname = any($1))`,
+    values: [projections.map(({ schema }) => schema)],
+  });
+  const logBytes = node.embeddedLog ? await requireEditions(node.log).size() : 0;
+  // The new tables are also written to the write-ahead log.
+  const [needed, free] = [logBytes + 2 * Number(tables!.bytes) + limits.backupFreeBytesMin, await freeBytes(folder)];
+  if (needed <= free) return undefined;
+  return `the disk of the data directory has ${megabytes(free)} free, but copying the log and the read models needs about ${megabytes(needed)}: free some space`;
+}
+
+/** The live tables are the reference for the copy, so they must include every deletion up to the cutoff. */
+export async function waitForReadModels(node: Node, job: JobContext): Promise<void> {
+  const { position } = (await node.log.tail())!;
+  for (const projection of requireReadSide(node).projections) await waitUntilReadable(node, job, position, projection);
+}

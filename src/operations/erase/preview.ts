@@ -1,0 +1,34 @@
+import type { Node } from '../../node/node.ts';
+import type { JobContext } from '../jobs/context.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import { waitUntilReadable } from '../jobs/wait.ts';
+import { assertNoObstacle, assertUpgraded } from './preconditions.ts';
+import { redactLog } from './redact-log.ts';
+import { chooseScope, planFor } from './scope.ts';
+import { summarize } from './summary.ts';
+import type { ErasureSummary } from './summary.ts';
+
+export interface ErasurePreview extends ErasureSummary {
+  /** Why a real run could not start now, or null. */
+  readonly obstacle: string | null;
+}
+
+/** A dry run. It changes nothing, and takes no lock. */
+export async function previewErasure(node: Node, graceMs: number, job: JobContext): Promise<ErasurePreview> {
+  const scope = await chooseScope(node, graceMs);
+  await waitUntilReadable(node, job);
+  const plan = await planFor(node, scope, job);
+  const events = await redactLog({ node, plan, scope, job }, 'counting');
+  return { ...(await summarize(node, plan, scope, events)), obstacle: await findObstacle(node) };
+}
+
+async function findObstacle(node: Node): Promise<string | null> {
+  try {
+    await assertUpgraded(node);
+    await assertNoObstacle(node);
+    return null;
+  } catch (error) {
+    if (error instanceof JobFailed) return error.message;
+    throw error;
+  }
+}

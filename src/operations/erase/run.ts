@@ -1,0 +1,75 @@
+import type { Node } from '../../node/node.ts';
+import { withoutTimeouts } from '../../projections/postgres/database.ts';
+import { withReplayLock } from '../../projections/replay/replay.ts';
+import type { JobContext } from '../jobs/context.ts';
+import { requireReadSide } from '../jobs/job.ts';
+import { withoutBackups } from '../jobs/log-file-lock.ts';
+import { eraseLeftovers } from './cleanup/erase-leftovers.ts';
+import { scrubDatabase } from './cleanup/scrub-database.ts';
+import { eraseSnapshots } from './erase-snapshots.ts';
+import { recordAttempt, recordCompletion } from './history.ts';
+import { assertNoObstacle, assertUpgraded, requireEditions, waitForReadModels } from './preconditions.ts';
+import { replaceLog } from './replace-log.ts';
+import { chooseScope, planFor } from './scope.ts';
+import { summarize } from './summary.ts';
+import type { ErasureSummary } from './summary.ts';
+
+// An erasure replaces every file that can hold deleted content, while the system keeps serving:
+//   1. Scan the log to find what is due.
+//   2. Copy the log with that content redacted, prove that the copy gives the same live data, and switch to it (`replace-log.ts`).
+//   3. Delete the old log, the snapshots, the images and PostgreSQL's dead rows.
+//   4. Record the completion in the log.
+//
+// A run never resumes. Every step can be repeated, so the next run simply starts again, whichever step a crash interrupted.
+
+export interface ErasureReport extends ErasureSummary {
+  readonly images: number;
+  /** What Starling cannot erase on this system, as sentences for the operator. */
+  readonly remains: readonly string[];
+  /** How long writers waited for the switch to the new log. */
+  readonly pausedMs: number;
+  readonly seconds: number;
+}
+
+export interface ErasureOptions {
+  readonly graceMs: number;
+  readonly job: JobContext;
+  /** Decides what to erase. The run does not trust the result. */
+  readonly createPlan?: typeof planFor;
+}
+
+/**
+ * @throws {ReplayRunning} if a replay or another erasure is running.
+ * @throws {JobFailed}
+ * @throws {LogUnavailable}
+ */
+export async function erase(node: Node, options: ErasureOptions): Promise<ErasureReport> {
+  requireEditions(node.log);
+  await assertUpgraded(node);
+  return withReplayLock(withoutTimeouts(requireReadSide(node).database), (assertLockHeld) =>
+    withoutBackups(node, options.job, () => recordAttempt(node, options.job, () => runSteps(node, options, assertLockHeld))),
+  );
+}
+
+async function runSteps(node: Node, options: ErasureOptions, assertLockHeld: () => Promise<void>): Promise<ErasureReport> {
+  const { graceMs, job, createPlan = planFor } = options;
+  const editions = requireEditions(node.log);
+  const startedMs = node.clock.monotonicMs();
+  // What an interrupted run left behind would count against the free space.
+  await editions.removeOthers(job.signal);
+  await assertNoObstacle(node);
+  const scope = await chooseScope(node, graceMs);
+  await waitForReadModels(node, job);
+  const plan = await createPlan(node, scope, job);
+  const { events, pausedMs } = await replaceLog({ node, plan, scope, job, assertLockHeld });
+  job.report({ phase: 'deleting the old log', done: 0, total: 0, unit: 'files' });
+  await editions.removeOthers(job.signal);
+  await eraseSnapshots(node, job.signal);
+  const { images, ...leftovers } = await eraseLeftovers(node, plan, scope, job);
+  const remains = [...leftovers.remains, ...(await scrubDatabase(node, job)).remains];
+  const summary = await summarize(node, plan, scope, events);
+  await recordCompletion(node, scope, summary.holds.length);
+  const seconds = (node.clock.monotonicMs() - startedMs) / 1000;
+  node.logger.info({ cutoff: scope.cutoff, events, images, holds: plan.holds(), remains, pausedMs, seconds }, 'erasure completed');
+  return { ...summary, images, remains, pausedMs, seconds };
+}

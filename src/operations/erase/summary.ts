@@ -1,0 +1,43 @@
+import type { UserId } from '../../events/ids.ts';
+import { live } from '../../network/model/live-schema.ts';
+import type { Node } from '../../node/node.ts';
+import { requireReadSide } from '../jobs/job.ts';
+import type { ErasurePlan, ErasureScope, Hold } from './plan.ts';
+import type { EventCounts } from './redact-log.ts';
+
+/** What a run erases and what it spares. Times are in ISO 8601. */
+export interface ErasureSummary {
+  readonly graceSeconds: number;
+  readonly deletedBy: string;
+  readonly events: EventCounts;
+  readonly holds: readonly NamedHold[];
+}
+
+export interface NamedHold extends Omit<Hold, 'until'> {
+  readonly handle: string | null;
+  readonly until?: string;
+}
+
+export async function summarize(
+  node: Node,
+  plan: ErasurePlan,
+  { deletedBy, now }: ErasureScope,
+  events: EventCounts,
+): Promise<ErasureSummary> {
+  const holds = plan.holds();
+  const users = await requireReadSide(node).database.query<{ id: UserId; handle: string }>({
+    text: `select id, handle from ${live}.users where id = any($1)`,
+    values: [holds.map(({ userId }) => userId)],
+  });
+  const handles = new Map(users.map(({ id, handle }) => [id, handle]));
+  return {
+    graceSeconds: (now - deletedBy) / 1000,
+    deletedBy: new Date(deletedBy).toISOString(),
+    events,
+    holds: holds.map(({ until, ...hold }) => ({
+      ...hold,
+      handle: handles.get(hold.userId) ?? null,
+      ...(until !== undefined && { until: new Date(until).toISOString() }),
+    })),
+  };
+}

@@ -1,0 +1,147 @@
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { RecordedCommit } from '../../../src/events/event-log.ts';
+import type { DomainEvent } from '../../../src/events/event-types.ts';
+import { live } from '../../../src/network/model/live-schema.ts';
+import { describeErasure } from '../../../src/cli/output/erasure.ts';
+import { previewErasure } from '../../../src/operations/erase/preview.ts';
+import { erase } from '../../../src/operations/erase/run.ts';
+import type { ErasureOptions } from '../../../src/operations/erase/run.ts';
+import { planFor } from '../../../src/operations/erase/scope.ts';
+import type { Progress } from '../../../src/operations/jobs/context.ts';
+import { withoutErasure } from '../../../src/operations/jobs/log-file-lock.ts';
+import { statusJob } from '../../../src/operations/status/node-status.ts';
+import { findMarkers, markerFor } from '../../support/find-markers.ts';
+import { tempDir } from '../../support/temp-dir.ts';
+import { signUp } from '../../support/user-client.ts';
+import type { UserClient } from '../../support/user-client.ts';
+import { eventually } from '../../support/wait-for.ts';
+import { startWholeSystem } from '../../support/whole-system.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+
+let system: WholeSystem;
+let ada: UserClient, ben: UserClient;
+
+beforeAll(async () => {
+  system = await startWholeSystem();
+  [ada, ben] = await signUp(system.urls[0], 'ada', 'ben');
+  await ada.post('Still here');
+});
+afterAll(() => system.stop());
+
+const quiet = { signal: new AbortController().signal, report: () => undefined };
+const eraseNow = (options: Partial<ErasureOptions> = {}) => erase(system.node, { graceMs: 0, job: quiet, ...options });
+const isIn = async (path: string, marker: string) => marker in (await findMarkers([path], [marker]));
+const isInLog = (marker: string) => isIn(system.node.directory.inside('log'), marker);
+const isOnDisk = (marker: string) => isIn(system.node.directory.path, marker);
+const logFiles = () => readdir(system.node.directory.inside('log'));
+const status = () => statusJob.run(system.node, {}, quiet);
+
+async function deletedPost(label: string) {
+  const marker = markerFor(label);
+  const { id } = await ada.post(marker);
+  expect(await ada.act('deletePost', `id: "${id}"`)).toBeUndefined();
+  return { id, marker };
+}
+
+/** Runs `work` after the run has fixed its cutoff. */
+const duringRun = (work: () => Promise<unknown>): Partial<ErasureOptions> => ({
+  createPlan: async (...args) => (await work(), planFor(...args)),
+});
+
+const withWrongRule = (rule: (event: DomainEvent) => DomainEvent): Partial<ErasureOptions> => ({
+  async createPlan(...args) {
+    const plan = await planFor(...args);
+    const damage = (commit: RecordedCommit) => ({ ...commit, events: commit.events.map(rule) }) as unknown as RecordedCommit;
+    return { ...plan, redact: (commit) => damage(plan.redact(commit)) };
+  },
+});
+
+function recordingJob() {
+  const phases = new Set<string>();
+  return { ...quiet, phases, report: ({ phase }: Progress) => void phases.add(phase) };
+}
+
+test('a dry run and the grace period keep deleted content, and a run without grace erases it', async () => {
+  const { marker } = await deletedPost('grace');
+  const tail = await system.node.log.tail();
+  const preview = await previewErasure(system.node, 0, quiet);
+  expect(preview).toMatchObject({ events: { PostCreated: 1 }, obstacle: null });
+  expect(await system.node.log.tail()).toEqual(tail);
+  await system.runJob({ job: 'erase', arguments: {} }, quiet);
+  expect(await isInLog(marker)).toBe(true);
+
+  expect((await eraseNow()).events).toEqual(preview.events);
+  expect(await isOnDisk(marker)).toBe(false);
+  expect((await previewErasure(system.node, 0, quiet)).events).toEqual({});
+});
+
+test.each<[string, (event: DomainEvent) => DomainEvent]>([
+  ['live posts', (event) => (event.type === 'PostCreated' ? { ...event, text: '' } : event)],
+  ['current passwords', (event) => (event.type === 'UserRegistered' ? { ...event, passwordHash: '' } : event)],
+  ['current names', (event) => (event.type === 'UserRegistered' ? { ...event, name: 'wrong' } : event)],
+])('a wrong rule that would erase %s stops the run, and the log stays as it was', async (label, rule) => {
+  const [{ marker }, files] = [await deletedPost(label), await logFiles()];
+  await expect(eraseNow(withWrongRule(rule))).rejects.toMatchObject({ code: 'ERASURE_UNSAFE' });
+  expect([await isInLog(marker), await isInLog('Still here'), await logFiles()]).toEqual([true, true, files]);
+  expect((await status()).warnings).toEqual([expect.stringContaining('the last erasure failed')]);
+});
+
+test('a run stops if the live tables differ from the log or cannot be compared, and a replay repairs both', async () => {
+  const { marker } = await deletedPost('damaged tables');
+  for (const [text, code] of [
+    [`update ${live}.users set name = 'changed by hand'`, 'ERASURE_UNSAFE'],
+    [`alter table ${live}.lists drop column title`, 'ERASURE_BLOCKED'],
+  ] as const) {
+    await system.node.readSide!.database.query({ text });
+    await expect(eraseNow()).rejects.toMatchObject({ code, message: expect.stringContaining('starling replay') });
+    expect(await isInLog(marker)).toBe(true);
+    await system.runJob({ job: 'replay', arguments: { force: true } }, quiet);
+  }
+  await eraseNow();
+  expect([await isOnDisk(marker), (await status()).warnings]).toEqual([false, []]);
+});
+
+test('a report that arrives during a run keeps its evidence until it is closed', async () => {
+  const { id, marker } = await deletedPost('late report');
+  const report = async () => expect(await ben.act('report', `postId: "${id}" reason: "Insult"`)).toBeUndefined();
+  await expect(eraseNow(duringRun(report))).rejects.toMatchObject({ code: 'ERASURE_HELD' });
+  const result = await eraseNow();
+  expect(result.holds).toMatchObject([{ kind: 'open-report', handle: 'ada', postId: id }]);
+  expect(describeErasure(result)).toContain(`  @ada, post or message ${id}: report ${result.holds[0]!.id} is open`);
+  expect(await isInLog(marker)).toBe(true);
+
+  await system.runJob({ job: 'close-report', arguments: { id: result.holds[0]!.id } }, quiet);
+  expect([(await eraseNow()).holds, await isOnDisk(marker)]).toEqual([[], false]);
+});
+
+test('during a run, a backup waits, and a replay or a second run is refused', async () => {
+  const [{ marker }, file, job] = [await deletedPost('backup'), join(await tempDir('erase'), 'backup'), recordingJob()];
+  let backup: Promise<unknown> | undefined;
+  await eraseNow(
+    duringRun(async () => {
+      backup = system.runJob({ job: 'backup', arguments: { file } }, job);
+      await eventually(() => job.phases.has('waiting for the running erasure'), 'the backup waits');
+      for (const name of ['replay', 'rollback', 'erase'] as const)
+        await expect(system.runJob({ job: name, arguments: {} }, quiet)).rejects.toMatchObject({ code: 'REPLAY_RUNNING' });
+      expect(await status()).toMatchObject({ warnings: [], erasure: { runningSince: expect.any(String) } });
+    }),
+  );
+  await backup;
+  expect([await isIn(file, marker), await isIn(file, 'Still here')]).toEqual([false, true]);
+});
+
+test('a run waits for a backup, and leaves no copy of the log if it is canceled', async () => {
+  const [{ marker }, files, job, canceling] = [await deletedPost('canceled'), await logFiles(), recordingJob(), new AbortController()];
+  const report = (progress: Progress) => (progress.phase === 'switching to the copy' ? canceling.abort() : job.report(progress));
+  const [running] = await withoutErasure(system.node, quiet, async () => {
+    const started = eraseNow({ job: { signal: canceling.signal, report } });
+    await eventually(() => job.phases.size > 0, 'the run has begun');
+    expect([...job.phases]).toEqual(['waiting for the running backup']);
+    return [started];
+  });
+  await expect(running).rejects.toMatchObject({ name: 'AbortError' });
+  expect([await isInLog(marker), await logFiles()]).toEqual([true, files]);
+  expect((await status()).warnings).toEqual([expect.stringContaining('was interrupted')]);
+});
