@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import type { RecordedCommit } from '../../../src/events/event-log.ts';
+import { compareLiveData } from '../../../src/operations/erase/checks/compare-live-data.ts';
+import { groupBy } from '../../../src/platform/group-by.ts';
+import { seedsToRun } from '../../support/seeds.ts';
+import { usePostgres } from '../projections/setup.ts';
+import { markersIn } from './choices.ts';
+import { replayRows } from './derived-state.ts';
+import { erase, farFuture, job, logOf } from './erase.ts';
+import { writeRandomHistory } from './random-history.ts';
+
+const postgres = usePostgres();
+const timeout = 120_000;
+const samplesPerField = 3;
+
+async function projectHistory(seed: number) {
+  const { commits } = await writeRandomHistory(seed);
+  const original = await logOf(commits);
+  const { database, reach } = await postgres.project(original);
+  await reach((await original.tail())!.position, timeout);
+  const check = async (copy: readonly RecordedCommit[]) =>
+    compareLiveData({
+      original,
+      copy: await logOf(copy),
+      cutoff: commits.length,
+      now: farFuture,
+      database,
+      job,
+      pauseIfDue: async () => undefined,
+    });
+  return { commits, check };
+}
+
+// The comparison of tables notices the loss of any text that they contain, so this check has to cover all other text.
+test.each(seedsToRun(2))('the live data check rejects the loss of live text that no table has (seed %i)', { timeout }, async (seed) => {
+  const { commits, check } = await projectHistory(seed);
+  const { redacted, plan } = await erase(commits);
+  await check(redacted);
+  const inTables = new Set(markersIn(await replayRows(await postgres.createDatabase(), commits)));
+  const held = new Set(plan.holds().map(({ postId }) => postId));
+  const values = redacted.flatMap(({ events }, index) =>
+    events.flatMap((event) => {
+      // A hold keeps a whole version, including parts that moderators are not shown, such as the images of a closed case.
+      const isHeld = Object.values(event).some((value) => held.has(value as string));
+      return Object.entries(event)
+        .filter(([field]) => !isHeld || field === 'text')
+        .flatMap(([field, value]) => markersIn(value).map((marker) => ({ field: `${event.type}.${field}`, index, marker })));
+    }),
+  );
+  const onlyInLog = groupBy(
+    values.filter(({ marker }) => !inTables.has(marker)),
+    ({ field }) => field,
+  );
+  expect(onlyInLog.size).toBeGreaterThan(0);
+
+  const unnoticed: string[] = [];
+  for (const { field, index, marker } of [...onlyInLog.values()].flatMap((all) => all.slice(-samplesPerField))) {
+    const wrong = JSON.parse(JSON.stringify(redacted[index]).replaceAll(new RegExp(marker, 'gi'), ''));
+    await check(redacted.with(index, wrong)).then(
+      () => unnoticed.push(`${field} in commit ${index + 1}`),
+      (error: unknown) => expect(error).toMatchObject({ code: 'ERASURE_UNSAFE' }),
+    );
+  }
+  expect(unnoticed).toEqual([]);
+});
