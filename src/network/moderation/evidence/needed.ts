@@ -33,7 +33,7 @@ export async function* listNeededEvidence(db: Queryable, place: string, now: num
 }
 
 async function readCase(services: EvidenceServices, subject: Case, place: string): Promise<unknown> {
-  if (subject.postId === null) return readReportedProfiles(services, subject.userId, Number.MAX_SAFE_INTEGER);
+  if (subject.postId === null) return readReportedProfiles(services, subject.userId, Number.MAX_SAFE_INTEGER, place);
   return withVersions(services, await findEvidence(services, subject.postId, await findReportCutoff(services.database, subject, place)));
 }
 

@@ -12,19 +12,21 @@ export interface ReportedProfile {
   header: Image | null;
 }
 
-/** The distinct versions of a profile that open reports refer to, oldest first. */
+/** The distinct versions of a profile that open reports refer to, oldest first. With `place`, it uses the reports that were open then. */
 export async function readReportedProfiles(
   sources: EvidenceServices,
   user: UserId,
   count: number = limits.pageSizeDefault,
+  place: string | null = null,
 ): Promise<ReportedProfile[]> {
   const versions = await sources.database.query<{ places: string[] }>({
     text: `select users.place || array(
         select max(change.place) from ${live}.profile_changes change
         where change.user_id = $1 and change.place < reports.place group by field order by 1) as places
       from ${live}.reports join ${live}.users on users.id = reports.user_id
-      where reports.user_id = $1 and post_id is null and closed_at is null group by 1 order by min(reports.place) limit $2`,
-    values: [user, count],
+      where reports.user_id = $1 and post_id is null and (reports.place < $3) is not false and (closed_place is null or closed_place >= $3)
+      group by 1 order by min(reports.place) limit $2`,
+    values: [user, count, place],
   });
   return Promise.all(versions.map(({ places }) => rebuildProfile(sources, places)));
 }

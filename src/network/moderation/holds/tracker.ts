@@ -22,8 +22,10 @@ export interface Holds {
   placedBy(commit: RecordedCommit): Hold | undefined;
 }
 
-interface OpenReport extends ReportedVersions {
+interface Report extends ReportedVersions {
   readonly hold: Hold;
+  /** Infinity while it is open. If two people close it concurrently, the later commit counts, as in the read model. */
+  closedIn: number;
 }
 
 /** A decision against a post or message whose appeal, if any, has not been decided. */
@@ -32,8 +34,6 @@ interface Strike {
   readonly commit: number;
   readonly at: number;
   readonly until: number | null;
-  /** The reports that were open at the time. */
-  readonly reports: readonly ReportedVersions[];
   isAppealed: boolean;
 }
 
@@ -46,9 +46,7 @@ interface Account {
 /** Derives the holds from the commits of a log, without the read models. */
 export class HoldTracker {
   readonly #now: number;
-  readonly #reports = new Map<ReportId, OpenReport>();
-  /** The same reports, by the id of their post or account. */
-  readonly #cases = new Map<string, Set<OpenReport>>();
+  readonly #reports = new Map<ReportId, Report>();
   readonly #accounts = new Map<StreamName, Account>();
 
   /** Appeal deadlines are evaluated at `now`. */
@@ -60,8 +58,14 @@ export class HoldTracker {
   apply(commit: RecordedCommit): void {
     const account = this.#accounts.get(commit.stream);
     for (const event of commit.events) {
-      if (event.type === 'ReportMade') this.#open(event, commit);
-      if (event.type === 'ReportClosed') this.#close(event.reportId);
+      if (event.type === 'ReportMade')
+        this.#reports.set(event.reportId, {
+          hold: holdOfReport(event),
+          commit: commit.commit,
+          versions: event.versions,
+          closedIn: Infinity,
+        });
+      if (event.type === 'ReportClosed') this.#close(event.reportId, commit.commit);
       if (event.type === 'ModerationDecided') this.#decide(event, commit);
       if (account === undefined) continue;
       const appealed = event.type === 'AppealMade' && account.strikes.get(event.decisionId);
@@ -87,21 +91,9 @@ export class HoldTracker {
     };
   }
 
-  #open(event: ReportMade, { commit }: RecordedCommit): void {
-    const report = { hold: holdOfReport(event), commit, versions: event.versions };
-    const subject = event.postId ?? event.userId;
-    this.#reports.set(event.reportId, report);
-    this.#cases.set(subject, (this.#cases.get(subject) ?? new Set<OpenReport>()).add(report));
-  }
-
-  #close(id: ReportId): void {
+  #close(id: ReportId, commit: number): void {
     const report = this.#reports.get(id);
-    if (report === undefined) return;
-    this.#reports.delete(id);
-    const subject = report.hold.postId ?? report.hold.userId;
-    const open = this.#cases.get(subject)!;
-    open.delete(report);
-    if (open.size === 0) this.#cases.delete(subject);
+    if (report) report.closedIn = commit;
   }
 
   #decide({ decisionId, postId, measures, until, reportIds }: ModerationDecided, { stream, commit, time }: RecordedCommit): void {
@@ -110,22 +102,23 @@ export class HoldTracker {
       this.#accounts.set(stream, account);
       if (measures.includes('LIMIT')) account.limitedBy = decisionId;
       if (measures.includes('SUSPEND')) account.suspendedBy = decisionId;
-      if (postId !== null) {
-        const reports = [...(this.#cases.get(postId) ?? [])];
-        account.strikes.set(decisionId, { postId, commit, at: time, until, reports, isAppealed: false });
-      }
+      if (postId !== null) account.strikes.set(decisionId, { postId, commit, at: time, until, isAppealed: false });
     }
-    for (const id of reportIds) this.#close(id);
+    for (const id of reportIds) this.#close(id, commit);
   }
 
   *#claims(): Iterable<Claim> {
-    for (const open of this.#cases.values()) {
-      const reports = [...open];
+    const cases = groupBy(this.#reports.values(), ({ hold }) => hold.postId ?? hold.userId);
+    const openAt = (subject: string, commit: number) =>
+      cases.get(subject)?.filter((report) => report.commit < commit && report.closedIn >= commit) ?? [];
+    for (const subject of cases.keys()) {
+      const reports = openAt(subject, Infinity);
       for (const { hold, commit } of reports) yield { hold, commit, reports };
     }
     for (const [stream, { strikes, limitedBy, suspendedBy }] of this.#accounts)
-      for (const [id, { postId, commit, reports, isAppealed, at, until }] of strikes) {
+      for (const [id, { postId, commit, isAppealed, at, until }] of strikes) {
         const subject = { id, userId: streamOwner(stream)!, postId };
+        const reports = openAt(postId, commit);
         const times = { at, until, isInEffect: id === limitedBy || id === suspendedBy };
         const deadline = appealDeadline(times);
         if (isAppealed) yield { hold: { kind: 'open-appeal', ...subject }, commit, reports };
