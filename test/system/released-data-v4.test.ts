@@ -52,7 +52,7 @@ test.for(['data-v4.txz', 'backup-v4.tar.gz'])(
   { timeout: 240_000 },
   async (file) => {
     const patient = { timeout: 90_000, interval: 500 };
-    const { node, start, starling, dataDirectory } = await startOn(file);
+    const { node, start, starling, dataDirectory, provider, smtp } = await startOn(file);
     // The migration begins as the node becomes ready.
     await node.kill();
     const resumed = await start();
@@ -67,6 +67,14 @@ test.for(['data-v4.txz', 'backup-v4.tar.gz'])(
     const tokens = await logInAll(url);
     await expect.poll(() => readAllSettings(url, tokens), patient).toEqual(before);
     expect(await starling('invitation', 'list', '--json')).toEqual(invitations);
+    const steps = recording.steps.filter(({ name }) =>
+      /^(?:email for|invitationValid|join by an old invitation|the secret of an app)/.test(name),
+    );
+    expect(steps).toHaveLength(11);
+    for (const step of steps)
+      expect(await repeatStep(step, { ...recording, url, provider, tokens }), step.name).toMatchObject({ answer: step.answer });
+    await gql(url, 'mutation { requestPasswordReset(input: { account: "bo" }) { userErrors { code } } }');
+    expect((await smtp.next('bo@mail.example')).links[0]).toContain('/reset#');
     await starling('verify');
   },
 );
@@ -106,7 +114,7 @@ async function startOn(file: string) {
     return node;
   }
   const first = await start();
-  return { url: first.url, node: first, start, provider, starling, dataDirectory };
+  return { url: first.url, node: first, start, provider, smtp, starling, dataDirectory };
 }
 
 async function logInAll(url: string): Promise<Record<string, string>> {
