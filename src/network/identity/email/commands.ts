@@ -41,10 +41,11 @@ function advance(state: EmailState, { revision }: { readonly revision: number })
   state.emailRevision = revision;
 }
 
+const initial: EmailState = { emailRevision: 0 };
 const handlers: EventHandlers<EmailState> = { EmailAddressSet: advance, EmailAddressRemoved: advance };
 
 export const emailCommands = {
-  initial: { emailRevision: 0 } as EmailState,
+  initial,
   rejections: [],
   commands: [recordEmailAddress],
   handlers,
