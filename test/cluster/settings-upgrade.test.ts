@@ -15,6 +15,9 @@ import { chooseSettings, readSettings } from '../support/user-settings.ts';
 
 const patient = { timeout: 90_000, interval: 1_000 };
 
+/** The last release gives a word the same id in every filter, whereas this version makes the ids unique. */
+const withoutKeywordIds = (settings: object): unknown => JSON.parse(JSON.stringify(settings), (_, value) => value?.keyword ?? value);
+
 test('nodes of two versions share their settings, which become events after the upgrade', async ({ skip }) => {
   const released = await releasedProgram('last');
   if ('missing' in released) return skip(released.missing);
@@ -46,8 +49,9 @@ test('nodes of two versions share their settings, which become events after the 
   ] as const) {
     const user = await register(writer.url, handle, password);
     await chooseSettings(writer.url, user.token, partners);
-    chosen.set(handle, await readSettings(writer.url, user.token));
-    await expect.poll(() => readSettings(reader.url, user.token), patient).toEqual(chosen.get(handle));
+    const written = withoutKeywordIds(await readSettings(writer.url, user.token));
+    await expect.poll(() => readSettings(reader.url, user.token).then(withoutKeywordIds), patient).toEqual(written);
+    chosen.set(handle, await readSettings(current.url, user.token));
   }
   for (const [writer, reader, mode, privacy] of [
     [current, old, 'closed', 'private'],

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { limits } from '../../src/config/limits.ts';
 import { userStreamOf } from '../../src/events/ids.ts';
 import type { UserId } from '../../src/events/ids.ts';
 import { postingDefaultsMigration } from '../../src/network/identity/posting-defaults/legacy-rows.ts';
@@ -131,6 +132,16 @@ test('a later change wins, even over rows from an old database dump', async () =
   await migrate();
   expect(await eventsOf(cyd)).toEqual(recorded);
   await expect.poll(() => settingsOf(cyd), patient).toEqual(changed);
+});
+
+test('the limit on running trackers applies before and after their migration', async () => {
+  const user = userClient(system.urls[0], 'tom', (await register(system.urls[0], 'tom')).token);
+  const launch = () => user.act('launchTracker', 'track: ["owl"]');
+  await withOlderNode(system, async () => {
+    for (let count = 0; count < limits.trackersPerUserMax; count++) expect(await launch()).toBeUndefined();
+    expect(await launch()).toBe('too-many-trackers');
+  });
+  expect(await launch()).toBe('too-many-trackers');
 });
 
 test('drops the rows of deleted and unknown accounts, in several batches', async () => {

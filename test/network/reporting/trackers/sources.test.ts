@@ -210,9 +210,3 @@ test.each([
   expect((failure as Error).message).toMatch(message);
   await server.close();
 });
-
-test('a user can have at most 100 running trackers', async () => {
-  const source: Source = { now: async () => '', read: async function* () {} };
-  for (let count = 0; count < 100; count++) expect(await launch(source, { type: 'STARLING', name: null }, `word${count}`)).not.toBeNull();
-  expect(await launch(source, { type: 'STARLING', name: null }, 'one more')).toBeNull();
-});
