@@ -19,6 +19,11 @@ export const commands: Readonly<Record<string, { readonly summary: string; load(
   backup: { summary: 'back up the event log, state tables, images and site key to one file', load: () => import('./commands/backup.ts') },
   restore: { summary: 'restore a backup into an empty data directory', load: () => import('./commands/restore.ts') },
   erase: { summary: 'permanently erase deleted content, now or on a schedule', load: () => import('./commands/erase.ts') },
+  recover: {
+    summary: 'create a new system from a backup or a log, as it was at an earlier time',
+    load: () => import('./commands/recover.ts'),
+  },
+  move: { summary: 'move a whole system between a data directory and a cluster', load: () => import('./commands/move.ts') },
   log: {
     summary: 'copy the event log to another location or engine',
     load: () => import('./commands/log-copy.ts'),

@@ -16,6 +16,7 @@ import { exists } from '../platform/disk/exists.ts';
 import { eventTypes } from '../network/events.ts';
 import { refuseClusterDirectory } from './cluster/local-cluster.ts';
 import { startErasureScheduler } from './erase/scheduler.ts';
+import { refuseSharedServices } from './recover/isolation.ts';
 
 /** A node in this process, with its data directory and control socket. */
 export interface LocalNode {
@@ -35,6 +36,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
   await checkWebhookTypes(config);
   const loadNetwork = async () => (await import('../node/network.ts')).loadNetwork(config);
   if (config.logEngine === 'lmdb') await refuseClusterDirectory(config.dataDirectory);
+  await refuseSharedServices(config);
   const { node, directory, stack } = await launchNode(loadNetwork, config, {
     roles,
     logger,

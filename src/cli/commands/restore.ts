@@ -14,6 +14,7 @@ export const spec: CommandSpec = {
   environment: ['media'],
   settingDescriptions: { media: 'the media store to restore the images to (default: media in the data directory)' },
   notes: [
+    'The restored system sends email, Web Push notifications and webhooks as soon as it starts. To test a backup, or to restore it only up to a certain time, use "starling recover".',
     'If a restore is interrupted, run it again. The next start rebuilds the read models from the event log, and /readyz returns 503 until they have caught up.',
     "The restored event log gets a new id. Starling rejects positions and cursors from before the restore, because they could refer to events that were lost. It also rejects a DATABASE_URL that contains the old log's read models: use a different database, or drop the schemas that the error message lists.",
   ],
@@ -25,5 +26,8 @@ export async function run(args: Arguments, { terminal, clock }: CommandContext):
     `Restored ${counted(manifest.commits, 'commit')} and ${counted(manifest.sessions, 'session')} from the backup of ${manifest.createdAt} to ${dataDirectory}.`,
   );
   if (manifest.pictures) terminal.print(`Restored ${counted(manifest.pictures, 'image')} to ${nameOfStore(media)}.`);
+  terminal.notice(
+    `Warning: everything after ${manifest.createdAt} is undone, including deletions, erasures, suspensions, blocks and password changes. Repeat those before you open the site.`,
+  );
   return 0;
 }

@@ -3,7 +3,7 @@ import type { StreamName } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { describeDifference } from './copy-log.ts';
-import { readCommits } from './read-commits.ts';
+import { iterateCommits } from './read-commits.ts';
 
 export interface LogComparison {
   /** Commits and events that both logs have. */
@@ -63,11 +63,6 @@ export async function compareLogs(
     await sourceCommits.return(undefined);
     await targetCommits.return(undefined);
   }
-}
-
-async function* iterateCommits(log: EventLog, last: number, signal: AbortSignal): AsyncGenerator<RecordedCommit, undefined> {
-  for await (const batch of readCommits(log, 'start', last, signal)) yield* batch;
-  return undefined;
 }
 
 async function countRest(commits: AsyncGenerator<RecordedCommit, undefined>): Promise<number> {

@@ -55,7 +55,7 @@ async function hasImages(address: StoreAddress, { ports, job }: CopyPlan): Promi
 }
 
 /** Maps image ids to their owners. */
-async function readOwners(snapshot: TableSnapshot | undefined): Promise<Map<string, UserId>> {
+export async function readOwners(snapshot: TableSnapshot | undefined): Promise<Map<string, UserId>> {
   const owners = new Map<string, UserId>();
   for await (const { table, json } of snapshot ? readRows(snapshot.file) : []) {
     if (table !== uploadsState.name) continue;
@@ -66,7 +66,12 @@ async function readOwners(snapshot: TableSnapshot | undefined): Promise<Map<stri
 }
 
 /** Returns how many images the target lacked. */
-async function copyFiles(ids: readonly string[], from: StoreAddress, to: StoreAddress, { ports, job }: CopyPlan): Promise<number> {
+export async function copyFiles(
+  ids: readonly string[],
+  from: StoreAddress,
+  to: StoreAddress,
+  { ports, job }: Pick<CopyPlan, 'ports' | 'job'>,
+): Promise<number> {
   const source = storeAt(from, ports.clock, job);
   const target = await openStorage(to, ports.clock, job);
   // One listing instead of a request for each file keeps the final run short, during which the site is down.

@@ -5,40 +5,78 @@ import type { Position } from '../../events/position.ts';
 import { confirmedEnd } from '../../events/confirmed-end.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
-import { readCommits } from './read-commits.ts';
+import { iterateCommits, readCommits } from './read-commits.ts';
 import type { LogImport } from '../../events/copy/log-import.ts';
+import { isRedacted } from '../../events/redaction.ts';
 
 export interface CopySummary {
   /** The number of commits copied by this call. */
   readonly copied: number;
   /** The total number of commits in the target. */
   readonly commits: number;
-  /** The head of the source when the copy started. The source may have grown since. */
+  /** The last position that was copied. The source may have grown since. */
   readonly upTo: Position | undefined;
 }
 
 /**
  * Copies the commits that the target lacks, up to the current head of the source. Calling it again resumes after an interruption, or copies
  * newer commits.
- * @throws {JobFailed} if the target has commits that are not from the source.
+ * @throws {JobFailed} if the target has commits that are not from the source, or content that the source has erased.
  * @throws {LogCorrupt} if a chain is broken.
  */
-export async function copyLog(source: EventLog, target: LogImport, { signal, report }: JobContext): Promise<CopySummary> {
-  const upTo = (await confirmedEnd(source))?.position;
-  const last = upTo?.commit ?? 0;
+export async function copyLog(source: EventLog, target: LogImport, job: JobContext): Promise<CopySummary> {
+  const { signal, report } = job;
+  let upTo = (await confirmedEnd(source))?.position;
   const before = target.count();
-  const after = await findCopiedEnd(source, target, last, signal);
-  if (after !== 'start' && after.commit === last) {
-    await target.finish();
-    return { copied: 0, commits: before, upTo };
+  await refuseErasedContent(source, target, job);
+  let after = await findCopiedEnd(source, target, upTo?.commit ?? 0, signal);
+  if (after === 'start' || after.commit !== upTo?.commit) await target.begin();
+
+  /** Returns whether any of the commits was redacted. */
+  async function copyUpTo(last: number): Promise<boolean> {
+    let hasRedacted = false;
+    for await (const batch of readCommits(source, after, last, signal)) {
+      await target.append(batch);
+      hasRedacted ||= batch.some(isRedacted);
+      after = lastPositionOf(source.id, batch.at(-1)!);
+      report({ phase: 'copy', done: after.commit, total: last, unit: 'commits' });
+    }
+    return hasRedacted;
   }
-  await target.begin();
-  for await (const batch of readCommits(source, after, last, signal)) {
-    await target.append(batch);
-    report({ phase: 'copy', done: batch.at(-1)!.commit, total: last, unit: 'commits' });
+
+  // A redacted commit may come from an erasure that ran during the copy. Its deletion can then be after `upTo`, and earlier commits may
+  // have been copied before they were redacted.
+  let mayBeMixed = false;
+  while (await copyUpTo(upTo?.commit ?? 0)) {
+    mayBeMixed = true;
+    upTo = (await confirmedEnd(source))?.position;
   }
+  if (mayBeMixed) await refuseErasedContent(source, target, job);
   await target.finish();
   return { copied: target.count() - before, commits: target.count(), upTo };
+}
+
+/** @throws {JobFailed} if the source has redacted a commit since it was copied. */
+export async function refuseErasedContent(source: EventLog, target: LogImport, { signal, report }: JobContext): Promise<void> {
+  const total = target.count();
+  if (total === 0) return;
+  const originals = iterateCommits(source, (await confirmedEnd(source))?.position.commit ?? 0, signal);
+  let done = 0;
+  try {
+    for await (const copy of target.read()) {
+      const original = (await originals.next()).value;
+      // `findCopiedEnd` reports a target that has diverged.
+      if (original?.stream !== copy.stream || original.time !== copy.time) return;
+      if (isRedacted(original) && !isDeepStrictEqual(original.events, copy.events))
+        throw new JobFailed(
+          'COPY_OUTDATED',
+          `the source has erased content that the target still contains (commit ${original.commit}): delete the target, and run the command again`,
+        );
+      if (++done % 1_000 === 0 || done === total) report({ phase: 'checking for erasures', done, total, unit: 'commits' });
+    }
+  } finally {
+    await originals.return(undefined);
+  }
 }
 
 /**

@@ -28,3 +28,8 @@ export async function* readCommits(
     finished.abort();
   }
 }
+
+export async function* iterateCommits(log: EventLog, last: number, signal: AbortSignal): AsyncGenerator<RecordedCommit, undefined> {
+  for await (const batch of readCommits(log, 'start', last, signal)) yield* batch;
+  return undefined;
+}

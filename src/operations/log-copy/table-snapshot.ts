@@ -24,41 +24,50 @@ export interface TableSnapshot {
   readonly origin: string;
 }
 
+/** A source's state tables are in its database or, if it was restored or copied and has not been started since, in a file. */
+export type SourceTables = { readonly origin: string } & ({ readonly database: Database } | { readonly file: string });
+
+type Source = Pick<CopyPlan, 'from' | 'sourceLogId' | 'databaseUrl' | 'ports'>;
+
 /** Returns undefined if the source's tables cannot be found. Stopping `stack` deletes the file. */
-export async function snapshotTables(plan: CopyPlan, stack: ShutdownStack): Promise<TableSnapshot | undefined> {
-  const { from, databaseUrl, ports } = plan;
-  const folder = await openTemporaryDirectory();
-  stack.push('snapshot of the tables', () => folder.release());
-  const file = folder.inside(copiedTablesName);
-
+export async function snapshotTables(source: Source, stack: ShutdownStack): Promise<TableSnapshot | undefined> {
   // A stopped source is locked only while its tables are read.
-  const reading = createShutdownStack(ports.logger);
-  async function connect(target: DatabaseTarget): Promise<Database> {
-    const database = await openDatabase(target, { logger: ports.logger, applicationName: 'starling log copy', readOnly: true });
-    reading.push('database', () => database.close());
-    return database;
-  }
-
+  const reading = createShutdownStack(source.ports.logger);
   try {
-    const external = databaseUrl === undefined ? undefined : await connect({ url: databaseUrl });
-    if (external && (await readDatabaseLogId(external)) === plan.sourceLogId) {
-      await saveAll(external, file);
-      return { file, origin: 'DATABASE_URL' };
-    }
-    if (from.engine !== 'lmdb') return undefined;
-    // A restored or copied directory keeps its rows in a file until its first start.
-    for (const origin of [copiedTablesName, savedSessionsName].map((name) => join(from.directory, name))) {
-      if (!(await exists(origin))) continue;
-      await copyFile(origin, file);
-      return { file, origin };
-    }
-    if ((await findEmbeddedPostgres(join(from.directory, postgresFolder))) === undefined) return undefined;
-    const embedded = await openEmbeddedDatabase({ dataDirectory: from.directory, logEngine: 'lmdb' }, ports, reading);
-    await saveAll(await connect(embedded!), file);
-    return { file, origin: 'the embedded PostgreSQL of FROM' };
+    const tables = await openSourceTables(source, reading);
+    return tables && (await takeSnapshot(tables, stack));
   } finally {
     await reading.stop();
   }
+}
+
+export async function openSourceTables(
+  { from, sourceLogId, databaseUrl, ports }: Source,
+  stack: ShutdownStack,
+): Promise<SourceTables | undefined> {
+  async function connect(target: DatabaseTarget): Promise<Database> {
+    const database = await openDatabase(target, { logger: ports.logger, applicationName: 'starling log copy', readOnly: true });
+    stack.push('database', () => database.close());
+    return database;
+  }
+
+  const external = databaseUrl === undefined ? undefined : await connect({ url: databaseUrl });
+  if (external && (await readDatabaseLogId(external)) === sourceLogId) return { database: external, origin: 'DATABASE_URL' };
+  if (from.engine !== 'lmdb') return undefined;
+  for (const file of [copiedTablesName, savedSessionsName].map((name) => join(from.directory, name)))
+    if (await exists(file)) return { file, origin: file };
+  if ((await findEmbeddedPostgres(join(from.directory, postgresFolder))) === undefined) return undefined;
+  const embedded = await openEmbeddedDatabase({ dataDirectory: from.directory, logEngine: 'lmdb' }, ports, stack);
+  return { database: await connect(embedded!), origin: 'the embedded PostgreSQL of FROM' };
+}
+
+/** Stopping `stack` deletes the file. */
+export async function takeSnapshot(tables: SourceTables, stack: ShutdownStack): Promise<TableSnapshot> {
+  const folder = await openTemporaryDirectory();
+  stack.push('snapshot of the tables', () => folder.release());
+  const file = folder.inside(copiedTablesName);
+  await ('file' in tables ? copyFile(tables.file, file) : saveAll(tables.database, file));
+  return { file, origin: tables.origin };
 }
 
 /** Returns the id of the log that a database's read models were built from, or undefined if no node has used the database yet. */

@@ -1,0 +1,63 @@
+import { join } from 'node:path';
+import { readProgramSearch } from '../../config/config.ts';
+import type { Config } from '../../config/config.ts';
+import { versionMin } from '../../events/jetstream/server-version.ts';
+import type { ShutdownStack } from '../../node/shutdown-stack.ts';
+import { openDataDirectory } from '../../platform/disk/data-directory.ts';
+import { readSiteKey } from '../../platform/disk/site-key-file.ts';
+import { freePorts } from '../cluster/free-ports.ts';
+import { findLocalCluster, writeLocalCluster } from '../cluster/local-cluster.ts';
+import type { LocalCluster } from '../cluster/local-cluster.ts';
+import { findNatsServer } from '../cluster/nats-server-binary.ts';
+import { countNatsServers } from '../cluster/nats-servers.ts';
+import { openPidFiles } from '../cluster/orphans.ts';
+import { startSharedServers } from '../cluster/start-servers.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import type { LogPorts } from './log-address.ts';
+import { givenSettings } from './system-location.ts';
+import type { SystemLocation } from './system-location.ts';
+
+/**
+ * Locks the directory of a `starling cluster`, and runs its NATS and PostgreSQL servers without any node until `stack` stops. A new cluster
+ * gets one NATS server for each replica.
+ * @throws {DirectoryInUse}
+ */
+export async function startClusterServers(path: string, config: Config, ports: LogPorts, stack: ShutdownStack): Promise<SystemLocation> {
+  const count = countNatsServers(path) ?? config.logReplicas;
+  const binary = findNatsServer(readProgramSearch(), count === 1 ? versionMin : undefined);
+  if (!('path' in binary))
+    throw new JobFailed('NO_NATS_SERVER', `${binary.problem}: install nats-server, or set STARLING_NATS_SERVER to its path`);
+  const directory = await openDataDirectory(path);
+  stack.push('directory of the cluster', () => directory.release());
+  const started = await openPidFiles(directory.inside('processes'), ports.clock);
+  await started.killOrphans();
+
+  const stopping = new AbortController();
+  const output = { print: (line: string) => ports.logger.info({}, line), bold: (text: string) => text };
+  const { siteKey: hex } = givenSettings(config);
+  const { natsUrl, databaseUrl } = await startSharedServers(
+    { ...config, siteKey: hex === undefined ? undefined : { hex } },
+    { path: binary.path, ports: await freePorts(count) },
+    { ...ports, directory, started, output, signal: stopping.signal },
+    stack,
+  );
+  stack.push('supervision of NATS', async () => stopping.abort());
+  // The file also keeps `starling start` from creating an empty log in this directory.
+  const { url = `http://${config.host}:${config.port}` } = (await findLocalCluster(path)) ?? {};
+  await writeLocalCluster(path, { url, natsUrl, databaseUrl });
+  return locateCluster(path, { natsUrl, databaseUrl }, config);
+}
+
+export async function locateCluster(
+  directory: string,
+  { natsUrl, databaseUrl }: Omit<LocalCluster, 'url'>,
+  config: Config,
+): Promise<SystemLocation> {
+  const servers = natsUrl.split(',');
+  return {
+    log: { engine: 'jetstream', space: 'starling', servers, files: {}, replicas: servers.length },
+    databaseUrl,
+    media: { folder: join(directory, 'media') },
+    siteKey: (await readSiteKey({ directory })) ?? givenSettings(config).siteKey,
+  };
+}

@@ -1,0 +1,28 @@
+import { watchMembers } from '../../actors/cluster/watch-members.ts';
+import { findLockHolder } from '../../platform/disk/directory-lock.ts';
+import { exists } from '../../platform/disk/exists.ts';
+import { connectNats } from '../../transport/nats-transport.ts';
+import { nameOfSystem } from '../log-copy/system-location.ts';
+import type { SystemAddress } from '../log-copy/system-location.ts';
+import { refuse } from './context.ts';
+import type { MoveContext } from './context.ts';
+
+/** @throws {JobFailed} if any node is running on the system. */
+export async function requireStopped(address: SystemAddress, context: MoveContext): Promise<void> {
+  const users = await findUsers(address, context);
+  if (users.length > 0) refuse(`Starling is running on ${nameOfSystem(address)} (${users.join(', ')}): stop it, and run the command again`);
+}
+
+async function findUsers(address: SystemAddress, { ports, job }: MoveContext): Promise<string[]> {
+  if (address.engine !== 'jetstream') {
+    const pid = (await exists(address.directory)) ? await findLockHolder(address.directory) : undefined;
+    return pid === undefined ? [] : [`pid ${pid}`];
+  }
+  const { servers, files, space } = address;
+  const transport = await connectNats({ ...ports, servers, files, name: 'starling move' });
+  try {
+    return (await watchMembers({ ...ports, transport, space }, job.signal)).map(({ id, name = id }) => `node ${name}`);
+  } finally {
+    await transport.close();
+  }
+}
