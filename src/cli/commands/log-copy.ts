@@ -1,4 +1,4 @@
-import { isSettingGiven, readConfig } from '../../config/config.ts';
+import { readConfig } from '../../config/config.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import type { LogId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
@@ -18,6 +18,8 @@ import type { LogAddress, LogPorts } from '../../operations/log-copy/log-address
 import type { JobContext } from '../../operations/jobs/context.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
 import { counted } from '../../text/counted.ts';
+import { givenSettings } from '../../operations/log-copy/system-location.ts';
+import { startCommand } from '../output/start-command.ts';
 
 export const spec: CommandSpec = {
   name: 'log',
@@ -48,10 +50,11 @@ export const spec: CommandSpec = {
     eventStoreDb: 'the server for eventstoredb:SPACE, such as esdb://HOST:2113?tls=false',
   },
   notes: [
+    'To move a site, prefer "starling move", which never skips a part and verifies all of them.',
     'The event log is append-only, so deleted content remains in it and in backups. To erase that content, stop Starling, run "starling log copy OLD NEW --forget" with an empty directory NEW, and start Starling on NEW. If you use DATABASE_URL, give the copy a new, empty database. Check the copy with "starling verify --media", then remove the old directory, database and backups. Positions, ids, handles and timestamps are not erased. Neither is content under an open report, so close those reports first.',
     'The state tables contain data such as sessions and email addresses (see docs/reference/data.md). Each run replaces the tables that the previous run copied. The command never changes a database that a node has used.',
     'Anything that could not be copied is listed after "NOT COPIED", with instructions. Keep FROM until you have dealt with these lines.',
-    'Run the command again to resume an interrupted copy, or to add the commits that FROM has received since. Starling does not start on an incomplete copy.',
+    'Run the command again to resume an interrupted copy, or to add the commits that FROM has received since. If FROM has erased content that TO still contains, the command fails, and you need an empty TO. Starling does not start on an incomplete copy.',
     'After the final copy, write to only one of the two logs. Otherwise the same position could refer to two different events.',
     'Copies between data directories and JetStream preserve positions, so cursors and read models stay valid. EventStoreDB assigns its own positions.',
     'The exit code is 0 on success, even if a part was skipped because a setting was missing. It is 1 if the copy failed, or if the comparison found different or missing commits.',
@@ -79,10 +82,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
         to: target,
         sourceLogId: log.id,
         redactions: redacted?.redactions,
-        databaseUrl: config.databaseUrl,
-        // The defaults of these two refer to ./data, which may be neither FROM nor TO.
-        media: isSettingGiven('media') ? config.media : undefined,
-        siteKey: config.siteKey && 'hex' in config.siteKey ? config.siteKey.hex : undefined,
+        ...givenSettings(config),
         ports,
         job,
       };
@@ -92,6 +92,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
       for (const { outcome, message } of copied.parts)
         terminal.print(outcome === 'done' ? message : `${terminal.bold('NOT COPIED:')} ${message}`);
       if (copied.parts.some(({ outcome }) => outcome === 'failed')) return 1;
+      if (target.engine !== 'eventstoredb') terminal.print(`To start on the copy, add your settings to: ${startCommand(target, [])}`);
       if (!args.switches.has('verify')) return 0;
       upTo = copied.upTo;
     }

@@ -1,4 +1,3 @@
-import { nameOfStore } from '../../config/addresses/media-store.ts';
 import { readConfig } from '../../config/config.ts';
 import { serverSettings } from '../../config/settings.ts';
 import { UsageError } from '../../config/usage-error.ts';
@@ -71,11 +70,11 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
 }
 
 function describeParts({ commits, rows, images, media, hasReadModels, uncheckedSchemas }: MovedSystem, to: SystemAddress): string[] {
-  const store = media ? `, in ${nameOfStore(media)}` : '';
+  const notCopied = to.engine === 'jetstream' && media ? 'stay in STARLING_MEDIA, so keep that store' : 'none';
   return [
     `  Event log     ${counted(commits, 'commit')}, all equal`,
     `  State tables  ${rows === undefined ? 'stay in DATABASE_URL, so keep that database' : counted(rows, 'row')}`,
-    `  Images        ${images > 0 ? `${counted(images, 'image')} with equal checksums${store}` : `none to copy${to.engine === 'jetstream' && media ? ', so keep STARLING_MEDIA' : ''}`}`,
+    `  Images        ${images > 0 ? `${counted(images, 'image')} with equal checksums` : notCopied}`,
     `  Read models   ${hasReadModels ? 'the new log produces the same rows' : 'none to compare, because the source has not been started'}`,
     ...uncheckedSchemas.map((schema) => `  Extension     ${schema} was not compared: pass its module as --extension`),
   ];

@@ -7,19 +7,19 @@ import type { SystemAddress } from '../../operations/log-copy/system-location.ts
 const sourceSettings: readonly SettingName[] = ['log', 'space', 'nats', 'database', 'media'];
 
 /** Returns a command that starts the system from the shell in which this process was started. */
-export function startCommand(address: SystemAddress): string {
+export function startCommand(address: SystemAddress, unwanted = sourceSettings): string {
   switch (address.engine) {
     case 'jetstream':
       return `starling start --log jetstream --replicas ${address.replicas} --space ${address.space}`;
     case 'cluster':
       return `starling cluster --data ${shellWord(address.directory)}`;
     case 'lmdb':
-      return commandInDirectory('start', address.directory);
+      return commandInDirectory('start', address.directory, unwanted);
   }
 }
 
-export function commandInDirectory(command: string, directory: string): string {
-  const unset = sourceSettings.filter((name) => isSettingGiven(name)).map((name) => `-u ${settings[name].environment}`);
+export function commandInDirectory(command: string, directory: string, unwanted = sourceSettings): string {
+  const unset = unwanted.filter((name) => isSettingGiven(name)).map((name) => `-u ${settings[name].environment}`);
   return [...(unset.length > 0 ? ['env', ...unset] : []), 'starling', command, '--data', shellWord(directory)].join(' ');
 }
 

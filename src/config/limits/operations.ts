@@ -41,6 +41,12 @@ export const operationsLimits = {
   /** How long a scheduled erasure can be late before `status` warns. A run on a busy site can take hours. */
   erasureOverdueMs: 24 * 3_600_000,
 
+  // ---- Point-in-time recovery
+  /** Most recent imports that `recover --dry-run` lists. */
+  recoveryImportsShownMax: 20,
+  /** Pause after which imported commits are listed as a separate import. */
+  recoveryImportGapMs: 30_000,
+
   // ---- Readiness
   /** Commits that a read model can lag behind before the node is no longer ready. At full load, this is only a moment. */
   readyLagCommitsMax: 5_000,

@@ -18,6 +18,9 @@ import { JobFailed } from '../jobs/job-failed.ts';
 import type { StoreAddress } from '../../config/addresses/media-store.ts';
 import type { Config } from '../../config/config.ts';
 import type { Clock } from '../../platform/clock.ts';
+import type { DataDirectory } from '../../platform/disk/data-directory.ts';
+import { copiedTablesName } from '../log-copy/copied-tables.ts';
+import { recoveredMarker } from '../recover/isolation.ts';
 
 export interface Restored {
   readonly manifest: Manifest;
@@ -37,13 +40,8 @@ export async function restoreBackup(file: string, config: Config, clock: Clock):
     // While this folder exists, the restore is not finished and no node starts on the directory.
     const folder = directory.inside(unfinishedRestore);
     const log = directory.inside(logFolder);
-    const ownMedia = directory.inside('media');
-    const media = config.media ?? { folder: ownMedia };
-    await Promise.all(
-      [folder, log, ownMedia, directory.inside(savedSessionsName), directory.inside(siteKeyFile)].map((path) =>
-        rm(path, { recursive: true, force: true }),
-      ),
-    );
+    const media = config.media ?? { folder: directory.inside('media') };
+    await clearRestore(directory);
     await mkdir(folder, { mode: 0o700 });
     let manifest: Manifest;
     try {
@@ -85,6 +83,13 @@ export async function restoreBackup(file: string, config: Config, clock: Clock):
   } finally {
     await (isUnpacked ? directory.release() : directory.discard());
   }
+}
+
+/** Removes what an interrupted restore or recovery has written. The marker goes last, so that no node can start on the remains. */
+export async function clearRestore(directory: DataDirectory): Promise<void> {
+  const files = [siteKeyFile, copiedTablesName].flatMap((name) => [name, `${name}.new`]);
+  for (const name of [logFolder, 'media', savedSessionsName, ...files, recoveredMarker, unfinishedRestore])
+    await rm(directory.inside(name), { recursive: true, force: true, maxRetries: 5 });
 }
 
 async function verifyLog(folder: string, manifest: Manifest, logger: Logger): Promise<void> {

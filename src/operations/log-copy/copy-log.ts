@@ -57,7 +57,7 @@ export async function copyLog(source: EventLog, target: LogImport, job: JobConte
 }
 
 /** @throws {JobFailed} if the source has redacted a commit since it was copied. */
-export async function refuseErasedContent(source: EventLog, target: LogImport, { signal, report }: JobContext): Promise<void> {
+async function refuseErasedContent(source: EventLog, target: LogImport, { signal, report }: JobContext): Promise<void> {
   const total = target.count();
   if (total === 0) return;
   const originals = iterateCommits(source, (await confirmedEnd(source))?.position.commit ?? 0, signal);
@@ -67,7 +67,7 @@ export async function refuseErasedContent(source: EventLog, target: LogImport, {
       const original = (await originals.next()).value;
       // `findCopiedEnd` reports a target that has diverged.
       if (original?.stream !== copy.stream || original.time !== copy.time) return;
-      if (isRedacted(original) && !isDeepStrictEqual(original.events, copy.events))
+      if (isRedacted(original) && describeDifference(original, copy, false) !== undefined)
         throw new JobFailed(
           'COPY_OUTDATED',
           `the source has erased content that the target still contains (commit ${original.commit}): delete the target, and run the command again`,

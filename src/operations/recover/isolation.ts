@@ -10,16 +10,16 @@ import { syncPath } from '../../platform/disk/sync-path.ts';
 // database. But in the same NATS space it would execute the original's commands, and in the same media store it would delete its images. A
 // backup does not record either location, so a marker file rules out all of them.
 
-const markerName = 'recovered';
+export const recoveredMarker = 'recovered';
 
 export async function markRecovered(directory: string): Promise<void> {
-  const path = join(directory, markerName);
+  const path = join(directory, recoveredMarker);
   await writeFile(path, 'While this file exists, Starling rejects settings that this system could share with its original.\n');
   await syncPath(path);
 }
 
 export function isRecovered(directory: string): Promise<boolean> {
-  return exists(join(directory, markerName));
+  return exists(join(directory, recoveredMarker));
 }
 
 /** @throws {DataDirectoryError} */
@@ -32,6 +32,6 @@ export async function refuseSharedServices({ dataDirectory, logEngine, natsUrl, 
   if (shared.length === 0 || !(await isRecovered(dataDirectory))) return;
   throw new DataDirectoryError(
     `${dataDirectory} is a recovered copy, which could damage its original through these settings: ${shared.join(', ')}. ` +
-      `Unset them or, if the original does not use them anymore, delete ${join(dataDirectory, markerName)}`,
+      `Unset them or, if the original does not use them anymore, delete ${join(dataDirectory, recoveredMarker)}`,
   );
 }

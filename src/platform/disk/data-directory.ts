@@ -118,7 +118,7 @@ async function checkRestore(directory: string, forRestore: boolean): Promise<voi
   }
   if (forRestore && !unfinished && !isEmpty(names)) {
     throw new DataDirectoryError(
-      `${directory} is not empty, and a restore never overwrites data: choose another directory with --data, or move this one`,
+      `${directory} is not empty, and a restore never overwrites data: choose another directory, or move this one`,
     );
   }
 }

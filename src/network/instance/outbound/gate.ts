@@ -1,5 +1,5 @@
-import { LogUnavailable } from '../../../events/event-log.ts';
 import type { EventLog, StreamHead } from '../../../events/event-log.ts';
+import { readLastEvent } from '../../model/system-stream.ts';
 import { outboundStream } from './events.ts';
 
 /** Keeps a recovered copy from contacting the users and systems of its source. Everything that delivers messages must ask it first. */
@@ -16,11 +16,8 @@ export function createOutboundGate(log: EventLog): OutboundGate {
 
 /** Returns the head of the outbound stream if delivery is blocked. */
 export async function findOutboundBlock(log: EventLog): Promise<StreamHead | undefined> {
-  const head = await log.head(outboundStream);
-  if (head === 'no-stream') return undefined;
-  const commit = await log.commitAt(head.position);
-  if (commit === undefined) throw new LogUnavailable('cannot read from the event log whether outbound delivery is allowed');
-  return commit.events[0].type === 'OutboundAllowed' ? undefined : head;
+  const { head, event } = await readLastEvent(log, outboundStream, 'OutboundBlocked', 'OutboundAllowed');
+  return head !== 'no-stream' && event?.type === 'OutboundBlocked' ? head : undefined;
 }
 
 export async function outboundWarnings(log: EventLog): Promise<string[]> {

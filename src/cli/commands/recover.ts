@@ -1,0 +1,76 @@
+import { readConfig } from '../../config/config.ts';
+import { serverSettings } from '../../config/settings.ts';
+import { UsageError } from '../../config/usage-error.ts';
+import { parseSystemAddress, requireSeparate, systemForms } from '../../operations/log-copy/system-location.ts';
+import { parseUntil, untilForms } from '../../operations/recover/point.ts';
+import { previewRecovery, recoverSystem } from '../../operations/recover/recover-system.ts';
+import { createLogger } from '../../platform/logger.ts';
+import { systemRandom } from '../../platform/random.ts';
+import type { CommandContext } from '../command.ts';
+import { describeImports, describePoint, findWarnings } from '../output/recovery-summary.ts';
+import { commandInDirectory } from '../output/start-command.ts';
+import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
+import { createProgressDisplay } from '../terminal/progress.ts';
+
+export const spec: CommandSpec = {
+  name: 'recover',
+  summary: 'Create a new system from a backup or an event log, as it was at an earlier time (point-in-time recovery).',
+  positionals: [
+    { name: 'SOURCE', description: `a backup file, or a running or stopped system: ${systemForms}` },
+    { name: 'TO', optional: true, description: 'a new or empty data directory; not needed with --dry-run' },
+  ],
+  options: {
+    until: { placeholder: 'POINT', description: `the last moment to include: ${untilForms}` },
+    'dry-run': { description: 'create nothing, but show what would be undone, and the point before each recent import' },
+  },
+  settings: ['logLevel'],
+  environment: [...serverSettings.filter((name) => name !== 'eventStoreDb'), 'media', 'siteKey'],
+  settingDescriptions: {
+    nats: 'comma-separated URLs of the NATS servers for jetstream:SPACE',
+    database: "the source's database, if it is external",
+    media: "the source's media store, if it is external",
+    siteKey: "the source's site key, if it is not in its data directory",
+    logLevel: 'log level (default warn)',
+  },
+  notes: [
+    'The source is only read. Everything after the point is undone in the new system, including deletions, suspensions, blocks and password changes. Erased content does not come back.',
+    'The new system sends no email, Web Push notifications or webhooks until you run "starling outbound allow". Its event log has a new id, as after a restore.',
+    'If the command is interrupted, run it again. To recover into a cluster, recover into a directory, and then use "starling move".',
+  ],
+};
+
+export async function run(
+  { positionals, text, switches, flags }: Arguments,
+  { terminal, clock, interrupts }: CommandContext,
+): Promise<number> {
+  const config = readConfig(flags, undefined, undefined, { logLevel: 'warn' });
+  const from = await parseSystemAddress(positionals[0]!, config);
+  const until = parseUntil(text['until'] ?? 'end', clock.now());
+  const display = createProgressDisplay(terminal, clock);
+  const ports = { clock, random: systemRandom, logger: createLogger(config.logLevel) };
+  const context = { config, ports, job: { signal: interrupts.signal, report: display.show } };
+
+  if (switches.has('dry-run')) {
+    const preview = await previewRecovery(from, until, context).finally(display.finish);
+    for (const line of [...describePoint(preview), ...findWarnings(preview), ...describeImports(preview)]) terminal.print(line);
+    return 0;
+  }
+
+  if (positionals[1] === undefined || text['until'] === undefined)
+    throw new UsageError('a recovery needs TO and --until. To find the point first, use --dry-run');
+  const to = await parseSystemAddress(positionals[1], config);
+  if (to.engine !== 'lmdb') throw new UsageError('TO must be a new data directory: recover into one, and then use "starling move"');
+  await requireSeparate(from, to);
+  const recovered = await recoverSystem(from, to.directory, until, context).finally(display.finish);
+  const lines = [
+    ...describePoint(recovered),
+    ...findWarnings(recovered),
+    '',
+    'Start the recovered system, with another --port if the original is running:',
+    `  ${commandInDirectory('start', to.directory)}`,
+    'It sends no email, Web Push notifications or webhooks until you run:',
+    `  ${commandInDirectory('outbound allow', to.directory)}`,
+  ];
+  for (const line of lines) terminal.print(line);
+  return 0;
+}

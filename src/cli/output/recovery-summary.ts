@@ -1,0 +1,79 @@
+import type { RecordedCommit } from '../../events/event-log.ts';
+import type { EventType } from '../../events/event-types.ts';
+import type { LogId } from '../../events/ids.ts';
+import { formatPosition } from '../../events/position.ts';
+import type { RecoveredSystem, RecoveryPreview } from '../../operations/recover/recover-system.ts';
+import { toIsoTime } from '../../platform/iso-time.ts';
+import { counted } from '../../text/counted.ts';
+
+/** The events that protect someone, which an operator may have to repeat. */
+const protections: Readonly<Record<string, readonly EventType[]>> = {
+  'account deletion': ['AccountDeleted'],
+  'post deletion': ['PostDeleted'],
+  'message deletion': ['MessageDeleted'],
+  'record deletion': ['RecordDeleted'],
+  'post edit': ['PostEdited'],
+  suspension: ['AccountSuspended'],
+  'moderation decision': ['ModerationDecided'],
+  'role removal': ['RoleTaken'],
+  block: ['UserBlocked'],
+  'privacy change': ['AccountLocked', 'FollowerRemoved', 'PrivacyChosen', 'DefaultVisibilityChosen'],
+  'password change': ['PasswordChanged'],
+  'other login change': ['PasskeyRemoved', 'IdentityUnlinked', 'RecoveryCodeMade', 'RecoveryCodeUsed'],
+};
+
+const erasedNames: Partial<Record<EventType, string>> = {
+  AccountDeleted: 'account',
+  PostDeleted: 'post',
+  MessageDeleted: 'message',
+  RecordDeleted: 'record',
+};
+
+export function describePoint({ lastKept, omitted }: RecoveryPreview): string[] {
+  const describe = ({ time, events }: RecordedCommit) => `${toIsoTime(Math.floor(time))} (${events[0].type})`;
+  return [
+    `Kept:    ${counted(lastKept.commit, 'commit')}, up to ${describe(lastKept)}`,
+    `Omitted: ${omitted.first ? `${counted(omitted.commits, 'commit')}, from ${describe(omitted.first)}` : 'nothing'}`,
+  ];
+}
+
+export function describeImports({ imports, logId }: RecoveryPreview): string[] {
+  const lines = imports.map(({ startedAt, commits, firstCommit }) => {
+    const before = formatPosition({ logId: logId as LogId, commit: firstCommit - 1, index: 0 });
+    return `  ${toIsoTime(Math.floor(startedAt))}  --until ${before}  (${counted(commits, 'commit')})`;
+  });
+  return lines.length > 0 ? ['Recent imports, and the point just before each:', ...lines] : [];
+}
+
+export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem>): string[] {
+  const { omitted, repairs, accounts, backupTime, hasTables = true, missingImages = 0, logFaults = [] } = recovery;
+  const repaired = [...repairs.values()].flat().flatMap((repair) => (repair === 'password' ? [] : repair.type));
+  const erased = new Map<string, number>();
+  for (const name of repaired.map((type) => erasedNames[type] ?? 'account setting')) erased.set(name, (erased.get(name) ?? 0) + 1);
+  const countUndone = (type: EventType) => (omitted.events.get(type) ?? 0) - (erased.get(erasedNames[type] ?? '') ?? 0);
+  const undone = list(Object.entries(protections).map(([name, types]) => [name, types.reduce((sum, type) => sum + countUndone(type), 0)]));
+  const withoutPassword = [...repairs].filter(([, all]) => all.includes('password')).map(([stream]) => `@${accounts.get(stream)}`);
+
+  return [
+    undone && `these later changes are undone: ${undone}. Repeat them, or tell their users, before you open the site.`,
+    backupTime &&
+      `all deletions, suspensions, blocks and password changes since the backup of ${backupTime} are undone, and cannot be counted.`,
+    omitted.backdated > 0 &&
+      `a clock was wrong, so the omitted part includes ${counted(omitted.backdated, 'commit')} with an earlier time. To choose the point exactly, use an id from "starling events".`,
+    erased.size > 0 &&
+      `erased content cannot come back, and stays deleted or is reset: ${list([...erased])}. An earlier backup may have it.`,
+    withoutPassword.length > 0 &&
+      `these users need a password reset, because their password of that time was erased: ${withoutPassword.join(', ')}.`,
+    omitted.hasMigration &&
+      'the point is before an upgrade that moved email addresses, invitations and privacy settings into the log, so these are lost. Recover from a backup that was made before that upgrade instead.',
+    !hasTables &&
+      'the database of the source was not found, so sessions and the other state tables are empty. If it still exists, set DATABASE_URL and recover again.',
+    missingImages > 0 &&
+      `the source lacks the files of ${counted(missingImages, 'image')}, which "starling verify --media" lists. If it uses STARLING_MEDIA, set that and recover again. Otherwise, an earlier backup may have them.`,
+    ...logFaults.map(({ says, examples }) => `the recovered log has ${says} (${examples[0]}). Check it with "starling verify".`),
+  ].flatMap((warning) => (warning ? `Warning: ${warning}` : []));
+}
+
+function list(counts: readonly (readonly [name: string, count: number])[]): string {
+  return counts.flatMap(([name, count]) => (count > 0 ? counted(count, name) : [])).join(', ');
+}

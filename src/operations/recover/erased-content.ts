@@ -1,0 +1,73 @@
+import type { RecordedCommit } from '../../events/event-log.ts';
+import type { DomainEvent } from '../../events/event-types.ts';
+import type { StreamName } from '../../events/ids.ts';
+import { isRedacted, redactionOf } from '../../events/redaction.ts';
+import type { ContentKey } from '../../events/redaction.ts';
+import { eventTypes } from '../../network/events.ts';
+import { repairs } from './repairs.ts';
+import type { Repair } from './repairs.ts';
+
+// Erasure empties an event because a later event deleted its content. Cutting the log between the two would revive a blank post, or an
+// account without its follows. This file finds such events, so that the recovered log can delete their content again.
+
+type RepairsByField = Readonly<Record<string, (event: DomainEvent) => Repair | false>>;
+
+interface ErasedInStream {
+  /** By the first key of the field's redaction rule, which identifies the content. */
+  readonly repairs: Map<string, Repair>;
+  /** Maps the rule's other keys, such as that of a keyword's filter, to the first keys. */
+  readonly children: Map<string, string[]>;
+}
+
+export class ErasedContent {
+  readonly #streams = new Map<StreamName, ErasedInStream>();
+
+  /** Takes each commit up to the recovery point. */
+  keep(commit: RecordedCommit): void {
+    const { stream, events } = commit;
+    if (isRedacted(commit) && !this.#streams.has(stream)) this.#streams.set(stream, { repairs: new Map(), children: new Map() });
+    const erased = this.#streams.get(stream);
+    if (erased === undefined) return;
+    for (const event of events) {
+      for (const key of endedKeys(event, stream)) {
+        if (typeof key === 'string') for (const each of [key, ...(erased.children.get(key) ?? [])]) erased.repairs.delete(each);
+        else if ('stream' in key) this.#streams.delete(key.stream);
+      }
+      track(erased, event, isRedacted(commit));
+    }
+  }
+
+  /** Takes each later commit. An erasure of an account also redacts the commit that deleted it. */
+  omit(commit: RecordedCommit): void {
+    const { stream, events } = commit;
+    if (!isRedacted(commit) || !this.#streams.has(stream)) return;
+    const ending = events.find((event) => endedKeys(event, stream).some((key) => typeof key === 'object' && 'stream' in key));
+    if (ending) this.#streams.set(stream, { repairs: new Map([['stream', ending]]), children: new Map() });
+  }
+
+  repairs(): Map<StreamName, Repair[]> {
+    return new Map(
+      [...this.#streams].flatMap(([stream, erased]) => (erased.repairs.size > 0 ? [[stream, [...erased.repairs.values()]]] : [])),
+    );
+  }
+}
+
+function endedKeys(event: DomainEvent, stream: StreamName): ContentKey[] {
+  return [redactionOf(event, eventTypes)?.ends?.(event, stream) ?? []].flat();
+}
+
+/** The latest version of some content decides whether it needs a repair. */
+function track(erased: ErasedInStream, event: DomainEvent, mayBeErased: boolean): void {
+  for (const [field, findRepair] of Object.entries((repairs[event.type] ?? {}) as RepairsByField)) {
+    if (!(field in event)) continue;
+    const rule = redactionOf(event, eventTypes)?.rules?.find(({ fields }) => (fields as readonly string[]).includes(field));
+    const [key = field, ...parents] = [rule?.until?.(event) ?? []].flat().filter((each) => typeof each === 'string');
+    const repair = mayBeErased && findRepair(event);
+    if (repair === false) {
+      erased.repairs.delete(key);
+      continue;
+    }
+    erased.repairs.set(key, repair);
+    for (const parent of parents) erased.children.set(parent, [...(erased.children.get(parent) ?? []), key]);
+  }
+}

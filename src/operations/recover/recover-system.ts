@@ -1,0 +1,113 @@
+import { mkdir, rm } from 'node:fs/promises';
+import { variants } from '../../media/image.ts';
+import { createShutdownStack } from '../../node/shutdown-stack.ts';
+import { logFolder, openDataDirectory, unfinishedRestore } from '../../platform/disk/data-directory.ts';
+import type { DataDirectory } from '../../platform/disk/data-directory.ts';
+import { writeSiteKey } from '../../platform/disk/site-key-file.ts';
+import { syncPath } from '../../platform/disk/sync-path.ts';
+import { clearRestore } from '../backup/restore.ts';
+import { readRows } from '../backup/saved-tables.ts';
+import { writeCopiedTables } from '../log-copy/copied-tables.ts';
+import { copyFiles } from '../log-copy/copy-images.ts';
+import { findImages, findSiteKey } from '../log-copy/system-location.ts';
+import type { SystemAddress } from '../log-copy/system-location.ts';
+import { snapshotTables } from '../log-copy/table-snapshot.ts';
+import type { Fault } from '../verify/findings.ts';
+import { verifySystem } from '../verify/verify-system.ts';
+import { markRecovered } from './isolation.ts';
+import { resolveBounds } from './point.ts';
+import type { Until } from './point.ts';
+import { rewindRows } from './rewind-rows.ts';
+import { openSource } from './source.ts';
+import type { RecoveryContext, RecoverySource } from './source.ts';
+import { surveyLog } from './survey.ts';
+import type { Survey } from './survey.ts';
+import { writeLog } from './write-log.ts';
+
+export interface RecoveryPreview extends Survey, Pick<RecoverySource, 'logId' | 'backupTime'> {}
+
+export interface RecoveredSystem extends RecoveryPreview {
+  readonly hasTables: boolean;
+  /** Images that were in use at the point, and whose files the source no longer has. */
+  readonly missingImages: number;
+  readonly logFaults: readonly Fault[];
+}
+
+type Context = Omit<RecoveryContext, 'stack'>;
+
+export async function previewRecovery(from: SystemAddress, until: Until, context: Context): Promise<RecoveryPreview> {
+  const stack = createShutdownStack(context.ports.logger);
+  try {
+    return await survey(await openSource(from, undefined, { ...context, stack }), until, context);
+  } finally {
+    await stack.stop();
+  }
+}
+
+/**
+ * Creates a self-contained data directory from a backup or a system, which can be running. An interrupted recovery starts over.
+ * @throws {JobFailed}
+ * @throws {DataDirectoryError}
+ */
+export async function recoverSystem(from: SystemAddress, to: string, until: Until, context: Context): Promise<RecoveredSystem> {
+  const directory = await openDataDirectory(to, { forRestore: true });
+  const stack = createShutdownStack(context.ports.logger);
+  try {
+    await clearRestore(directory);
+    // While this folder exists, no node starts on the directory. It therefore never runs without the outbound block.
+    const scratch = directory.inside(unfinishedRestore);
+    await mkdir(scratch, { mode: 0o700 });
+    await syncPath(directory.path);
+    const recovered = await fill(directory, from, until, { ...context, stack }).finally(() => stack.stop());
+    await syncPath(directory.path);
+    await rm(scratch, { recursive: true });
+    await syncPath(directory.path);
+    return recovered;
+  } catch (error) {
+    await clearRestore(directory);
+    throw error;
+  } finally {
+    await directory.discard();
+  }
+}
+
+async function survey({ log, logId, backupTime }: RecoverySource, until: Until, { job }: Context): Promise<RecoveryPreview> {
+  return { ...(await surveyLog(log, await resolveBounds(until, log, logId), job)), logId, backupTime };
+}
+
+async function fill(directory: DataDirectory, from: SystemAddress, until: Until, context: RecoveryContext): Promise<RecoveredSystem> {
+  const { ports, job, stack } = context;
+  const scratch = directory.inside(unfinishedRestore);
+  const source = await openSource(from, scratch, context);
+  const { location } = source;
+  // The tables are read before the log, because rows are deleted once they have become events.
+  const snapshot = await snapshotTables({ ...location, from: location.log, sourceLogId: source.log.id, ports }, stack);
+  const found = await survey(source, until, context);
+
+  const log = await writeLog(source.log, found, directory.inside(logFolder), context);
+  stack.push('recovered log', () => log.close());
+  if (snapshot) await writeCopiedTables(directory.path, rewindRows(readRows(snapshot.file), found, log));
+  const media = { folder: directory.inside('media') };
+  for (const { store, ids } of await findImages(location, context))
+    await copyFiles(
+      ids.filter((id) => found.images.has(id)),
+      store,
+      media,
+      context,
+    );
+  const siteKey = await findSiteKey(location);
+  if (siteKey !== undefined) await writeSiteKey(directory.path, siteKey);
+  await markRecovered(directory.path);
+
+  const { faults } = await verifySystem(
+    { log, database: undefined },
+    { sample: { users: 0, seed: 1 }, media, sort: { folders: [scratch] } },
+    job,
+  );
+  return {
+    ...found,
+    hasTables: snapshot !== undefined,
+    missingImages: Math.ceil((faults.find(({ kind }) => kind === 'mediaMissing')?.count ?? 0) / variants.length),
+    logFaults: faults.filter(({ section, count }) => section === 'log' && count > 0),
+  };
+}

@@ -1,0 +1,118 @@
+import { createHash } from 'node:crypto';
+import { confirmedEnd } from '../../events/confirmed-end.ts';
+import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
+import type { EventType } from '../../events/event-types.ts';
+import type { StreamName } from '../../events/ids.ts';
+import type { Position } from '../../events/position.ts';
+import { isRedacted } from '../../events/redaction.ts';
+import { imagesInEvent } from '../../network/instance/media/images-in-event.ts';
+import { isErasedImage } from '../../network/model/image.ts';
+import type { Handle } from '../../platform/handle.ts';
+import type { JobContext } from '../jobs/context.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import { readCommits } from '../log-copy/read-commits.ts';
+import { ErasedContent } from './erased-content.ts';
+import { trackImports } from './imports.ts';
+import type { ImportRun } from './imports.ts';
+import { exceeds } from './point.ts';
+import type { Bounds } from './point.ts';
+import type { Repair } from './repairs.ts';
+
+/** Describes a log on both sides of the recovery point. */
+export interface Survey {
+  readonly lastKept: RecordedCommit;
+  /** State rows that were created after this time are omitted. */
+  readonly time: number;
+  /** The accounts that exist at the point. */
+  readonly accounts: ReadonlyMap<StreamName, Handle>;
+  readonly images: ReadonlySet<string>;
+  readonly repairs: ReadonlyMap<StreamName, readonly Repair[]>;
+  /** Changes if an erasure changes any of the kept commits. */
+  readonly redactionDigest: string;
+  readonly omitted: Readonly<Omitted>;
+  readonly imports: readonly ImportRun[];
+}
+
+interface Omitted {
+  first: RecordedCommit | undefined;
+  commits: number;
+  /** Commits that are omitted although their time is within the bounds. */
+  backdated: number;
+  /** Counts the events of the accounts that exist at the point. */
+  readonly events: Map<EventType, number>;
+  /** The accounts whose sessions were revoked after the point. */
+  readonly loggedOut: Set<StreamName>;
+  /** True if an upgrade moved settings from the state tables into these commits. */
+  hasMigration: boolean;
+}
+
+const revocations = new Set<EventType>(['PasswordChanged', 'SessionsEnded', 'AccountSuspended', 'AccountDeleted']);
+
+/** @throws {JobFailed} if no commit is within the bounds. */
+export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report }: JobContext): Promise<Survey> {
+  const accounts = new Map<StreamName, Handle>();
+  const images = new Set<string>();
+  const imports: ImportRun[] = [];
+  const erased = new ErasedContent();
+  const omitted: Omitted = { first: undefined, commits: 0, backdated: 0, events: new Map(), loggedOut: new Set(), hasMigration: false };
+  const digest = createRedactionDigest();
+  let lastKept: RecordedCommit | undefined;
+
+  function keep(commit: RecordedCommit): void {
+    lastKept = commit;
+    erased.keep(commit);
+    digest.add(commit);
+    for (const event of commit.events) {
+      if (event.type === 'UserRegistered') accounts.set(commit.stream, event.handle);
+      if (event.type === 'AccountDeleted') accounts.delete(commit.stream);
+      for (const image of imagesInEvent(event)) if (!isErasedImage(image)) images.add(image.id);
+    }
+  }
+
+  function omit(commit: RecordedCommit): void {
+    omitted.first ??= commit;
+    omitted.commits += 1;
+    if (!exceeds(commit, bounds)) omitted.backdated += 1;
+    if (commit.metadata?.commandId.startsWith('Migrate')) omitted.hasMigration = true;
+    erased.omit(commit);
+    if (!accounts.has(commit.stream)) return;
+    for (const { type } of commit.events) {
+      omitted.events.set(type, (omitted.events.get(type) ?? 0) + 1);
+      if (revocations.has(type)) omitted.loggedOut.add(commit.stream);
+    }
+  }
+
+  async function readToEnd(after: Position | 'start'): Promise<Position | 'start'> {
+    const end = (await confirmedEnd(log))?.position;
+    const total = end?.commit ?? 0;
+    for await (const batch of readCommits(log, after, total, signal)) {
+      for (const commit of batch) {
+        trackImports(imports, commit);
+        if (omitted.first || exceeds(commit, bounds)) omit(commit);
+        else keep(commit);
+      }
+      report({ phase: 'reading the log', done: batch.at(-1)!.commit, total, unit: 'commits' });
+    }
+    return end ?? after;
+  }
+
+  // An erasure that finishes during the first read can result from a deletion that is newer than that read's end.
+  await readToEnd(await readToEnd('start'));
+  if (lastKept === undefined) {
+    const start = omitted.first ? `begins at ${new Date(omitted.first.time).toISOString()}: choose a later point` : 'is empty';
+    throw new JobFailed('NOTHING_TO_RECOVER', `there is nothing to recover, because the event log ${start}`);
+  }
+  const time = Math.min(bounds.time, omitted.first?.time ?? Infinity);
+  return { lastKept, time, accounts, images, repairs: erased.repairs(), redactionDigest: digest.result(), omitted, imports };
+}
+
+/** Two reads of the same commits have the same digest unless an erasure changed them in between. */
+export function createRedactionDigest(): { add(commit: RecordedCommit): void; result(): string } {
+  const hash = createHash('sha256');
+  return {
+    add(commit) {
+      if (isRedacted(commit)) hash.update(JSON.stringify([commit.commit, commit.events]));
+    },
+    result: () => hash.digest('hex'),
+  };
+}

@@ -1,0 +1,72 @@
+import { limits } from '../../config/limits.ts';
+import type { EventLog, NonEmpty } from '../../events/event-log.ts';
+import type { DomainEvent } from '../../events/event-types.ts';
+import { newLogId } from '../../events/ids.ts';
+import type { StreamName } from '../../events/ids.ts';
+import { openLmdbImport, openLmdbLog } from '../../events/lmdb/log.ts';
+import { eventTypes } from '../../network/events.ts';
+import { outboundStream } from '../../network/instance/outbound/events.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import { readCommits } from '../log-copy/read-commits.ts';
+import type { RecoveryContext } from './source.ts';
+import { createRedactionDigest } from './survey.ts';
+import type { Survey } from './survey.ts';
+
+type Context = Pick<RecoveryContext, 'ports' | 'job'>;
+
+/**
+ * Writes the kept commits under a new log id, followed by the outbound block and the repairs. Returns the new log, which is still open.
+ * @throws {JobFailed} if an erasure has changed the commits since the survey began.
+ */
+export async function writeLog(source: EventLog, survey: Survey, directory: string, context: Context): Promise<EventLog> {
+  await copyKeptCommits(source, survey, directory, context);
+  const log = await openLmdbLog({ eventTypes, directory, ...context.ports });
+
+  async function append(stream: StreamName, events: DomainEvent[]): Promise<void> {
+    while (events.length > 0) {
+      context.job.signal.throwIfAborted();
+      const next = events.splice(0, limits.eventsPerCommitMax) as unknown as NonEmpty<DomainEvent>;
+      await log.append(stream, await log.head(stream), { time: context.ports.clock.now(), events: next });
+    }
+  }
+
+  try {
+    await append(outboundStream, [{ type: 'OutboundBlocked' }]);
+    for (const [stream, repairs] of survey.repairs) {
+      const name = survey.accounts.get(stream) ?? '';
+      const events = repairs.filter((repair) => repair !== 'password');
+      await append(
+        stream,
+        events.map((event) => (event.type === 'ProfileChanged' && event.name === '' ? { ...event, name } : event)),
+      );
+    }
+    return log;
+  } catch (error) {
+    await log.close();
+    throw error;
+  }
+}
+
+async function copyKeptCommits(
+  log: EventLog,
+  { lastKept, redactionDigest }: Survey,
+  directory: string,
+  { ports, job }: Context,
+): Promise<void> {
+  // Commit numbers are preserved, so that posts keep their URLs.
+  const source = { id: newLogId(ports.random), namespace: log.namespace, dense: true };
+  const copy = await openLmdbImport({ eventTypes, directory, source, ...ports });
+  try {
+    const digest = createRedactionDigest();
+    for await (const batch of readCommits(log, 'start', lastKept.commit, job.signal)) {
+      for (const commit of batch) digest.add(commit);
+      await copy.append(batch);
+      job.report({ phase: 'copy', done: copy.count(), total: lastKept.commit, unit: 'commits' });
+    }
+    if (digest.result() !== redactionDigest)
+      throw new JobFailed('COPY_OUTDATED', 'an erasure changed the source while it was being read: run the command again');
+    await copy.finish();
+  } finally {
+    await copy.close();
+  }
+}
