@@ -74,8 +74,9 @@ const files = [
   ['`control.sock`', 'The socket through which commands reach the running server'],
   [
     '`sessions.ndjson`, `copied-tables.ndjson`',
-    'State tables from `starling restore` or `starling log copy`, which the next start loads into PostgreSQL',
+    'State tables from a restore, recovery, move or copy, which the next start loads into PostgreSQL',
   ],
+  ['`recovered`', 'Keeps a [recovered system](../running/recovery.md) from sharing servers with its original'],
 ];
 
 const memory = [

@@ -33,7 +33,7 @@ export async function startClusterServers(path: string, config: Config, ports: L
   await started.killOrphans();
 
   const stopping = new AbortController();
-  const output = { print: (line: string) => ports.logger.info({}, line), bold: (text: string) => text };
+  const output = { print: (line: string) => ports.logger.info({}, line), bold: String, dim: String };
   const { siteKey: hex } = givenSettings(config);
   const { natsUrl, databaseUrl } = await startSharedServers(
     { ...config, siteKey: hex === undefined ? undefined : { hex } },

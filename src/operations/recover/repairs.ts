@@ -41,5 +41,10 @@ export const repairs: { readonly [Type in EventType]?: Repairs<Extract<DomainEve
   ListRenamed: { title: (list) => list.title === '' && { ...list, title: untitled } },
   FilterSaved: { title: (filter) => filter.title === '' && { ...filter, title: untitled } },
   FilterKeywordSaved: { keyword: ({ keyword, filterId, id }) => keyword === '' && { type: 'FilterKeywordRemoved', filterId, id } },
+  // All erased words, or hashtags, of a user count as one.
+  WordMuted: { word: ({ word }) => word === '' && { type: 'WordUnmuted', word } },
+  WordUnmuted: { word: () => false },
+  TagFollowed: { tag: ({ tag }) => tag === '' && { type: 'TagUnfollowed', tag } },
+  TagUnfollowed: { tag: () => false },
   PrivateNoteSaved: { text: ({ text, otherId }) => text === '' && { type: 'PrivateNoteCleared', otherId } },
 };

@@ -55,7 +55,7 @@ export const rewindRules: Readonly<Record<string, Rule>> = {
     cursor: parseCursor(row['cursor'] as string).commit > lastKept.commit ? cursor : row['cursor'],
   }),
 
-  'trackers.sources': (row) => ({ ...row, cursor: null }),
+  'trackers.sources': (row, point) => row['type'] !== 'STARLING' || clampPositions('cursor')(row, point),
   'trackers.trackers': createdBy('launched_at'),
   'trackers.messages': createdBy('kept_at'),
 };

@@ -1,0 +1,181 @@
+import { Readable } from 'node:stream';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { readConfig } from '../../../src/config/config.ts';
+import type { EventLog } from '../../../src/events/event-log.ts';
+import type { DomainEvent } from '../../../src/events/event-types.ts';
+import { userIdOf, userStreamOf } from '../../../src/events/ids.ts';
+import { openLmdbImport } from '../../../src/events/lmdb/log.ts';
+import { createMemoryLog } from '../../../src/events/memory-log.ts';
+import { packEventPosition, toNumericId } from '../../../src/events/position.ts';
+import { eventTypes } from '../../../src/network/events.ts';
+import { stateTables } from '../../../src/network/state-tables.ts';
+import { copyLog } from '../../../src/operations/log-copy/copy-log.ts';
+import { redactDeleted } from '../../../src/operations/log-copy/forget.ts';
+import { markRecovered, refuseSharedServices } from '../../../src/operations/recover/isolation.ts';
+import { parseUntil } from '../../../src/operations/recover/point.ts';
+import { repairs } from '../../../src/operations/recover/repairs.ts';
+import { rewindRows, rewindRules } from '../../../src/operations/recover/rewind-rows.ts';
+import { surveyLog } from '../../../src/operations/recover/survey.ts';
+import { writeLog } from '../../../src/operations/recover/write-log.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
+import type { Handle } from '../../../src/platform/handle.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import { systemRandom } from '../../../src/platform/random.ts';
+import { tempDir } from '../../support/temp-dir.ts';
+import { readAll } from '../../support/whole-log.ts';
+
+const job = { signal: new AbortController().signal, report: () => undefined };
+const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
+
+/** Registers a user at each of these times. The handles are u0, u1 and so on. */
+async function createLog(...times: number[]) {
+  const log = createMemoryLog({ eventTypes, random: systemRandom });
+  onTestFinished(() => log.close());
+  const idOf = (user: number) => userIdOf(`u${user}` as Handle, log.namespace);
+  async function append(user: number, event: DomainEvent, time = 1_000): Promise<void> {
+    const stream = userStreamOf(idOf(user));
+    await log.append(stream, await log.head(stream), { time, events: [event] });
+  }
+  for (const [user, time] of times.entries())
+    await append(user, { type: 'UserRegistered', handle: `u${user}` as Handle, name: 'Name', passwordHash: 'hash' }, time);
+
+  async function erase(user: number): Promise<void> {
+    await append(user, { type: 'AccountDeleted' });
+    const draft = await log.editions!.begin();
+    await draft.append(await readAll(await redactDeleted(log, job, 2_000)));
+    await draft.activate();
+  }
+  return { log, idOf, erase };
+}
+
+describe('the recovery point', () => {
+  const now = Date.parse('2026-12-25T00:00Z');
+
+  test.for([
+    '2026-12-24T18:30:00Z',
+    '2026-12-24 19:30+01:00',
+    '2026-12-24 13:30:00.000 -05',
+    '2026-12-25T00:00+0530',
+    '2026-12-24 18:30 UTC',
+  ])('accepts %s', (text) => expect(parseUntil(text, now)).toEqual({ time: Date.parse('2026-12-24T18:30Z') }));
+
+  test.for([
+    ['2026-12-24 18:30', 'no time zone'],
+    ['2026-12-24', 'expected a time'],
+    ['2026-02-30T00:00Z', 'not a valid date'],
+    ['2026-13-01T00:00Z', 'not a valid date'],
+    ['2026-12-25T01:00Z', 'in the future'],
+  ])('rejects %s', ([text, message]) => expect(() => parseUntil(text!, now)).toThrow(message));
+
+  test('is before the first later commit, even if times decrease', async () => {
+    const { log } = await createLog(10, 20, 40, 15, 50);
+    expect(await surveyLog(log, { commit: Infinity, time: 20 }, job)).toMatchObject({
+      lastKept: { commit: 2 },
+      omitted: { commits: 3, backdated: 1 },
+    });
+  });
+});
+
+test('state rows from after the point are omitted or moved back', async () => {
+  const { log, idOf } = await createLog(10, 30);
+  const [place, later] = [packEventPosition(1, 0), packEventPosition(2, 0)];
+  const user = { user_id: idOf(0) };
+  const rows = Object.entries({
+    sessions: [
+      { ...user, token_hash: 'a', created_at: 10, place },
+      { ...user, token_hash: 'b', created_at: 25, place },
+      { ...user, created_at: 10, place: later },
+    ],
+    push_subscriptions: [{ token_hash: 'a' }, { token_hash: 'b' }],
+    addresses: [{ user_id: idOf(1) }, { ...user, trusted_since: new Date(25).toISOString() }, { ...user, revision: 2 }],
+    links: [user],
+    invitations: [{ created_at: 25 }],
+    app_notes: [{ ...user, kind: 'dismissed', name: toNumericId({ logId: log.id, commit: 2, index: 0 }) }],
+    conversation_marks: [{ ...user, read: later, archived: null }],
+  }).flatMap(([name, all]) => all.map((row) => ({ table: `starling.${name}`, json: JSON.stringify(row) })));
+  const kept = Readable.from(rewindRows(Readable.from(rows), await surveyLog(log, { commit: Infinity, time: 20 }, job), log));
+  expect(await kept.map(({ json }) => JSON.parse(json)).toArray()).toMatchObject([
+    { token_hash: 'a' },
+    { token_hash: 'a' },
+    { read: place, archived: null },
+  ]);
+});
+
+test('every table in a backup has a rule in rewind-rows.ts', () => {
+  expect(Object.keys(rewindRules).toSorted()).toEqual(
+    stateTables.flatMap(({ name, backup }) => (backup === 'none' ? [] : name)).toSorted(),
+  );
+});
+
+test('every event that a later event can erase has an entry in repairs.ts', () => {
+  const erasable = Object.entries(eventTypes).filter(([, { redaction }]) =>
+    redaction?.rules?.some((rule) => 'until' in rule && !rule.endsItself),
+  );
+  // Votes are erased along with their post.
+  expect(erasable.map(([type]) => type).filter((type) => !(type in repairs))).toEqual(['PollVoted']);
+});
+
+test("a recovered directory rejects settings that could be its original's", async () => {
+  const data = await tempDir();
+  await markRecovered(data);
+  const check = (flags: object) => refuseSharedServices(readConfig({ data, nats: 'nats://127.0.0.1', ...flags }, {}));
+  await check({});
+  await expect(check({ space: 'starling' })).rejects.toThrow('STARLING_SPACE');
+  await expect(check({ log: 'jetstream' })).rejects.toThrow('STARLING_LOG');
+});
+
+describe('an erasure of the source', () => {
+  async function openTarget(source: EventLog) {
+    const target = await openLmdbImport({ eventTypes, directory: await tempDir(), source, ...ports });
+    onTestFinished(() => target.close());
+    return target;
+  }
+
+  /** Yields one commit at a time, and runs `interrupt` once, after the first. */
+  function interrupted(log: EventLog, interrupt: () => Promise<unknown>): EventLog {
+    let done: Promise<unknown> | undefined;
+    return {
+      ...log,
+      async *subscribe(after) {
+        for (let commit = after === 'start' ? 1 : after.commit + 1; ; commit++) {
+          yield [(await log.commitAt({ logId: log.id, commit, index: 0 }))!];
+          await (done ??= interrupt());
+        }
+      },
+    };
+  }
+
+  test('stops a resumed copy only if that has erased content', async () => {
+    const { log, erase } = await createLog(1, 2, 3);
+    const target = await openTarget(log);
+    await erase(0);
+    await copyLog(log, target, job);
+    expect(await copyLog(log, target, job)).toMatchObject({ copied: 0 });
+    await erase(1);
+    await expect(copyLog(log, target, job)).rejects.toMatchObject({ code: 'COPY_OUTDATED' });
+  });
+
+  test('extends a running copy to the deletion', async () => {
+    const { log, erase } = await createLog(1, 2, 3);
+    expect(
+      await copyLog(
+        interrupted(log, () => erase(1)),
+        await openTarget(log),
+        job,
+      ),
+    ).toMatchObject({ commits: 4 });
+  });
+
+  test('stops a running copy that would mix two editions', async () => {
+    const { log, erase } = await createLog(1, 2, 3);
+    const source = interrupted(log, () => erase(0).then(() => erase(1)));
+    await expect(copyLog(source, await openTarget(log), job)).rejects.toMatchObject({ code: 'COPY_OUTDATED' });
+  });
+
+  test('stops a recovery whose repairs are outdated', async () => {
+    const { log, erase } = await createLog(1, 2, 3);
+    const survey = await surveyLog(log, { commit: 2, time: Infinity }, job);
+    await erase(0);
+    await expect(writeLog(log, survey, await tempDir(), { ports, job })).rejects.toMatchObject({ code: 'COPY_OUTDATED' });
+  });
+});
