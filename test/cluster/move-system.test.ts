@@ -110,8 +110,8 @@ test('the commands in the manual erase a log in EventStoreDB', slow, async () =>
     expect(output).not.toMatch(/NOT COPIED: (?!the tables that refer)/);
   await start('esdb', next, verify.slice(1));
   expect(await run(verify, next)).toContain('read models (');
-  expect(await run(['events', '--log', 'eventstoredb'], env)).toContain('erased post');
-  expect(await run(['events', ...verify.slice(1)], next)).not.toContain('erased post');
+  expect(await run(['events', '--log', 'eventstoredb'], env)).toContain('"name":"ben"');
+  expect(await run(['events', ...verify.slice(1)], next)).not.toContain('"name":"ben"');
 });
 
 const manual = sectionOf('cluster.md', 'Move a site into a cluster');
@@ -132,9 +132,8 @@ test('the commands in the manual move a whole system into a cluster and back', s
   await run(['invitation', 'end', site.invitation, '--data', at('data')]);
   await source.stop();
   const output = await run(move, env);
-  console.log(output);
   expect(output).toContain(`starling ${startNode.join(' ')}\n`);
-  expect(output).toMatch(new RegExp(/ {2}Event log[^…]+/.exec(manual)![0].replaceAll(/\d+|MOVE\w+/g, String.raw`\d+`)));
+  expect(output).toMatch(new RegExp(/ {2}Event log[^…]+/.exec(manual)![0].replaceAll(/\d+/g, String.raw`\d+`)));
 
   const node = await start('node', env, startNode.slice(1));
   expect(await site.inspect(node.url)).toEqual(expected);
@@ -148,7 +147,7 @@ test('the commands in the manual move a whole system into a cluster and back', s
   expect(await run(moveBack, env, 1)).toContain('Starling is running on jetstream:moved');
 
   await run(['recover', 'jetstream:moved', at('recovered'), '--until', 'end'], env);
-  await expect(start('recovered', { DATABASE_URL: env.DATABASE_URL })).rejects.toThrow(/another.* log/);
+  await expect(start('recovered', { DATABASE_URL: env.DATABASE_URL })).rejects.toThrow('could damage its original');
   expect(await run(['move', at('recovered'), 'jetstream:recovered'], await newSettings('media'), 1)).toContain('needs its own media store');
   expect(await run(['move', at('recovered'), 'jetstream:recovered'], env, 1)).toContain('already run on the target database');
   await run(['move', at('recovered'), 'jetstream:recovered'], await newSettings('recovered-media'));

@@ -74,7 +74,7 @@ async function writeHistory(url: string) {
   await act(ada, 'unmuteWord', 'word: "spoiler"');
   await act(ada, 'updateProfile', 'name: "Later"');
   await act(ada, 'block', 'handle: "dan"');
-  await act(ben, 'changePassword', `current: "${password}", new: "a later password"`);
+  await act(ben, 'changePassword', `oldPassword: "${password}", newPassword: "a later password"`);
   await act(cyd, 'deleteAccount', `password: "${password}"`);
   await run(['user', 'suspend', 'dan', '--data', at('data')]);
   const [eve] = await signUp(url, 'eve');
@@ -88,11 +88,8 @@ test('the commands in the manual recover a running system to just before an impo
     .match(/(?<=^(\$ )?starling ).+/gm)!
     .map((line) => line.replaceAll('./', `${folder.path}/`).split(' '));
   const before = await positionOf('data');
-  const dry = await run(dryRun);
-  console.log(dry);
-  const point = /--until (\S+)/.exec(dry)![1]!;
+  const point = /--until (\S+)/.exec(await run(dryRun))![1]!;
   const output = await run(recover.with(-1, point));
-  console.log(output);
   expect(output).toMatch(/undone: 1 account deletion, 1 post deletion, 1 suspension,.* 1 block, 1 password change\./);
 
   const copy = await start('data-recovered');
@@ -120,7 +117,7 @@ test('erased content stays deleted, and an erased password lets nobody in', slow
 
   const copy = await start('repaired');
   expect(await publicTexts(copy.url)).toEqual(['kept']);
-  expect(await copy.as(history.ada).ask('{ me { name } mutedWords { word } }')).toEqual({ me: { name: 'ada' }, mutedWords: [] });
+  expect(await copy.as(history.ada).ask('{ viewer { name } mutedWords { word } }')).toEqual({ viewer: { name: 'ada' }, mutedWords: [] });
   for (const attempt of ['', password, 'a later password']) expect(await logIn(copy.url, 'ben', attempt)).toBe('wrong-credentials');
   await run(['verify', '--media', '--data', at('repaired')]);
 });
@@ -142,7 +139,7 @@ test('an interrupted recovery cannot start, and a finished one shares nothing wi
 
 test.for(['v2', 'v4'])('a released backup (%s) is recovered up to an event', slow, async (set) => {
   const file = join(import.meta.dirname, `../released/backup-${set}.tar.gz`);
-  const readEvents = async (name: string) => (await runScripted(['events', '--json', '--data', at(name)])).results.trim().split('\n');
+  const readEvents = async (name: string) => (await runScripted(['events', '--data', at(name)])).results.trim().split('\n');
   expect(await run(['restore', file, '--data', at(`whole-${set}`)])).toContain('is undone, including deletions');
   const events = await readEvents(`whole-${set}`);
   const kept = events.slice(0, Math.floor(events.length * 0.8));

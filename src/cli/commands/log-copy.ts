@@ -92,7 +92,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
       for (const { outcome, message } of copied.parts)
         terminal.print(outcome === 'done' ? message : `${terminal.bold('NOT COPIED:')} ${message}`);
       if (copied.parts.some(({ outcome }) => outcome === 'failed')) return 1;
-      if (target.engine !== 'eventstoredb') terminal.print(`To start on the copy, add your settings to: ${startCommand(target, [])}`);
+      if (target.engine !== 'eventstoredb') terminal.print(`To start on the copy, add your settings to: ${startCommand(target, ['log'])}`);
       if (!args.switches.has('verify')) return 0;
       upTo = copied.upTo;
     }
