@@ -65,6 +65,7 @@ async function writeHistory(url: string) {
   const regretted = await ada.post('deleted later');
   await act(ada, 'muteWord', 'word: "spoiler"');
   await cyd.post('by cyd');
+  const { code } = JSON.parse((await runScripted(['invitation', 'create', '--json', '--data', at('data')])).results);
   const position = await positionOf('data');
 
   await writeFile(at('posts.csv'), 'author,text,created_at\nspammer,imported,2012-01-01T00:00:00Z\n');
@@ -77,6 +78,7 @@ async function writeHistory(url: string) {
   await act(ben, 'changePassword', `oldPassword: "${password}", newPassword: "a later password"`);
   await act(cyd, 'deleteAccount', `password: "${password}"`);
   await run(['user', 'suspend', 'dan', '--data', at('data')]);
+  await run(['invitation', 'end', code, '--data', at('data')]);
   const [eve] = await signUp(url, 'eve');
   const { login } = await userClient(url, 'ada').ask(`mutation { login(input: { handle: "ada", password: "${password}" }) { token } }`);
   return { ada, endedSessions: [ben, cyd, dan, eve, userClient(url, 'ada', login.token)], image, position };
@@ -90,7 +92,7 @@ test('the commands in the manual recover a running system to just before an impo
   const before = await positionOf('data');
   const point = /--until (\S+)/.exec(await run(dryRun))![1]!;
   const output = await run(recover.with(-1, point));
-  expect(output).toMatch(/undone: 1 account deletion, 1 post deletion, 1 suspension,.* 1 block, 1 password change\./);
+  expect(output).toMatch(/undone: 1 account deletion, 1 post deletion, 1 suspension,.* 1 block, 1 password change, 1 ended invitation\./);
 
   const copy = await start('data-recovered');
   expect(await publicTexts(copy.url)).toEqual(['by cyd', 'deleted later', 'kept']);
@@ -111,7 +113,7 @@ test('the commands in the manual recover a running system to just before an impo
 test('erased content stays deleted, and an erased password lets nobody in', slow, async () => {
   await run(['log', 'copy', at('data'), at('erased'), '--forget']);
   const output = await run(['recover', at('erased'), at('repaired'), '--until', history.position]);
-  expect(output).toMatch(/stays deleted or is reset: 2 account settings, 1 post, 1 account\./);
+  expect(output).toMatch(/stays deleted or is reset: 2 account settings, 1 post, 1 account, 1 invitation\./);
   expect(output).toContain('was erased: @ben.');
   expect(output).toContain('undone: 1 suspension');
 
@@ -147,6 +149,9 @@ test.for(['v2', 'v4'])('a released backup (%s) is recovered up to an event', slo
   expect(await readEvents(set)).toEqual(kept);
   await start(set);
   await run(['verify', '--media', '--data', at(set)]);
+  if (set === 'v2') return;
+  const preview = () => run(['recover', at(set), '--dry-run', '--until', JSON.parse(kept.at(-1)!).id]);
+  await eventually(async () => (await preview()).includes('before an upgrade'), 'the migration is noticed', 60_000);
 });
 
 test('a recovered system sends nothing until it is allowed to, and then nothing stale', slow, async () => {

@@ -19,6 +19,8 @@ const protections: Readonly<Record<string, readonly EventType[]>> = {
   block: ['UserBlocked'],
   'privacy change': ['AccountLocked', 'FollowerRemoved', 'PrivacyChosen', 'DefaultVisibilityChosen'],
   'password change': ['PasswordChanged'],
+  'email address change': ['EmailAddressSet', 'EmailAddressRemoved'],
+  'ended invitation': ['InvitationEnded'],
   'other login change': ['PasskeyRemoved', 'IdentityUnlinked', 'RecoveryCodeMade', 'RecoveryCodeUsed'],
 };
 
@@ -27,6 +29,7 @@ const erasedNames: Partial<Record<EventType, string>> = {
   PostDeleted: 'post',
   MessageDeleted: 'message',
   RecordDeleted: 'record',
+  InvitationEnded: 'invitation',
 };
 
 export function describePoint({ lastKept, omitted }: RecoveryPreview): string[] {
@@ -65,7 +68,7 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
     withoutPassword.length > 0 &&
       `these users need a password reset, because their password of that time was erased: ${withoutPassword.join(', ')}.`,
     omitted.hasMigration &&
-      'the point is before an upgrade that moved email addresses, invitations and privacy settings into the log, so these are lost. Recover from a backup that was made before that upgrade instead.',
+      'the point is before an upgrade that moved email addresses, invitations and privacy settings into the log, so these may be lost. Recover from a backup that was made before that upgrade instead.',
     !hasTables &&
       'the database of the source was not found, so sessions and the other state tables are empty. If it still exists, set DATABASE_URL and recover again.',
     missingImages > 0 &&

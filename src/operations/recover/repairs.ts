@@ -33,6 +33,8 @@ export const repairs: { readonly [Type in EventType]?: Repairs<Extract<DomainEve
     avatar: ({ avatar }) => !!avatar && isErasedImage(avatar) && { type: 'ProfileChanged', avatar: null },
     header: ({ header }) => !!header && isErasedImage(header) && { type: 'ProfileChanged', header: null },
   },
+  EmailAddressSet: { address: ({ address, revision }) => address === '' && { type: 'EmailAddressRemoved', revision: revision + 1 } },
+  InvitationCreated: { code: ({ code, invitationId }) => code === '' && { type: 'InvitationEnded', invitationId } },
   RecoveryCodeMade: { codeHash: ({ codeHash }) => codeHash === '' && { type: 'RecoveryCodeUsed' } },
   PasskeyAdded: { publicKey: ({ publicKey, keyId }) => publicKey === '' && { type: 'PasskeyRemoved', keyId } },
   IdentityLinked: { identity: ({ identity }) => identity === '' && { type: 'IdentityUnlinked' } },

@@ -32,10 +32,12 @@ export const rewindRules: Readonly<Record<string, Rule>> = {
   'starling.log_in_attempts': (row) => row['window_start'] === Number.MAX_SAFE_INTEGER,
   // A row with a revision is a change that was still in progress.
   'starling.addresses': (row, { time }) => (row['revision'] ? time === Infinity : isBy(row['trusted_since'], time)),
+  // The mark may concern a later address. The next rejection restores it.
+  'starling.refused_addresses': () => false,
   'starling.invitations': createdBy('created_at'),
   'starling.applications': (row, { time }) => isBy(row['created_at'], time) && row['state'] !== 'approved',
-  // Anyone can register an app and get a token for it, so these grant nothing.
-  'starling.apps': keep,
+  // Anyone can register an app and get a token for it, so these grant nothing. The event that recorded an app may be omitted.
+  'starling.apps': (row) => ({ ...row, recorded: null }),
   'starling.app_tokens': keep,
   'starling.app_notes': (row, { numericId }) =>
     !['marker', 'dismissed'].includes(row['kind'] as string) ||
@@ -46,7 +48,7 @@ export const rewindRules: Readonly<Record<string, Rule>> = {
   'starling.conversation_marks': clampPositions('read', 'shown', 'archived'),
   // Gateways recreate the row of an image that was being deleted, if its files still exist.
   'starling.uploads': (row, { images }) => images.has(row['id'] as string) && row['state'] !== 'going',
-  'starling.rate_limit_upgrade': keep,
+  'starling.rate_limit_upgrade': (row) => !row['in_log'],
 
   'starling.push_keys': keep,
   'starling.push_subscriptions': keep,
@@ -56,7 +58,8 @@ export const rewindRules: Readonly<Record<string, Rule>> = {
   }),
 
   'trackers.sources': (row, point) => row['type'] !== 'STARLING' || clampPositions('cursor')(row, point),
-  'trackers.trackers': createdBy('launched_at'),
+  // The worker recreates a missing row from the log, but never restarts a stopped tracker.
+  'trackers.trackers': (row, { time, omitted }) => isBy(row['launched_at'], time) && !omitted.trackers.has(row['id'] as string),
   'trackers.messages': createdBy('kept_at'),
 };
 

@@ -2,9 +2,13 @@ import { createHash } from 'node:crypto';
 import { confirmedEnd } from '../../events/confirmed-end.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { EventType } from '../../events/event-types.ts';
+import { streamOwner } from '../../events/ids.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import { isRedacted } from '../../events/redaction.ts';
+import { generationOf } from '../../events/codec.ts';
+import { eventTypes } from '../../network/events.ts';
+import { migrationGeneration } from '../../network/model/row-migration/row-migration.ts';
 import { imagesInEvent } from '../../network/instance/media/images-in-event.ts';
 import { isErasedImage } from '../../network/model/image.ts';
 import type { Handle } from '../../platform/handle.ts';
@@ -38,14 +42,18 @@ interface Omitted {
   commits: number;
   /** Commits that are omitted although their time is within the bounds. */
   backdated: number;
-  /** Counts the events of the accounts that exist at the point. */
+  /** Counts events by type, except those of accounts that were registered after the point. */
   readonly events: Map<EventType, number>;
   /** The accounts whose sessions were revoked after the point. */
   readonly loggedOut: Set<StreamName>;
+  /** The trackers that were started or stopped after the point. */
+  readonly trackers: Set<string>;
   /** True if an upgrade moved settings from the state tables into these commits. */
   hasMigration: boolean;
 }
 
+/** Their migration has no command id by which to recognize it. */
+const migratedSettings = new Set<EventType>(['EmailAddressSet', 'InvitationCreated']);
 const revocations = new Set<EventType>(['PasswordChanged', 'SessionsEnded', 'AccountSuspended', 'AccountDeleted']);
 
 /** @throws {JobFailed} if no commit is within the bounds. */
@@ -54,8 +62,17 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
   const images = new Set<string>();
   const imports: ImportRun[] = [];
   const erased = new ErasedContent();
-  const omitted: Omitted = { first: undefined, commits: 0, backdated: 0, events: new Map(), loggedOut: new Set(), hasMigration: false };
+  const omitted: Omitted = {
+    first: undefined,
+    commits: 0,
+    backdated: 0,
+    events: new Map(),
+    loggedOut: new Set(),
+    trackers: new Set(),
+    hasMigration: false,
+  };
   const digest = createRedactionDigest();
+  let isUpgraded = false;
   let lastKept: RecordedCommit | undefined;
 
   function keep(commit: RecordedCommit): void {
@@ -63,6 +80,7 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
     erased.keep(commit);
     digest.add(commit);
     for (const event of commit.events) {
+      isUpgraded ||= generationOf(event, eventTypes) >= migrationGeneration && event.type !== 'EventErased';
       if (event.type === 'UserRegistered') accounts.set(commit.stream, event.handle);
       if (event.type === 'AccountDeleted') accounts.delete(commit.stream);
       for (const image of imagesInEvent(event)) if (!isErasedImage(image)) images.add(image.id);
@@ -73,10 +91,13 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
     omitted.first ??= commit;
     omitted.commits += 1;
     if (!exceeds(commit, bounds)) omitted.backdated += 1;
-    if (commit.metadata?.commandId.startsWith('Migrate')) omitted.hasMigration = true;
+    if (commit.metadata?.commandId.startsWith('Migrate') || (!isUpgraded && migratedSettings.has(commit.events[0].type)))
+      omitted.hasMigration = true;
     erased.omit(commit);
-    if (!accounts.has(commit.stream)) return;
-    for (const { type } of commit.events) {
+    if (streamOwner(commit.stream) !== undefined && !accounts.has(commit.stream)) return;
+    for (const event of commit.events) {
+      const { type } = event;
+      if ('trackerId' in event) omitted.trackers.add(event.trackerId);
       omitted.events.set(type, (omitted.events.get(type) ?? 0) + 1);
       if (revocations.has(type)) omitted.loggedOut.add(commit.stream);
     }
