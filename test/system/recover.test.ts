@@ -141,16 +141,16 @@ test('an interrupted recovery cannot start, and a finished one shares nothing wi
 
 test.for(['v2', 'v4'])('a released backup (%s) is recovered up to an event', slow, async (set) => {
   const file = join(import.meta.dirname, `../released/backup-${set}.tar.gz`);
-  const readEvents = async (name: string) => (await runScripted(['events', '--data', at(name)])).results.trim().split('\n');
+  const readEventIds = async (name: string) => (await runScripted(['events', '--data', at(name)])).results.match(/(?<=^\{"id":")\w+/gm)!;
   expect(await run(['restore', file, '--data', at(`whole-${set}`)])).toContain('is undone, including deletions');
-  const events = await readEvents(`whole-${set}`);
+  const events = await readEventIds(`whole-${set}`);
   const kept = events.slice(0, Math.floor(events.length * 0.8));
-  expect(await run(['recover', file, at(set), '--until', JSON.parse(kept.at(-1)!).id])).toContain('since the backup of');
-  expect(await readEvents(set)).toEqual(kept);
+  expect(await run(['recover', file, at(set), '--until', kept.at(-1)!])).toContain('since the backup of');
+  expect(await readEventIds(set)).toEqual(kept);
   await start(set);
   await run(['verify', '--media', '--data', at(set)]);
   if (set === 'v2') return;
-  const preview = () => run(['recover', at(set), '--dry-run', '--until', JSON.parse(kept.at(-1)!).id]);
+  const preview = () => run(['recover', at(set), '--dry-run', '--until', kept.at(-1)!]);
   await eventually(async () => (await preview()).includes('before an upgrade'), 'the migration is noticed', 60_000);
 });
 

@@ -41,7 +41,9 @@ export const operationsLimits = {
   /** How long a scheduled erasure can be late before `status` warns. A run on a busy site can take hours. */
   erasureOverdueMs: 24 * 3_600_000,
 
-  // ---- Point-in-time recovery
+  // ---- Moves and point-in-time recovery
+  /** How long `move` and `recover` wait for a NATS server of a stopped `starling cluster`, which may have a large log to check. */
+  localNatsStartMs: 120_000,
   /** Most recent imports that `recover --dry-run` lists. */
   recoveryImportsShownMax: 20,
   /** Pause after which imported commits are listed as a separate import. */

@@ -1,6 +1,9 @@
+import { once } from 'node:events';
+import { connect } from 'node:net';
 import { join } from 'node:path';
 import { readProgramSearch } from '../../config/config.ts';
 import type { Config } from '../../config/config.ts';
+import { limits } from '../../config/limits.ts';
 import { versionMin } from '../../events/jetstream/server-version.ts';
 import type { ShutdownStack } from '../../node/shutdown-stack.ts';
 import { openDataDirectory } from '../../platform/disk/data-directory.ts';
@@ -17,6 +20,8 @@ import type { LogPorts } from './log-address.ts';
 import { givenSettings } from './system-location.ts';
 import type { SystemLocation } from './system-location.ts';
 
+const pollMs = 50;
+
 /**
  * Locks the directory of a `starling cluster`, and runs its NATS and PostgreSQL servers without any node until `stack` stops. A new cluster
  * gets one NATS server for each replica.
@@ -32,12 +37,13 @@ export async function startClusterServers(path: string, config: Config, ports: L
   const started = await openPidFiles(directory.inside('processes'), ports.clock);
   await started.killOrphans();
 
+  const natsPorts = await freePorts(count);
   const stopping = new AbortController();
   const output = { print: (line: string) => ports.logger.info({}, line), bold: String, dim: String };
   const { siteKey: hex } = givenSettings(config);
   const { natsUrl, databaseUrl } = await startSharedServers(
     { ...config, siteKey: hex === undefined ? undefined : { hex } },
-    { path: binary.path, ports: await freePorts(count) },
+    { path: binary.path, ports: natsPorts },
     { ...ports, directory, started, output, signal: stopping.signal },
     stack,
   );
@@ -45,7 +51,20 @@ export async function startClusterServers(path: string, config: Config, ports: L
   // The file also keeps `starling start` from creating an empty log in this directory.
   const { url = `http://${config.host}:${config.port}` } = (await findLocalCluster(path)) ?? {};
   await writeLocalCluster(path, { url, natsUrl, databaseUrl });
+  for (const port of natsPorts) await waitUntilListening(port, ports);
   return locateCluster(path, { natsUrl, databaseUrl }, config);
+}
+
+async function waitUntilListening(port: number, { clock }: LogPorts): Promise<void> {
+  const deadline = clock.monotonicMs() + limits.localNatsStartMs;
+  while (clock.monotonicMs() < deadline) {
+    const socket = connect(port, '127.0.0.1');
+    const isListening = await once(socket, 'connect').then(Boolean, () => false);
+    socket.destroy();
+    if (isListening) return;
+    await clock.sleep(pollMs);
+  }
+  throw new JobFailed('NO_NATS_SERVER', 'a NATS server of the cluster did not start: add --log-level info to see its output');
 }
 
 export async function locateCluster(
