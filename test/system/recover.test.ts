@@ -111,7 +111,12 @@ test('the commands in the manual recover a running system to just before an impo
 });
 
 test('erased content stays deleted, and an erased password lets nobody in', slow, async () => {
-  await run(['log', 'copy', at('data'), at('erased'), '--forget']);
+  await run(['move', at('data'), at('erased')]);
+  const copyLog = ['log', 'copy', at('erased'), at('outdated'), '--log-only'];
+  await run(copyLog);
+  await start('erased');
+  await run(['erase', '--grace', '0', '--data', at('erased')]);
+  expect(await run(copyLog, 1)).toContain('has erased content that the target still contains');
   const output = await run(['recover', at('erased'), at('repaired'), '--until', history.position]);
   expect(output).toMatch(/stays deleted or is reset: 2 account settings, 1 post, 1 account, 1 invitation\./);
   expect(output).toContain('was erased: @ben.');

@@ -52,7 +52,9 @@ async function start(name: string, env: Environment = {}) {
 test('a copy with --forget omits deleted content and nothing else', async () => {
   expect(await succeed(['log', 'copy', at('data'), at('forgot'), '--forget', '--verify'])).not.toContain('NOT COPIED');
   const files = (await readdir(at('forgot'), { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
-  for (const { parentPath, name } of files) expect((await readFile(join(parentPath, name))).includes('erased'), name).toBe(false);
+  // The command id of a redacted commit is this word followed by a tab.
+  for (const { parentPath, name } of files)
+    expect(/erased(?!\\t)/.test(await readFile(join(parentPath, name), 'latin1')), name).toBe(false);
 
   expect(await site.inspect((await start('forgot')).url)).toEqual(wholeSmallSite);
   expect(files.map(({ name }) => name).filter((name) => name.endsWith('.original'))).toEqual([`${site.pictureId}.original`]);
