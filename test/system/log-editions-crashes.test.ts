@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readFile, readdir } from 'node:fs/promises';
+import { open, readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setImmediate as nextTurn } from 'node:timers/promises';
@@ -8,10 +8,13 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import type { EventLog, RecordedCommit } from '../../src/events/event-log.ts';
 import { openLmdbLog } from '../../src/events/lmdb/log.ts';
 import { eventTypes } from '../../src/network/events.ts';
+import { openDataDirectory } from '../../src/platform/disk/data-directory.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { allCommits, collect, deletedFilesInUse, logFiles, secret, streamOf } from '../support/editions.ts';
 import { findMarkers } from '../support/find-markers.ts';
+import { releasedProgram } from '../support/released-version.ts';
+import { startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
 const hasStrace = spawnSync('strace', ['-V']).status === 0;
@@ -104,6 +107,32 @@ describe.skipIf(!hasStrace || !isRoot)('a switch of the embedded log (strace)', 
       if (outcome === 'writable') expect(await readdir(log.directory)).toEqual(logFiles);
     }
     await log.expectNextRunCompletes();
+  });
+
+  test('does not trust a lock table that a reader created during an interrupted switch', async () => {
+    const log = await createFollowedLog();
+    await log.inject('rename', 'signal=KILL', 3);
+    const stray = await open(join(log.directory, 'log.mdb-lock'), 'wx');
+    onTestFinished(() => stray.close());
+    await runWriter(log.directory, { rewrites: 0 });
+    expect((await stray.stat()).nlink).toBe(0);
+    await log.expectNextRunCompletes();
+  });
+
+  test('leaves a complete log for the last release, whichever rename is interrupted', async ({ skip }) => {
+    const released = await releasedProgram('last');
+    if ('missing' in released) return skip(released.missing);
+    const data = await openDataDirectory(await tempDir('data'));
+    await data.release();
+    for (const nth of [2, 3, 4]) {
+      const lines = await runWriter(data.inside('log'), { strace: ['--trace=/^rename', `--inject=/^rename:signal=KILL:when=${nth}`] });
+      const server = await startStarling({ dataDirectory: data.path, program: released.program });
+      expect(await server.stop()).toBe(0);
+      const reader = await openReader(data.inside('log'));
+      const stored = (await allCommits(reader)).map(ackOf);
+      await reader.close();
+      expect(stored).toEqual(expect.arrayContaining(lines.filter((line) => line.startsWith('ack'))));
+    }
   });
 
   test('syncs both editions before it clears the journal, and the rename before it appends again', async () => {

@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { statSync } from 'node:fs';
 import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
@@ -66,6 +67,17 @@ test('a draft that would change the versions of a stream cannot be activated', a
   const draft = await log.editions!.begin();
   await expect(draft.append([{ ...commit, events: [...commit.events, ...commit.events] }])).rejects.toThrow(LogCorrupt);
   await expect(draft.activate()).rejects.toThrow(LogUnavailable);
+});
+
+test('appends wait while the switch is being confirmed', async () => {
+  const log = await openAt(await tempDir('log'));
+  const draft = await log.editions!.begin();
+  let editionAtAppend: Promise<number> | undefined;
+  const draftInode = (await stat(join(draft.directory!, logFileName))).ino;
+  await draft.activate(async () => {
+    editionAtAppend = appendPost(log, 0, 'kept').then(() => statSync(join(draft.directory!, '..', logFileName)).ino);
+  });
+  expect(await editionAtAppend).toBe(draftInode);
 });
 
 test('an index flush that began before the switch does not overwrite newer heads', async () => {
