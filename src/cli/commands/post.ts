@@ -9,9 +9,7 @@ const remove: CommandModule = {
     summary: "Delete any user's post. Replies to it are not deleted.",
     positionals: [{ name: 'ID', description: 'the post id, as shown by "starling report list" and the API' }],
     options: jsonOption,
-    notes: [
-      'The text remains in the event log and in backups. "starling erase" removes it from the log once it can no longer be appealed.',
-    ],
+    notes: ['The text remains in the event log until the next erasure. To erase it now, use "starling erase --grace 0".'],
   },
   async run(args, context) {
     const post = await context.doJob(deletePostJob, { id: args.positionals[0] }, await adminJobTarget(args));

@@ -34,7 +34,7 @@ export async function rebuildTables(
 
   function onProgress({ phase, eventsDone, eventsTotal }: ReplayProgress): void {
     if (phase === 'loading') job.report({ phase: 'rebuilding the tables', done: eventsDone, total: eventsTotal, unit: 'events' });
-    else if (phase !== 'done') job.report({ phase, done: 0, total: 0, unit: 'events' });
+    else if (phase !== 'done') job.report({ phase: `tables: ${phase}`, done: 0, total: 0, unit: 'events' });
   }
 
   const ports = { projections, log, database: withoutTimeouts(database), clock, logger, throttle, signal: job.signal };

@@ -105,7 +105,7 @@ test('a run stops if the live tables differ from the log or cannot be compared, 
 
 test('a report that arrives during a run keeps its evidence until it is closed', async () => {
   const { id, marker } = await deletedPost('late report');
-  const report = async () => expect(await ben.act('report', `postId: "${id}" reason: "Insult"`)).toBeUndefined();
+  const report = async () => expect(await ben.act('report', `postId: "${id}" author: "ada" reason: "Insult"`)).toBeUndefined();
   await expect(eraseNow(duringRun(report))).rejects.toMatchObject({ code: 'ERASURE_HELD' });
   const result = await eraseNow();
   expect(result.holds).toMatchObject([{ kind: 'open-report', handle: 'ada', postId: id }]);
