@@ -11,6 +11,14 @@ import type { EventLog, RecordedCommit } from './event-log.ts';
 //
 // After a crash before the fence, the draft is garbage. After the fence, any process that uses the log completes the switch.
 
+// A draft is itself an `EventLog`, so declaring this property there would create an import cycle.
+declare module './event-log.ts' {
+  interface EventLog {
+    /** Replaces the log with a redacted copy while it is in use. Absent if the adapter cannot do that, or the log is read-only. */
+    readonly editions?: LogEditions;
+  }
+}
+
 export interface LogEditions {
   /** Returns the size of the current edition in bytes. */
   size(): Promise<number>;

@@ -1,4 +1,3 @@
-import type { LogEditions } from './editions.ts';
 import type { DomainEvent } from './event-types.ts';
 import type { CommandId, LogId, StreamName } from './ids.ts';
 import type { Position } from './position.ts';
@@ -17,7 +16,7 @@ import type { Position } from './position.ts';
 // This interface has four adapters: `lmdb/` is embedded in the process, `jetstream/` and `eventstoredb/` use external servers, and
 // `memory-log.ts` is for tests. All four must pass test/contracts/event-log-contract.ts.
 
-/** An append-only log of events. */
+/** An append-only log of events. `editions.ts` adds the optional `editions` property, which erasure uses. */
 export interface EventLog {
   /** Generated when the log is created. Every position contains it, so positions from different logs cannot be confused. */
   readonly id: LogId;
@@ -86,9 +85,6 @@ export interface EventLog {
    * @throws {LogUnavailable} if the status cannot be determined.
    */
   replicas?(): Promise<LogReplicas>;
-
-  /** Replaces the log with a redacted copy while it is in use. Absent if the adapter cannot do that, or the log is read-only. */
-  readonly editions?: LogEditions;
 
   /** Waits for in-flight appends to finish. New appends fail with `LogUnavailable`. */
   close(): Promise<void>;
