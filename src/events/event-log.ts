@@ -91,6 +91,8 @@ export interface EventLog {
 }
 
 export interface LogReplicas {
+  /** The NATS stream that holds the log. Its name changes with each erasure. */
+  readonly stream?: string;
   readonly all: number;
   /** Names of the replica servers that are not responding. The log accepts appends only while a majority of its replicas is available. */
   readonly silent: readonly string[];

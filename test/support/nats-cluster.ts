@@ -12,6 +12,8 @@ export interface NatsCluster {
   readonly urls: readonly string[];
   /** Returns the index of the stream's current leader. */
   leaderOf(stream: string): Promise<number>;
+  /** Returns the index of the server that coordinates changes to streams. */
+  metaLeader(): Promise<number>;
   /** Resolves when all servers serve direct reads of the stream. A new replica takes a moment to start doing so. */
   readByAll(stream: string): Promise<unknown>;
   /** Forces a leader election for the stream. */
@@ -26,7 +28,10 @@ export interface NatsCluster {
 }
 
 /** Starts a JetStream cluster of real servers on loopback. Each can be killed, paused and restarted individually. */
-export async function startNatsCluster(size = 3, { cuttable = false } = {}): Promise<NatsCluster> {
+export async function startNatsCluster(
+  size = 3,
+  { cuttable = false, ...options }: { cuttable?: boolean; storeBytesMax?: number } = {},
+): Promise<NatsCluster> {
   const [ports, monitors] = [await freePorts(size), await freePorts(size)];
   // With `cuttable`, all routes go through proxies. The servers advertise an unusable address, so that they cannot bypass them.
   const pairs = ports.flatMap((_, from) => ports.map((port, to) => ({ from, to, port }))).filter(({ from, to }) => cuttable && from !== to);
@@ -40,6 +45,7 @@ export async function startNatsCluster(size = 3, { cuttable = false } = {}): Pro
       const advertise = cuttable ? 'advertise: "127.0.0.1:1",' : '';
       return startNatsServer(
         {
+          ...options,
           jetStream: true,
           config: `server_name: n${index}\nhttp: "127.0.0.1:${monitors[index]}"\ncluster { name: test, listen: "127.0.0.1:${port}", ${advertise} routes: [${routes}] }`,
         },
@@ -93,6 +99,10 @@ export async function startNatsCluster(size = 3, { cuttable = false } = {}): Pro
           30_000,
         );
         return Number(leader.slice(1));
+      },
+      async metaLeader() {
+        const response = await fetch(`http://127.0.0.1:${monitors[0]}/jsz`);
+        return Number(((await response.json()) as { meta_cluster: { leader: string } }).meta_cluster.leader.slice(1));
       },
       readByAll: (stream) =>
         eventually(

@@ -15,6 +15,7 @@ export interface NatsServerOptions {
   readonly token?: string;
   readonly maxPayloadBytes?: number;
   readonly jetStream?: boolean;
+  readonly storeBytesMax?: number;
   /** Extra lines for the configuration file. */
   readonly config?: string;
 }
@@ -97,7 +98,8 @@ function configOf(options: NatsServerOptions, directory: string): string {
   if (options.user !== undefined) lines.push(`authorization { user: "${options.user}", password: "${options.pass ?? ''}" }`);
   if (options.token !== undefined) lines.push(`authorization { token: "${options.token}" }`);
   if (options.maxPayloadBytes !== undefined) lines.push(`max_payload: ${options.maxPayloadBytes}`);
-  if (options.jetStream) lines.push(`jetstream { store_dir: "${storeOf(directory)}" }`);
+  const limit = options.storeBytesMax === undefined ? '' : `, max_file_store: ${options.storeBytesMax}`;
+  if (options.jetStream) lines.push(`jetstream { store_dir: "${storeOf(directory)}"${limit} }`);
   return [...lines, options.config ?? '', ''].join('\n');
 }
 

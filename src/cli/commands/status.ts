@@ -123,7 +123,8 @@ function clusterTable(report: ClusterReport): string[] {
 }
 
 function describeLog({ commits, position, copies }: LogStatus): string {
-  const replicas = copies === null ? '' : `, ${copies.all - copies.silent.length} of ${copies.all} replicas reachable`;
+  const stream = copies?.stream === undefined ? '' : `, NATS stream ${copies.stream}`;
+  const replicas = copies === null ? '' : `${stream}, ${copies.all - copies.silent.length} of ${copies.all} replicas reachable`;
   return `${counted(commits, 'commit')}${position ? `, latest position ${position}` : ''}${replicas}`;
 }
 

@@ -112,7 +112,7 @@ export function createEditionLog(ports: LogPorts, edition: number): EditionLog {
       isStreamFull(await orUnavailable(info())) ? 'it has reached max_bytes of its NATS stream. Raise it' : undefined,
     async replicas() {
       const found = await orUnavailable(info());
-      return { all: found.config.num_replicas, silent: unresponsiveReplicas(found) };
+      return { stream, all: found.config.num_replicas, silent: unresponsiveReplicas(found) };
     },
     close: async () => retired.abort(),
   };

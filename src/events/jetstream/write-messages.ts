@@ -46,8 +46,7 @@ export async function writeMessages(ports: SpacePorts, edition: number, messages
     try {
       await api.publish(subject, data, expectingSequence(sequence));
     } catch (cause) {
-      if (cause instanceof JetStreamError && !isTransient(cause))
-        throw new LogUnavailable(`cannot write to the NATS stream ${stream}: ${cause.message}${remedyFor(cause)}`, { cause });
+      rejectIfRefused(stream, cause);
       const stored = await api.messageFromLeader(stream, sequence);
       if (stored === undefined) throw cause;
       if (Buffer.compare(stored.data, data) === 0) return;
@@ -64,6 +63,12 @@ export async function writeMessages(ports: SpacePorts, edition: number, messages
       for (const result of results) if (result.status === 'rejected') throw result.reason;
     });
   }
+}
+
+/** @throws {LogUnavailable} with a suggested fix, if repeating the publish that failed with `cause` would not help. */
+export function rejectIfRefused(stream: string, cause: unknown): void {
+  if (cause instanceof JetStreamError && !isTransient(cause))
+    throw new LogUnavailable(`cannot write to the NATS stream ${stream}: ${cause.message}${remedyFor(cause)}`, { cause });
 }
 
 function* windowsOf(messages: readonly StoredMessage[]): Generator<readonly StoredMessage[]> {

@@ -38,6 +38,8 @@ export function createDraft(ports: LogPorts, current: CurrentEdition, route: Cop
   const log = createEditionLog(ports, to);
   /** A step that fails leaves the draft `busy`. It can then only be discarded, because activation would fill its gap unredacted. */
   let status: 'open' | 'busy' | 'prepared' = 'open';
+  /** Only this object can announce the switch to its draft. Whichever of `activate` and `discard` sets this first excludes the other. */
+  let fate: 'announced' | 'discarded' | undefined;
   let last: RecordedCommit | undefined;
 
   const copyNewCommits = (signal: AbortSignal) => catchUp(ports, route, last?.commit ?? 0, signal);
@@ -96,7 +98,8 @@ export function createDraft(ports: LogPorts, current: CurrentEdition, route: Cop
       const state = await settleState(ports);
       // The reply to an earlier attempt may have been lost.
       if (state.current === to) return;
-      if (state.phase !== 'drafting' || state.latest !== to) throw superseded();
+      if (state.phase !== 'drafting' || state.latest !== to || fate === 'discarded') throw superseded();
+      fate = 'announced';
       await completeSwitch(ports, await changeState(ports, state, { phase: 'switching' }));
     });
     current.adopt(to);
@@ -105,9 +108,12 @@ export function createDraft(ports: LogPorts, current: CurrentEdition, route: Cop
 
   async function discard(): Promise<void> {
     status = 'busy';
+    fate ??= 'discarded';
     await log.close();
     if (closing.aborted) return;
     await withRetries(ports, async () => {
+      // If the draft has filled the servers, the state cannot be changed until it is gone.
+      if (fate === 'discarded') await api.deleteStream(stream);
       const state = await settleState(ports);
       // Otherwise the draft has been activated, or whoever replaced it deletes it.
       if (state.latest !== to || state.current === to) return;

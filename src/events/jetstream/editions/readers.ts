@@ -62,14 +62,17 @@ export async function* subscribeAcrossEditions(
 }
 
 /**
- * Checks that an edition has a commit that was read from another. It compares only what redaction preserves.
+ * Checks that an edition has a commit that was read from another.
  * @throws {LogCorrupt}
  */
 export async function assertHasCommit(log: EditionLog, commit: RecordedCommit): Promise<void> {
   await log.assertReached(commit.commit);
   const found = await log.commitAt(lastPositionOf(log.id, commit));
   if (found === undefined) throw new LogUnavailable(`commit ${commit.commit} has not reached the leader of the event log yet`);
-  const { stream, firstVersion, time, events } = commit;
-  if (found.stream !== stream || found.firstVersion !== firstVersion || found.time !== time || found.events.length !== events.length)
-    throw commitDiffers(commit.commit);
+  if (!isSameCommit(found, commit)) throw commitDiffers(commit.commit);
+}
+
+/** Compares only what redaction preserves. */
+export function isSameCommit(a: RecordedCommit, b: RecordedCommit): boolean {
+  return a.stream === b.stream && a.firstVersion === b.firstVersion && a.time === b.time && a.events.length === b.events.length;
 }

@@ -2,15 +2,17 @@ import { LogCorrupt, LogUnavailable } from '../../event-log.ts';
 import type { StreamName } from '../../ids.ts';
 import { ignoreMissingStream } from '../api.ts';
 import type { LogPorts } from '../edition-log.ts';
-import { descriptorSubject, editionOf, firstEdition, natsStreamOf, subjectOf } from '../message.ts';
+import { decodeMessage, descriptorSubject, editionOf, firstEdition, natsStreamOf, subjectOf } from '../message.ts';
 import type { SpacePorts } from '../write-messages.ts';
 import { syncDelayMs } from './durability.ts';
 import { fencedFor, findEnd } from './fence-edition.ts';
 import { findAbsentReplicas } from './obstacles.ts';
 import { withProbeStream } from './probe-stream.ts';
+import { isSameCommit } from './readers.ts';
 import { changeState, readState, stateStreamOf, stateSubjectOf } from './state.ts';
 import type { StoredState } from './state.ts';
-import { lastSequenceOf, settleState } from './switch.ts';
+import { settleState } from './switch.ts';
+import type { CopyRoute } from './switch.ts';
 
 export async function listEditions({ api, space }: SpacePorts): Promise<number[]> {
   return (await api.streamNames(`starling.${space}.>`)).flatMap((stream) => editionOf(space, stream) ?? []);
@@ -32,7 +34,7 @@ export async function removeOthers(ports: LogPorts, signal: AbortSignal): Promis
     throw new LogUnavailable('the event log has switched to another NATS stream in the meantime: try again');
   if (current !== firstEdition) await reserveFirstSubjects(ports);
   for (const edition of others) {
-    await assertReplaced(ports, edition, current);
+    if (edition < current) await assertReplaced(ports, edition, current);
     await api.deleteStream(natsStreamOf(space, edition));
   }
   // Servers apply changes to streams in order, so one that has joined a newer stream has applied the deletions.
@@ -53,16 +55,24 @@ async function waitUntilSynced(ports: LogPorts, { storedAt }: StoredState, signa
 }
 
 /** The last line of defense: never deletes a former edition that has a commit that the current one lacks. */
-async function assertReplaced(ports: SpacePorts, edition: number, current: number): Promise<void> {
+async function assertReplaced(ports: LogPorts, edition: number, current: number): Promise<void> {
   const { api, space } = ports;
   const stream = natsStreamOf(space, edition);
   const end = await findEnd(ports, edition).catch(ignoreMissingStream);
   if (end === undefined) return;
   const stray = await api.nextMessage(stream, subjectOf(space, '*', edition), end + 1).catch(ignoreMissingStream);
-  if (stray === undefined && (await lastSequenceOf(ports, current)) >= end) return;
+  if (stray === undefined && (await hasCounterpart(ports, { from: edition, to: current }, end))) return;
   throw new LogCorrupt(
     `the NATS stream ${stream} was not deleted, because it has commits that are missing from its successor ${natsStreamOf(space, current)}: ` +
       `save it with "nats stream backup", run "starling verify", and then delete it with "nats stream rm"`,
+  );
+}
+
+async function hasCounterpart({ api, space, eventTypes }: LogPorts, { from, to }: CopyRoute, sequence: number): Promise<boolean> {
+  const [original, copy] = await Promise.all([from, to].map((edition) => api.messageFromLeader(natsStreamOf(space, edition), sequence)));
+  if (original === undefined || copy === undefined) return false;
+  return (
+    Buffer.compare(original.data, copy.data) === 0 || isSameCommit(decodeMessage(original, eventTypes), decodeMessage(copy, eventTypes))
   );
 }
 

@@ -3,6 +3,7 @@ import { ignoreExistingStream, ignoreMissingStream } from '../api.ts';
 import type { StoredMessage, StreamInfo } from '../api.ts';
 import { expectingLast } from '../fence.ts';
 import { firstEdition } from '../message.ts';
+import { rejectIfRefused } from '../write-messages.ts';
 import type { SpacePorts } from '../write-messages.ts';
 
 // The first erasure creates a small NATS stream, STARLING-EDITIONS_<space>, whose last message says which edition is the log. Every change
@@ -66,7 +67,12 @@ export async function readStateFromReplica({ api, space }: SpacePorts): Promise<
 export async function changeState({ api, space }: SpacePorts, before: StoredState, change: Partial<EditionState>): Promise<StoredState> {
   const { phase, current, latest } = { ...before, ...change };
   const data = Buffer.from(JSON.stringify({ phase, current, latest }));
-  return { phase, current, latest, revision: await api.publish(stateSubjectOf(space), data, expectingLast(before.revision)) };
+  try {
+    return { phase, current, latest, revision: await api.publish(stateSubjectOf(space), data, expectingLast(before.revision)) };
+  } catch (error) {
+    rejectIfRefused(stateStreamOf(space), error);
+    throw error;
+  }
 }
 
 function decodeState(space: string, message: StoredMessage | undefined): StoredState {

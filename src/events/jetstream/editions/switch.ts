@@ -2,10 +2,10 @@ import { LogCorrupt } from '../../event-log.ts';
 import { replyTimeoutMs } from '../api.ts';
 import type { StoredMessage } from '../api.ts';
 import { lastSequenceIn } from '../fence.ts';
-import { commitOf, natsStreamOf, translateSubject } from '../message.ts';
+import { commitOf, EditionEnded, isEndMarker, natsStreamOf, translateSubject } from '../message.ts';
 import { windowMessagesMax, writeMessages } from '../write-messages.ts';
 import type { SpacePorts } from '../write-messages.ts';
-import { fenceEdition, fencedFor } from './fence-edition.ts';
+import { fenceEdition, fencedFor, findEnd } from './fence-edition.ts';
 import { changeState, readState } from './state.ts';
 import type { StoredState } from './state.ts';
 
@@ -42,9 +42,21 @@ async function isSwitching({ api, space }: SpacePorts, { phase, current, latest 
 
 export async function completeSwitch(ports: SpacePorts, state: StoredState): Promise<StoredState> {
   const { current: from, latest: to } = state;
+  await shrinkBacklog(ports, { from, to });
   const end = await fenceEdition(ports, from, to);
   await copyRange(ports, { from, to }, await lastSequenceOf(ports, to), end);
   return changeState(ports, state, { phase: 'idle', current: to });
+}
+
+/** If the process that announced the switch died before the fence, the log may have grown for days. Writers must not wait for all that. */
+async function shrinkBacklog(ports: SpacePorts, route: CopyRoute): Promise<void> {
+  for (let previous = Infinity; ;) {
+    const [after, last] = await Promise.all([lastSequenceOf(ports, route.to), lastSequenceOf(ports, route.from)]);
+    const backlog = last - after;
+    if (backlog <= windowMessagesMax || backlog >= previous || (await findEnd(ports, route.from)) !== undefined) return;
+    await copyRange(ports, route, after, last);
+    previous = backlog;
+  }
 }
 
 export async function lastSequenceOf({ api, space }: SpacePorts, edition: number): Promise<number> {
@@ -71,7 +83,8 @@ export async function copyRange(ports: SpacePorts, route: CopyRoute, after: numb
 }
 
 /** Copies the bytes without decoding them, so a process can copy events that it does not know. */
-export function copyMessages(ports: SpacePorts, { from, to }: CopyRoute, messages: readonly StoredMessage[]): Promise<void> {
+export async function copyMessages(ports: SpacePorts, { from, to }: CopyRoute, messages: readonly StoredMessage[]): Promise<void> {
+  if (messages.some(isEndMarker)) throw new EditionEnded();
   const copies = messages.map((message) => ({ ...message, subject: translateSubject(ports.space, message.subject, from, to) }));
   return writeMessages(ports, to, copies);
 }
