@@ -5,6 +5,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { EventLog } from '../../src/events/event-log.ts';
 import { stateStreamOf } from '../../src/events/jetstream/editions/state.ts';
+import { openJetStreamImport } from '../../src/events/jetstream/import.ts';
 import { natsStreamOf, subjectOf } from '../../src/events/jetstream/message.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import { allCommits, appendPost, appendPosts, collect, postOf, redactedDraft, rewrite, secret, streamOf } from '../support/editions.ts';
@@ -105,6 +106,25 @@ it('sends one request for an append and one for a lookup after a switch', async 
   await log.tail();
   await client.flush();
   expect(subjects).toEqual([subjectOf(space, streamOf(0), 2), `$JS.API.STREAM.MSG.GET.${natsStreamOf(space, 2)}`]);
+});
+
+it('copies an erased log into another space, which can be erased and extended in turn', async () => {
+  const { log } = await setUp();
+  await rewrite(log);
+  const { options, open, space } = await createSpace([server.url]);
+  for (let round = 0; round < 2; round++) {
+    await appendPosts(log, 300, 'new');
+    const copy = await openJetStreamImport({ ...options, source: log });
+    await copy.begin();
+    await copy.append((await allCommits(log)).slice(copy.count()));
+    await expect(open()).rejects.toThrow('incomplete copy');
+    await copy.finish();
+    await copy.close();
+    await rewrite(await open());
+  }
+  const restored = await open();
+  expect(await allCommits(restored)).toEqual(await allCommits(log));
+  expect(await restored.replicas!()).toMatchObject({ stream: natsStreamOf(space, 3) });
 });
 
 it('leaves spaces with similar names alone', async () => {

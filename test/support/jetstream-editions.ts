@@ -32,15 +32,18 @@ export async function createSpace(servers: readonly string[], space = `space-${+
   onTestFinished(() => client.close());
   const { streams } = await client.jetstreamManager({ checkAPI: false });
 
-  async function open(options: Partial<JetStreamLogOptions> = {}): Promise<EventLog> {
-    const ports = { name: 'test', clock: systemClock, random: systemRandom, logger: silentLogger, eventTypes };
-    const log = await openJetStreamLog({ ...ports, servers, space, replicas: servers.length, syncIntervalMs: 0, ...options });
+  const ports = { name: 'test', clock: systemClock, random: systemRandom, logger: silentLogger, eventTypes };
+  const options = { ...ports, servers, space, replicas: servers.length, syncIntervalMs: 0 };
+
+  async function open(overrides: Partial<JetStreamLogOptions> = {}): Promise<EventLog> {
+    const log = await openJetStreamLog({ ...options, ...overrides });
     onTestFinished(() => log.close());
     return log;
   }
 
   return {
     space,
+    options,
     client,
     streams,
     open,

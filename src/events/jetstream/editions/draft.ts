@@ -87,18 +87,24 @@ export function createDraft(ports: LogPorts, current: CurrentEdition, route: Cop
     if (problem !== undefined) throw new LogUnavailable(problem);
   }
 
-  async function activate(): Promise<{ pausedMs: number }> {
+  async function activate(confirm?: () => Promise<void>): Promise<{ pausedMs: number }> {
     await prepare();
     status = 'busy';
     await withRetries(ports, assertReady);
     await assertSameHistory();
     await copyNewCommits(closing);
-    const startedAt = clock.monotonicMs();
+    let startedAt = clock.monotonicMs();
     await withRetries(ports, async () => {
       const state = await settleState(ports);
       // The reply to an earlier attempt may have been lost.
       if (state.current === to) return;
-      if (state.phase !== 'drafting' || state.latest !== to || fate === 'discarded') throw superseded();
+      if (state.phase !== 'drafting' || state.latest !== to) throw superseded();
+      // After an attempt whose outcome is unknown, the switch can no longer be canceled.
+      if (fate === undefined) {
+        await confirm?.();
+        startedAt = clock.monotonicMs();
+      }
+      if (fate === 'discarded') throw superseded();
       fate = 'announced';
       await completeSwitch(ports, await changeState(ports, state, { phase: 'switching' }));
     });
@@ -126,7 +132,7 @@ export function createDraft(ports: LogPorts, current: CurrentEdition, route: Cop
     log: { ...log, append: () => Promise.reject(new LogUnavailable('a draft of the event log is read-only')) },
     append: (commits) => orUnavailable(append(commits)),
     prepare: (signal) => orUnavailable(prepare(signal)),
-    activate: () => orUnavailable(activate()).finally(() => log.close()),
+    activate: (confirm) => orUnavailable(activate(confirm)).finally(() => log.close()),
     discard: () => orUnavailable(discard()),
   };
 }
