@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process';
 import { cp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import type { Placement } from 'nats';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { EventLog } from '../../src/events/event-log.ts';
 import { stateStreamOf } from '../../src/events/jetstream/editions/state.ts';
@@ -148,7 +149,7 @@ it("keeps the operator's settings, including those that change during the copy",
   const nats = await startNatsCluster();
   onTestFinished(() => nats.remove());
   const { space, streams, open } = await setUp(nats.urls);
-  const settings = { max_bytes: 5_000_000, description: 'ours', placement: { cluster: 'test' }, num_replicas: 3 };
+  const settings = { max_bytes: 5_000_000, description: 'ours', placement: { cluster: 'test' } as Placement, num_replicas: 3 };
   await streams.update(natsStreamOf(space), settings);
   const draft = await redactedDraft(await open({ replicas: 1 }));
   await streams.update(natsStreamOf(space), { max_bytes: 6_000_000 });

@@ -350,7 +350,7 @@ describe('a copy into JetStream, and back', () => {
     opened.push(other);
     await other.append(all.slice(3, 4));
     await expect(target.append(all.slice(4, 5))).rejects.toThrow(/commit 4 is missing from the log: found commit 5 instead/);
-    await expect(target.append(all.slice(3, 4))).rejects.toThrow(/another writer appended first/);
+    await expect(target.append([{ ...all[3]!, time: 0 }])).rejects.toThrow(/commit 4 differs.*another process is writing/);
   });
 
   test('gets a new log id if the source has sparse positions', async () => {
