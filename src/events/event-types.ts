@@ -1,6 +1,6 @@
 import type { RunId } from './ids.ts';
 import type { RegisteredAs } from '../platform/registered.ts';
-import type { Redaction } from './redaction.ts';
+import type { Redaction } from './redaction-rules.ts';
 
 /** An event in a user's stream. Its subject is the user who owns the stream. */
 export type UserEvent = RegisteredAs<'event', never> | CommandNoted | EventErased;

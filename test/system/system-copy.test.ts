@@ -13,6 +13,12 @@ import type { SmallSite } from '../support/small-site.ts';
 import { runStarling, startStarling } from '../support/starling-process.ts';
 import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
+import { openLmdbLog } from '../../src/events/lmdb/log.ts';
+import { eventTypes } from '../../src/network/events.ts';
+import { systemRandom } from '../../src/platform/random.ts';
+import { createWriter, postIdOf } from '../integration/projections/writer.ts';
+import { userStreamOf } from '../../src/events/ids.ts';
+import type { ReportId } from '../../src/network/model/report-id.ts';
 
 type Environment = Record<string, string>;
 
@@ -61,6 +67,20 @@ test('a copy with --forget omits deleted content and nothing else', async () => 
   expect(await siteKeyOf(at('forgot'))).toBe(await siteKeyOf(at('data')));
   expect(await succeed(['verify', '--data', at('forgot'), '--media'])).toContain('2 files compared');
   expect(await succeed(['status', '--data', at('forgot')])).toContain('all is well');
+});
+
+test('a copy with --forget names the reports for which it kept content', async () => {
+  await succeed(['log', 'copy', at('data'), at('reported'), '--log-only']);
+  const log = await openLmdbLog({ eventTypes, directory: at('reported/log'), random: systemRandom, logger: silentLogger });
+  const writer = createWriter(log);
+  const [userId, postId, reportId] = [writer.userId(1), postIdOf(1), postIdOf(2) as string as ReportId];
+  await writer.post(1, 1);
+  await writer.append(userStreamOf(writer.userId(2)), [{ type: 'ReportMade', reportId, userId, postId, reason: 'spam' }]);
+  await writer.remove(1, 1);
+  await log.close();
+  expect(await succeed(['log', 'copy', at('reported'), at('held'), '--forget', '--log-only'])).toContain(
+    `Kept for moderation: user ${userId}, post or message ${postId}: report ${reportId} is open.`,
+  );
 });
 
 test('a system with an external database continues on a copy, with a new database or the same one', async () => {

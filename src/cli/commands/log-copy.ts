@@ -12,7 +12,7 @@ import { compareLogs } from '../../operations/log-copy/compare-logs.ts';
 import type { LogComparison } from '../../operations/log-copy/compare-logs.ts';
 import { copySystem } from '../../operations/log-copy/copy-system.ts';
 import type { CopiedSystem } from '../../operations/log-copy/copy-system.ts';
-import { redactDeleted } from '../../operations/log-copy/forget.ts';
+import { redactDeleted, type Redactions } from '../../operations/log-copy/forget.ts';
 import { addressForms, isSameLog, openLogToRead, parseLogAddress } from '../../operations/log-copy/log-address.ts';
 import type { LogAddress, LogPorts } from '../../operations/log-copy/log-address.ts';
 import type { JobContext } from '../../operations/jobs/context.ts';
@@ -20,6 +20,8 @@ import { createProgressDisplay } from '../terminal/progress.ts';
 import { counted } from '../../text/counted.ts';
 import { givenSettings } from '../../operations/log-copy/system-location.ts';
 import { startCommand } from '../output/start-command.ts';
+import { describeHold } from '../output/erasure.ts';
+import { nameHold } from '../../operations/erase/summary.ts';
 
 export const spec: CommandSpec = {
   name: 'log',
@@ -33,7 +35,7 @@ export const spec: CommandSpec = {
     verify: { description: 'compare the two logs event by event after copying' },
     forget: {
       description:
-        'erase deleted content from the copy: the text and data of deleted posts, deleted records, everything that deleted accounts wrote, and previous avatars and header images. Content under an open report is kept. TO must be empty',
+        'erase from the copy what "starling erase --grace 0" would erase, and list what is kept for reports and appeals. TO must be empty',
     },
     'log-only': { description: 'copy only the event log, without the state tables, images and site key' },
     'verify-only': { description: 'compare the logs without copying; TO can be in use' },
@@ -51,7 +53,7 @@ export const spec: CommandSpec = {
   },
   notes: [
     'To move a site, prefer "starling move", which never skips a part and verifies all of them.',
-    'The event log is append-only, so deleted content remains in it and in backups. To erase that content, stop Starling, run "starling log copy OLD NEW --forget" with an empty directory NEW, and start Starling on NEW. If you use DATABASE_URL, give the copy a new, empty database. Check the copy with "starling verify --media", then remove the old directory, database and backups. Positions, ids, handles and timestamps are not erased. Neither is content under an open report, so close those reports first.',
+    'To erase deleted content without "starling erase", stop Starling, run "starling log copy OLD NEW --forget" with an empty directory NEW, and start Starling on NEW. If you use DATABASE_URL, give the copy a new, empty database. Check the copy with "starling verify --media", then remove the old directory, database and backups. Positions, ids, handles and timestamps are not erased. Neither is the evidence for an open report or a possible appeal.',
     'The state tables contain data such as sessions and email addresses (see docs/reference/data.md). Each run replaces the tables that the previous run copied. The command never changes a database that a node has used.',
     'Anything that could not be copied is listed after "NOT COPIED", with instructions. Keep FROM until you have dealt with these lines.',
     'Run the command again to resume an interrupted copy, or to add the commits that FROM has received since. If FROM has erased content that TO still contains, the command fails, and you need an empty TO. Starling does not start on an incomplete copy.',
@@ -88,7 +90,7 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
       };
       const copied = await copySystem(log, plan, { dense, logOnly: args.switches.has('log-only') });
       display.finish();
-      for (const line of describeCopy(copied, log.id, args.switches.has('forget'))) terminal.print(line);
+      for (const line of describeCopy(copied, log.id, redacted?.redactions)) terminal.print(line);
       for (const { outcome, message } of copied.parts)
         terminal.print(outcome === 'done' ? message : `${terminal.bold('NOT COPIED:')} ${message}`);
       if (copied.parts.some(({ outcome }) => outcome === 'failed')) return 1;
@@ -121,7 +123,7 @@ async function compareWith(
   }
 }
 
-function describeCopy({ copied, commits, id }: CopiedSystem, sourceId: LogId, forget: boolean): string[] {
+function describeCopy({ copied, commits, id }: CopiedSystem, sourceId: LogId, redactions: Redactions | undefined): string[] {
   const ids =
     id === sourceId
       ? `The copy has the same log id (${id}) and positions as FROM, so cursors and read models stay valid.`
@@ -130,13 +132,13 @@ function describeCopy({ copied, commits, id }: CopiedSystem, sourceId: LogId, fo
     copied === 0
       ? `Nothing to copy: TO already has all ${counted(commits, 'commit')}.`
       : `Copied ${counted(copied, 'commit')}; TO now has ${count(commits)}.`;
-  const advice = forget ? 'stop it and copy again to an empty target' : 'stop it and run this command again';
-  const erased = forget
-    ? ['Deleted content was erased from the copy, except for content under an open report. --verify compares everything else.']
-    : [];
+  const advice = redactions ? 'stop it and copy again to an empty target' : 'stop it and run this command again';
+  const erased = redactions ? ['Deleted content was erased from the copy. --verify compares everything else.'] : [];
+  const holds = redactions?.holds().map((hold) => `Kept for moderation: ${describeHold(nameHold(hold, null))}.`) ?? [];
   return [
     summary,
     ...erased,
+    ...holds,
     ids,
     `Later writes to FROM are not in the copy. If Starling is running on FROM, ${advice} before you switch to TO.`,
   ];

@@ -50,14 +50,14 @@ function describeDetails({ graceSeconds, deletedBy, events, holds }: ErasureSumm
   ];
 }
 
-function describeHold({ kind, id, handle, userId, postId, until }: NamedHold): string {
+export function describeHold({ kind, id, handle, userId, postId, until }: NamedHold): string {
   const owner = handle === null ? `user ${userId}` : `@${handle}`;
   const reason = {
     'open-report': `report ${id} is open`,
     'open-appeal': `the appeal against decision ${id} is open`,
     'appeal-period': `decision ${id} can be appealed${until === undefined ? '' : ` until ${minuteOf(until)}`}`,
   }[kind];
-  return `${owner}, ${postId === undefined ? 'profile and posts' : `post or message ${postId}`}: ${reason}`;
+  return `${owner}, ${postId === undefined ? 'profile' : `post or message ${postId}`}: ${reason}`;
 }
 
 export function describeSchedule({ intervalSeconds, graceSeconds, nextRunAt }: ErasureStatus): string {

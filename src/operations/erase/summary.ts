@@ -34,10 +34,10 @@ export async function summarize(
     graceSeconds: (now - deletedBy) / 1000,
     deletedBy: new Date(deletedBy).toISOString(),
     events,
-    holds: holds.map(({ until, ...hold }) => ({
-      ...hold,
-      handle: handles.get(hold.userId) ?? null,
-      ...(until !== undefined && { until: new Date(until).toISOString() }),
-    })),
+    holds: holds.map((hold) => nameHold(hold, handles.get(hold.userId) ?? null)),
   };
+}
+
+export function nameHold({ until, ...hold }: Hold, handle: string | null): NamedHold {
+  return { ...hold, handle, ...(until !== undefined && { until: new Date(until).toISOString() }) };
 }

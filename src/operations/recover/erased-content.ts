@@ -2,7 +2,7 @@ import type { RecordedCommit } from '../../events/event-log.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import type { StreamName } from '../../events/ids.ts';
 import { isRedacted, redactionOf } from '../../events/redaction.ts';
-import type { ContentKey } from '../../events/redaction.ts';
+import type { ContentKey } from '../../events/redaction-rules.ts';
 import { eventTypes } from '../../network/events.ts';
 import { repairs } from './repairs.ts';
 import type { Repair } from './repairs.ts';

@@ -1,5 +1,5 @@
 import type { DomainEvent, EventType } from '../../events/event-types.ts';
-import type { FieldOf } from '../../events/redaction.ts';
+import type { FieldOf } from '../../events/redaction-rules.ts';
 import { isErasedPost } from '../../network/content/posts/redaction.ts';
 import { isErasedImage } from '../../network/model/image.ts';
 

@@ -126,7 +126,7 @@ test('a report after the cutoff is a late hold only if its subject is erased', a
 test('erases the command ids that "log copy --forget" of earlier releases kept', async () => {
   const [created, deleted] = await commitsOf(by(1, { ...post, text: '' }, deletion));
   const { redacted } = await erase([{ ...created!, metadata: { commandId: 'hello' as CommandId, fingerprint: '' } }, deleted!]);
-  expect(redacted[0]!.metadata).toEqual({ commandId: 'erased\t0', fingerprint: '' });
+  expect(redacted[0]!.metadata).toEqual({ commandId: 'redacted\t0', fingerprint: '' });
 });
 
 test('large, sparse commit numbers give the same result, in any order', async () => {

@@ -1,10 +1,9 @@
-import type { RedactionRule } from '../../../events/redaction.ts';
+import type { RedactionRule } from '../../../events/redaction-rules.ts';
 import { eraseImage, isErasedImage } from '../../model/image.ts';
-import type { PostContent } from './events.ts';
 import type { PostDetails } from './details.ts';
 
 type OfPost = { readonly postId: string };
-type Content = Pick<PostContent, 'text' | 'details'>;
+type Content = { readonly text: string; readonly details?: PostDetails };
 
 /** Every version of a post. The edit history shows former versions, so only a deletion ends them. */
 export const postKey = ({ postId }: OfPost) => `post ${postId}`;
@@ -26,7 +25,7 @@ export function isErasedPost({ text, details }: Content): boolean {
 }
 
 /** The edit history shows only the images that a post still has, so the others are erased from its former versions. */
-export function removedImagesRule<Event extends PostContent>(): Omit<RedactionRule<Event>, 'fields'> & { fields: ['details'] } {
+export function removedImagesRule<Event extends OfPost & Content>(): Omit<RedactionRule<Event>, 'fields'> & { fields: ['details'] } {
   return {
     fields: ['details'],
     until: postImagesKey,

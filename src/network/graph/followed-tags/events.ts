@@ -1,7 +1,7 @@
 import { defineEvent, isText } from '../../../events/event-types.ts';
 import type { EventType } from '../../../events/event-types.ts';
 import { parseHashtag } from '../../../text/entities.ts';
-import type { Redaction } from '../../../events/redaction.ts';
+import type { Redaction } from '../../../events/redaction-rules.ts';
 
 /** `tag` is the user's spelling, in lower case and without "#". */
 export type WithTag<Type> = { readonly type: Type; readonly tag: string };

@@ -5,7 +5,7 @@ import type { Handle } from '../../../platform/handle.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { eraseImage, isImage } from '../../model/image.ts';
 import type { Image } from '../../model/image.ts';
-import { type RedactionRule, wholeStream } from '../../../events/redaction.ts';
+import { type RedactionRule, wholeStream } from '../../../events/redaction-rules.ts';
 
 export type UserRegistered = {
   readonly type: 'UserRegistered';

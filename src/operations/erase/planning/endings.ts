@@ -3,7 +3,7 @@ import type { DomainEvent, EventTypes } from '../../../events/event-types.ts';
 import type { StreamName } from '../../../events/ids.ts';
 import { packEventPosition } from '../../../events/position.ts';
 import { redactionOf } from '../../../events/redaction.ts';
-import type { ContentKey, ContentKeys, RedactionRule } from '../../../events/redaction.ts';
+import type { ContentKey, ContentKeys, RedactionRule } from '../../../events/redaction-rules.ts';
 import { LargeMap } from '../../../platform/collections/large-collections.ts';
 import { DigestMap } from './digest-map.ts';
 
