@@ -71,7 +71,8 @@ export function isMissingTable(cause: unknown): boolean {
 
 /** Returns the server's SQLSTATE code, even if the error has been wrapped. */
 export function sqlStateOf(cause: unknown): string | undefined {
-  return (rootCauseOf(cause) as ServerError | undefined)?.code;
+  const root: ServerError | undefined = rootCauseOf(cause);
+  return root?.code;
 }
 
 /** Unwraps `DatabaseUnavailable` to get the driver's or server's original error. */
