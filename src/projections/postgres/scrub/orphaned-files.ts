@@ -36,7 +36,7 @@ export async function emptyOrphanedFiles(ports: ScrubPorts, folder: string | und
 async function listUnknownFiles(db: Queryable): Promise<string[]> {
   const files = await db.query<{ path: string }>({
     text: `select path from pg_database, pg_ls_dir('base/' || oid) name, concat('base/', oid, '/', name) path,
-        cast(substring(name from '^([0-9]+)(?:[.][0-9]+)?$') as oid) number
+        cast(substring(name, '^([0-9]+)(?:[.][0-9]+)?$') as oid) number
       where datname = current_database() and number is not null and pg_filenode_relation(0, number) is null
         and not exists (select from pg_class where relfilenode = number) and (pg_stat_file(path, true)).size > 0`,
   });
