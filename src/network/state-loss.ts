@@ -4,6 +4,7 @@ import { runsStream } from '../events/ids.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { StateTableSql } from '../projections/migrate.ts';
 import type { Queryable } from '../projections/postgres/database.ts';
+import { erasureStreams } from './instance/erasure/events.ts';
 
 // If the database is lost but the log is not, a new database looks healthy once its read models are rebuilt, although its state tables are
 // empty. One row records whether that has happened.
@@ -58,14 +59,14 @@ export async function stateLossWarnings(db: Queryable): Promise<string[]> {
   ];
 }
 
-/** Runs do not count: in a new cluster, an actor node may start one before any node has opened the database. */
+/** Runs and the default schedule do not count: in a new cluster, an actor node may record them before any node has opened the database. */
 async function hasContent(log: EventLog): Promise<boolean> {
   const end = (await log.tail())?.position.commit;
   if (end === undefined) return false;
   const reading = new AbortController();
   try {
     for await (const batch of log.subscribe('start', reading.signal)) {
-      if (batch.some(({ stream }) => stream !== runsStream)) return true;
+      if (batch.some(({ stream }) => stream !== runsStream && stream !== erasureStreams.ErasureScheduled)) return true;
       if (batch.at(-1)!.commit >= end) break;
     }
     return false;

@@ -20,6 +20,7 @@ import type { Database } from '../projections/postgres/database.ts';
 import type { Siblings } from '../gateway/siblings.ts';
 import type { StateTableSql } from '../projections/migrate.ts';
 import type { Tracer } from '../platform/tracing/tracer.ts';
+import type { IsBuilt } from '../projections/runner/initial-build.ts';
 
 /** An application that runs on the engine, such as the social network in `network.ts`. */
 export interface Application {
@@ -76,6 +77,7 @@ export interface GatewayPorts extends BackgroundTaskPorts {
   readonly space: string;
   readonly meters: Meters;
   readonly cluster: ClusterView;
+  readonly isBuilt?: IsBuilt;
   /** Undefined if the node has only one gateway process. */
   readonly siblings?: Siblings;
   readonly ready: () => Promise<Readiness>;

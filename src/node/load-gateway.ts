@@ -3,6 +3,8 @@ import type { Config } from '../config/config.ts';
 import { readProjectionStatuses } from '../projections/runner/statuses.ts';
 import type { Application, GatewayPorts } from './application.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
+import { watchInitialBuild } from '../projections/runner/initial-build.ts';
+import { limits } from '../config/limits.ts';
 
 /** Imports the gateway's modules, which are the slowest to load, and returns a function that starts it. */
 export async function loadGateway(application: Application) {
@@ -16,6 +18,9 @@ export async function loadGateway(application: Application) {
       eventLog: config.logEngine,
       projections: () => readProjectionStatuses(database, log, application.projections),
     };
-    return startGateway(apiModule, { ...ports, cluster }, config, stack);
+    const isBuilt = watchInitialBuild(ports, application.projections[0], limits.caughtUpTimeoutMs);
+    // This spares the first request the check.
+    void isBuilt();
+    return startGateway(apiModule, { ...ports, cluster, isBuilt }, config, stack);
   };
 }

@@ -24,7 +24,7 @@ export async function startGateway(
   config: Config,
   stack: ShutdownStack,
 ): Promise<{ readonly url: string }> {
-  const { log, database, clock, siblings } = ports;
+  const { log, database, clock, siblings, isBuilt } = ports;
   const sessions = createPostgresSessions({ ...ports, isRevoked: apiModule.isSessionEnded });
   stack.push('sessions', () => sessions.close());
   const throughput = startThroughput(ports, stack);
@@ -60,9 +60,10 @@ export async function startGateway(
     keepAliveMs: config.keepAliveMs,
     stopDelayMs: config.stopDelayMs,
     isDatabaseBusy: () => database.isBusy(),
+    isBuilt,
     routes,
     ready,
-    attach: (server) => attachWebSocket(server, { path: '/graphql', schema, services, trustedProxies, origins, socketRoute }),
+    attach: (server) => attachWebSocket(server, { path: '/graphql', schema, services, trustedProxies, origins, socketRoute, isBuilt }),
   });
   stack.push('gateway', () => gateway.close());
   return gateway.listen(config);

@@ -35,6 +35,12 @@ const sessionApps: StateTableSql = {
   sql: 'alter table starling.sessions add column if not exists app jsonb',
 };
 
+const initialBuilds: StateTableSql = {
+  name: 'initial builds of read models',
+  schema: 'starling',
+  sql: 'alter table starling.checkpoints add column if not exists is_building boolean not null default false',
+};
+
 /**
  * Migrates the shared `starling` schema in one transaction, one process at a time.
  * @throws {Error} if a newer Starling has migrated the database, or an applied migration has a different checksum.
@@ -70,7 +76,7 @@ export async function migrate(database: Database, stateMigrations: readonly Stat
         );
       }
     }
-    await applyStateMigrations(db, [sessionDetails, sessionApps, ...stateMigrations]);
+    await applyStateMigrations(db, [sessionDetails, sessionApps, initialBuilds, ...stateMigrations]);
     if (newest < known) await transferOwnership(db, 'starling');
   });
 }

@@ -7,6 +7,9 @@ import type { GatewayServices } from '../context.ts';
 import type { Origins } from './origins.ts';
 import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 import { Admission } from './admission.ts';
+import type { IsBuilt } from '../../projections/runner/initial-build.ts';
+import { apiError } from '../errors.ts';
+import { serverMessage } from '../../i18n/server-message.ts';
 
 // Hooks that run before every route: body timeouts, security headers, CORS, metrics and admission control.
 
@@ -17,6 +20,7 @@ interface GuardOptions {
   readonly origins: Origins;
   readonly trustedProxies?: TrustedProxies;
   readonly isDatabaseBusy?: () => boolean;
+  readonly isBuilt?: IsBuilt | undefined;
 }
 
 /** Installs the global hooks, and returns the admission control hook for routes to opt into. */
@@ -26,7 +30,12 @@ export function guardRequests(app: FastifyInstance, services: GatewayServices, o
   warnAboutUntrustedProxy(app, services, options.trustedProxies);
   const admission = new Admission({ clock: services.clock, isDatabaseBusy: options.isDatabaseBusy ?? (() => false) });
   app.server.on('connection', () => admission.recordConnection());
-  return (_, reply, done) => admission.enter(reply.raw, done);
+  return (_, reply, done) => {
+    const isBuilt = options.isBuilt?.() ?? true;
+    if (isBuilt === true) return admission.enter(reply.raw, done);
+    const refuse = () => done(apiError('OVERLOADED', serverMessage('error.rebuilding'), { retryAfterMs: limits.caughtUpTimeoutMs }));
+    void isBuilt.then((canServe) => (canServe ? admission.enter(reply.raw, done) : refuse()));
+  };
 }
 
 /**

@@ -18,6 +18,7 @@ import { Origins } from './origins.ts';
 import type { AddressInfo } from 'node:net';
 import type { FastifyInstance, RouteShorthandOptions, onRequestHookHandler } from 'fastify';
 import { traceRequests } from './trace-requests.ts';
+import type { IsBuilt } from '../../projections/runner/initial-build.ts';
 
 /** How often idle connections are closed during shutdown. */
 const drainPollMs = 20;
@@ -47,6 +48,7 @@ export interface GatewayOptions {
   readonly schema: GraphQLSchema;
   /** Whether the database queue is long enough that new requests should wait. */
   readonly isDatabaseBusy?: () => boolean;
+  readonly isBuilt?: IsBuilt | undefined;
   /** Reports whether a load balancer should send traffic. */
   readonly ready: () => Promise<Readiness>;
   /** Attaches the WebSocket server. It is closed first, because its connections would keep the HTTP server open. */

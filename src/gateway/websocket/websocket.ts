@@ -18,6 +18,7 @@ import { Operations } from './operations.ts';
 import { startPings } from './pings.ts';
 import { chooseProtocol, createProtocol } from './protocol.ts';
 import type { SocketHandler } from './protocol.ts';
+import type { IsBuilt } from '../../projections/runner/initial-build.ts';
 
 /** The timeout for the closing handshake. */
 const socketCloseMs = 2_000;
@@ -40,6 +41,7 @@ export interface WebSocketOptions {
   /** Origins that may open a WebSocket. Defaults to all. */
   readonly origins?: Origins;
   readonly socketRoute?: SocketRoute | undefined;
+  readonly isBuilt?: IsBuilt | undefined;
   /** Overrides for tests. */
   readonly timings?: { readonly connectionInitMs?: number; readonly pingMs?: number };
 }
@@ -58,6 +60,12 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
   function upgrade(request: IncomingMessage, stream: Duplex, head: Buffer): void {
     if (!wantsWebSocket(request)) return ignoreUpgrade(server, request, stream, head);
     stream.on('error', () => stream.destroy());
+    const isBuilt = options.isBuilt?.() ?? true;
+    if (isBuilt === true) route(request, stream, head);
+    else void isBuilt.then((canServe) => (canServe ? route(request, stream, head) : rejectUpgrade(stream, 503)));
+  }
+
+  function route(request: IncomingMessage, stream: Duplex, head: Buffer): void {
     const clientInfo = {
       address: clientAddress(request, options.trustedProxies),
       publicUrl: publicUrlOf(request, services.publicUrl),

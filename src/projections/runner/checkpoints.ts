@@ -134,8 +134,8 @@ export async function createSchema(
   await db.query({ text: inSchema(sql.join(';\n'), schema) });
   await transferOwnership(db, schema);
   await db.query({
-    text: 'insert into starling.checkpoints (projection, log_id, version, epoch) values ($1, $2, $3, 0)',
-    values: [schema, logId, projection.version],
+    text: 'insert into starling.checkpoints (projection, log_id, version, epoch, is_building) values ($1, $2, $3, 0, $4)',
+    values: [schema, logId, projection.version, schema === projection.schema],
   });
 }
 

@@ -25,6 +25,14 @@ export const generalErrorTexts = {
     ja: '最新の変更を処理中です。少し待ってからもう一度お試しください。',
     ar: 'لا يزال الخادم يعالج آخر التغييرات. حاول مجددًا بعد قليل.',
   },
+  'error.rebuilding': {
+    en: 'The site is rebuilding its database. Try again in a few minutes.',
+    de: 'Die Website baut ihre Datenbank neu auf. Versuche es in ein paar Minuten noch einmal.',
+    es: 'El sitio está reconstruyendo su base de datos. Inténtalo de nuevo en unos minutos.',
+    fr: 'Le site reconstruit sa base de données. Réessaie dans quelques minutes.',
+    ja: 'データベースを再構築しています。数分後にもう一度お試しください。',
+    ar: 'يعيد الموقع بناء قاعدة بياناته. حاول مرة أخرى بعد بضع دقائق.',
+  },
   'error.timeout': {
     en: 'The request timed out, but may still have succeeded. API clients can safely retry with the same commandId.',
     de: 'Die Anfrage hat zu lange gedauert, war aber möglicherweise erfolgreich.',
