@@ -43,6 +43,6 @@ export function parseDescriptor(descriptor: unknown, path: string): LogDescripto
 export function rejectUnfinishedCopy(descriptor: Pick<LogDescriptor, 'copyUnfinished'>, location: string): void {
   if (!descriptor.copyUnfinished) return;
   throw new LogUnavailable(
-    `${location} is an incomplete copy of another log: run the same "starling log copy" or "starling move" command again, or delete the copy`,
+    `${location} is an incomplete copy of another log: run the same "starling log copy" command again (or "starling move"), or delete the copy`,
   );
 }

@@ -91,7 +91,7 @@ test('the commands in the manual recover a running system to just before an impo
     .map((line) => line.replaceAll('./', `${folder.path}/`).split(' '));
   const before = await positionOf('data');
   const point = /--until (\S+)/.exec(await run(dryRun))![1]!;
-  const output = await run(recover.with(-1, point));
+  const output = await run([...recover.slice(0, -1), point]);
   expect(output).toMatch(/undone: 1 account deletion, 1 post deletion, 1 suspension,.* 1 block, 1 password change, 1 ended invitation\./);
 
   const copy = await start('data-recovered');

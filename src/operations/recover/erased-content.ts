@@ -58,7 +58,8 @@ function endedKeys(event: DomainEvent, stream: StreamName): ContentKey[] {
 
 /** The latest version of some content decides whether it needs a repair. */
 function track(erased: ErasedInStream, event: DomainEvent, mayBeErased: boolean): void {
-  for (const [field, findRepair] of Object.entries((repairs[event.type] ?? {}) as RepairsByField)) {
+  const byField = repairs[event.type] as RepairsByField | undefined;
+  for (const [field, findRepair] of Object.entries(byField ?? {})) {
     if (!(field in event)) continue;
     const rule = redactionOf(event, eventTypes)?.rules?.find(({ fields }) => (fields as readonly string[]).includes(field));
     const [key = field, ...parents] = [rule?.until?.(event) ?? []].flat().filter((each) => typeof each === 'string');
