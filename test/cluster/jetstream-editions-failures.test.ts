@@ -19,7 +19,9 @@ const filesWithSecret = async ({ servers }: NatsCluster) =>
   )[secret] ?? [];
 
 /** A server moves a deleted stream's files aside, and removes them in the background. */
-const expectErased = (nats: NatsCluster) => expect.poll(() => filesWithSecret(nats), { timeout: 3_000 }).toEqual([]);
+async function expectErased(nats: NatsCluster): Promise<void> {
+  await expect.poll(() => filesWithSecret(nats), { timeout: 3_000 }).toEqual([]);
+}
 
 const allowUnavailable = (error: unknown) => expect(error).toBeInstanceOf(LogUnavailable);
 
@@ -67,7 +69,9 @@ describe('a NATS server that fails', { timeout: 180_000 }, () => {
     return { ...fixture, nats, log };
   }
 
-  const untilHealthy = (log: EventLog) => expect.poll(() => log.editions!.obstacle(), { timeout: 90_000 }).toBeUndefined();
+  async function untilHealthy(log: EventLog): Promise<void> {
+    await expect.poll(() => log.editions!.obstacle(), { timeout: 90_000 }).toBeUndefined();
+  }
 
   it.each([
     ['the log', 'killed', 'fencing the log'],
