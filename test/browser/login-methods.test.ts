@@ -160,6 +160,7 @@ describe.skipIf(chromium === undefined)('login methods, configured as in docs/ru
     await expectText(window, 'Set a password');
     await expireReauthentication();
     await press(window, 'Delete account…');
+    await window.getByText('erased from the server within 8 days').waitFor();
     await press(window, 'Delete permanently');
     await expectHeading(window, 'Confirm your identity');
     await expectUsable(window, 'dialog[open]');

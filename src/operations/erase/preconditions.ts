@@ -13,6 +13,8 @@ import { requireReadSide } from '../jobs/job.ts';
 import { waitUntilReadable } from '../jobs/wait.ts';
 import { megabytes } from '../../text/megabytes.ts';
 
+const migrationPollMs = 100;
+
 export function requireEditions({ editions }: EventLog): LogEditions {
   if (editions) return editions;
   throw new JobFailed(
@@ -36,11 +38,18 @@ export async function assertUpgraded({ membership, transport }: Node): Promise<v
 }
 
 export async function assertNoObstacle(node: Node): Promise<void> {
-  const obstacle =
-    (await requireEditions(node.log).obstacle()) ??
-    (await rowMigrationWarnings(requireReadSide(node).database))[0] ??
-    (await lackOfSpace(node));
+  const obstacle = (await requireEditions(node.log).obstacle()) ?? (await pendingMigration(node)) ?? (await lackOfSpace(node));
   if (obstacle !== undefined) throw new JobFailed('ERASURE_BLOCKED', obstacle);
+}
+
+/** Waits briefly, because an email address or an invitation is also pending for a moment whenever it changes. */
+async function pendingMigration(node: Node): Promise<string | undefined> {
+  const deadline = node.clock.monotonicMs() + limits.caughtUpTimeoutMs;
+  for (;;) {
+    const [warning] = await rowMigrationWarnings(requireReadSide(node).database);
+    if (warning === undefined || node.clock.monotonicMs() >= deadline) return warning;
+    await node.clock.sleep(migrationPollMs);
+  }
 }
 
 /** The free space of an external PostgreSQL server cannot be queried. */

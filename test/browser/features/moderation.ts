@@ -115,6 +115,7 @@ export function moderation(stage: () => Stage): void {
     expect([...operator.complaints, ...hiro.complaints]).toEqual([]);
     await logIn(hugo, 'hugo');
     await button(hugo, 'Delete account').click();
+    await hugo.getByText('erased from the server within 8 days').waitFor();
     await button(hugo, 'Delete permanently').click();
     await hugo.getByText('Your account has been deleted.').waitFor();
   });

@@ -4,7 +4,7 @@ import type { NonEmpty, RecordedCommit } from '../../../events/event-log.ts';
 import type { DomainEvent, EventTypes } from '../../../events/event-types.ts';
 import { packEventPosition } from '../../../events/position.ts';
 import { applyRule, isRedacted, redactedMetadata, redactionOf } from '../../../events/redaction.ts';
-import type { Holds } from '../../../network/moderation/holds/tracker.ts';
+import type { Holds } from '../../../network/moderation/evidence/holds/tracker.ts';
 import type { ErasureScope, Hold } from '../plan.ts';
 import type { Endings } from './endings.ts';
 

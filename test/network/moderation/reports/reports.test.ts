@@ -22,7 +22,15 @@ beforeAll(async () => {
   const { log, database, services } = system;
   const readSide = { database, positions: services.readModel, caughtUp: services.caughtUp, projections, running: [] };
   // A partial node, with only the parts that these jobs use.
-  node = { log, commands: services.commands, readSide } as Partial<Node> as Node;
+  const membership = { supportedVersions: () => ({ events: Infinity, messages: Infinity }) } as Node['membership'];
+  node = {
+    log,
+    commands: services.commands,
+    clock: services.clock,
+    logger: services.logger,
+    membership,
+    readSide,
+  } as Partial<Node> as Node;
 });
 afterAll(() => system?.stop());
 

@@ -11,9 +11,7 @@ import { loginMethods } from './login-methods.ts';
 import { withReauthentication } from './reauthentication.tsx';
 import { navigate } from '../../navigation/router.ts';
 import type { FormValues } from '../../../ui/form.tsx';
-import { Query } from '../../components/query.tsx';
-import { erasurePeriodQuery } from './operations.generated.ts';
-import { erasureParagraph } from '../../../../src/i18n/privacy.ts';
+import { DeletionWarning } from './deletion-warning.tsx';
 
 export function DeleteAccount() {
   const [isConfirming, setConfirming] = useState(false);
@@ -34,8 +32,7 @@ export function DeleteAccount() {
       {isConfirming && (
         <Dialog title={t('deleteAccount.confirm', { handle: viewer.peek()?.handle ?? '' })} onClose={() => setConfirming(false)}>
           <Form submit={t('deleteAccount.submit')} kind="danger" onSubmit={leave}>
-            <p>{t('deleteAccount.warning')}</p>
-            <Query query={erasurePeriodQuery}>{({ about }) => <p>{erasureParagraph(t, about.erasedWithinDays)}</p>}</Query>
+            <DeletionWarning />
             {loginMethods.value?.password !== false && <PasswordField />}
           </Form>
         </Dialog>

@@ -22,6 +22,7 @@ import type { Entry } from '../record/operations.generated.ts';
 import type { AccountStatusQuery } from './operations.generated.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import { markNoticesReadMutation, deleteSuspendedAccountMutation, appealMutation, accountStatusQuery } from './operations.generated.ts';
+import { DeletionWarning } from '../../identity/accounts/deletion-warning.tsx';
 
 /** Shows moderation actions against the viewer, and the viewer's reports. It is the only account page that suspended users can open. */
 export function AccountStatusPage() {
@@ -123,7 +124,7 @@ function SuspendedActions({ handle }: { readonly handle: string }) {
       {isConfirming && (
         <Dialog title={t('deleteAccount.title')} onClose={() => setConfirming(false)}>
           <Form submit={t('deleteAccount.submit')} kind="danger" onSubmit={deleteAccount}>
-            <p>{t('deleteAccount.warning')}</p>
+            <DeletionWarning />
           </Form>
         </Dialog>
       )}

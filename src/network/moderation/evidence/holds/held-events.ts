@@ -1,8 +1,8 @@
-import type { RecordedCommit } from '../../../events/event-log.ts';
-import type { DomainEvent } from '../../../events/event-types.ts';
-import { isPublicOrUnlisted } from '../../content/posts/details.ts';
-import type { PostDetails } from '../../content/posts/details.ts';
-import type { VersionRange } from '../reports/events.ts';
+import type { RecordedCommit } from '../../../../events/event-log.ts';
+import type { DomainEvent } from '../../../../events/event-types.ts';
+import { isPublicOrUnlisted } from '../../../content/posts/details.ts';
+import type { PostDetails } from '../../../content/posts/details.ts';
+import type { VersionRange } from '../../reports/events.ts';
 import type { Hold } from './hold.ts';
 
 // This file selects the events that `../evidence` shows to moderators. Before anything is erased, `compareLiveData` checks that they agree.

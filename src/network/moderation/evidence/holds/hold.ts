@@ -1,4 +1,4 @@
-import type { UserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../../events/ids.ts';
 
 /** A reason to keep deleted content. */
 export interface Hold {
