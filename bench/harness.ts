@@ -54,21 +54,21 @@ export function targetRatio(result: Result): number | undefined {
   return result.measured.median === 0 ? Infinity : value / result.measured.median;
 }
 
-export interface Round {
-  readonly baseline: number;
-  readonly subject: number;
+export interface Round<Baseline = number, Subject = number> {
+  readonly baseline: Baseline;
+  readonly subject: Subject;
 }
 
 /**
  * Alternates between the baseline and Starling, swapping their order every round, so that drift (heat, other tenants, a growing log)
  * affects both equally. The result is the median of the per-round ratios.
  */
-export async function interleave(
+export async function interleave<Baseline, Subject>(
   count: number,
-  baseline: () => Promise<number>,
-  subject: () => Promise<number>,
-): Promise<readonly Round[]> {
-  const rounds: Round[] = [];
+  baseline: () => Promise<Baseline>,
+  subject: () => Promise<Subject>,
+): Promise<readonly Round<Baseline, Subject>[]> {
+  const rounds: Round<Baseline, Subject>[] = [];
   for (let round = 0; round < count; round++) {
     if (round % 2 === 0) {
       const first = await baseline();

@@ -2,6 +2,7 @@ import type { Result } from './harness.ts';
 import { measureBusyDay } from './scenarios/busy-day.ts';
 import { measureCluster } from './scenarios/cluster.ts';
 import { measureCores } from './scenarios/cores.ts';
+import { measureErasure } from './scenarios/erasure.ts';
 import { measureEvents } from './scenarios/events.ts';
 import { measureFanOut } from './scenarios/fan-out.ts';
 import { measureApps } from './scenarios/apps.ts';
@@ -39,6 +40,7 @@ const scenarios = {
   million: measureMillion,
   cores: measureCores,
   cluster: measureCluster,
+  erasure: measureErasure,
   compare: measureAgainstCheckout,
   tracing: measureTracing,
   'busy-day': measureBusyDay,
@@ -48,7 +50,7 @@ export type ScenarioName = keyof typeof scenarios;
 export const scenarioNames = Object.keys(scenarios) as readonly ScenarioName[];
 
 /** These run only when named explicitly. */
-const long = new Set<string>(['million', 'compare', 'tracing', 'busy-day']);
+const long = new Set<string>(['million', 'erasure', 'compare', 'tracing', 'busy-day']);
 export const defaultScenarios = scenarioNames.filter((name) => !long.has(name));
 
 export const runScenario = (name: ScenarioName, testbed: Testbed): Promise<readonly Result[]> => scenarios[name](testbed);

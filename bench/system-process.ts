@@ -9,12 +9,15 @@ import { startConstantGateway } from './constant-gateway.ts';
 import type { ConstantGateway } from './constant-gateway.ts';
 import { measureCopyBaseline } from './copy-baseline.ts';
 import type { CopyBaseline } from './copy-baseline.ts';
+import { deleteContent } from './erasure/deletions.ts';
+import { timeErasure } from './erasure/timed-erasure.ts';
 import { measureLogBaseline } from './log-baseline.ts';
 import { addReactions } from './social-load.ts';
 import type { UserSession } from './testbed.ts';
 import type { SocialSizes } from './social-load.ts';
 import { eventTypes } from '../src/network/events.ts';
 import { projections } from '../src/network/tables.ts';
+import { isInactive } from '../src/network/visibility/accounts-sql.ts';
 import { isRevoked } from '../src/network/identity/accounts/ended-sessions.ts';
 
 // The system under test: the equivalent of `starling start`, plus the baseline gateway.
@@ -139,7 +142,7 @@ const handlers = {
     // Sample evenly, because the earliest users are not typical.
     const users = await node.readSide!.database.query<{ id: UserId; handle: string }>({
       text: `select id, handle from (select id, handle, row_number() over (order by place) as place, count(*) over () as users from network5.users
-               where $2::text[] is null or handle in (select unnest($2))) as ranked
+               where not ${isInactive('users.id')} and ($2::text[] is null or handle in (select unnest($2)))) as ranked
              where $1::int is null or place % greatest(1, users / $1::int) = 0 order by place limit $1::int`,
       values: [usersMax ?? null, handles ?? null],
     });
@@ -192,6 +195,10 @@ const handlers = {
     );
     return { seconds: (performance.now() - startedAt) / 1_000, summary };
   },
+
+  deleteContent: () => deleteContent(running().node),
+
+  erase: () => timeErasure(running()),
 
   copyBaseline: async (): Promise<CopyBaseline> =>
     measureCopyBaseline(

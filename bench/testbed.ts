@@ -17,6 +17,8 @@ import type { SystemCalls } from './system-process.ts';
 export interface System extends Child<SystemCalls> {
   readonly port: number;
   readonly baselinePort: number;
+  /** Replaces the process with a new one on the same data. */
+  restart(): Promise<System>;
 }
 
 export interface UserSession {
@@ -87,6 +89,11 @@ export function createTestbed(options: {
           await child.stop();
           throw cause;
         })),
+        async restart() {
+          systems.delete(system);
+          await child.stop();
+          return testbed.startSystem(name, env, checkout);
+        },
         async stop() {
           systems.delete(system);
           await child.stop();

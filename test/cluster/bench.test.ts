@@ -7,3 +7,5 @@ test.runIf(soakMinutes > 0)(
   { timeout: 240_000 },
   () => expectFigures('cluster'),
 );
+
+test.runIf(soakMinutes > 0)('the erasure benchmark runs at a small scale', { timeout: 300_000 }, () => expectFigures('erasure'));

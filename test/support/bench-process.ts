@@ -25,8 +25,8 @@ export async function expectFigures(...scenarios: readonly string[]): Promise<vo
   expect(data).toContain('GENERATED');
   expect([...new Set(results.map((result) => result.scenario))]).toEqual(scenarios);
   for (const { title, measured } of results) {
-    // Memory retained after eviction and the number of failed commands may be zero. All other measurements must be positive.
-    const canBeZero = title.startsWith('retained after') || title.startsWith('commands that failed');
+    // Memory retained after eviction, added memory and the number of failed commands may be zero. All other measurements must be positive.
+    const canBeZero = title.startsWith('retained after') || title.startsWith('commands that failed') || title.endsWith('added memory');
     expect(measured.median, title).toBeGreaterThanOrEqual(canBeZero ? 0 : Number.MIN_VALUE);
     expect(Number.isFinite(measured.median), title).toBe(true);
     expect(stdout).toContain(title);

@@ -30,7 +30,7 @@ export interface NatsCluster {
 /** Starts a JetStream cluster of real servers on loopback. Each can be killed, paused and restarted individually. */
 export async function startNatsCluster(
   size = 3,
-  { cuttable = false, ...options }: { cuttable?: boolean; storeBytesMax?: number } = {},
+  { cuttable = false, ...options }: { cuttable?: boolean; storeBytesMax?: number; syncInterval?: string } = {},
 ): Promise<NatsCluster> {
   const [ports, monitors] = [await freePorts(size), await freePorts(size)];
   // With `cuttable`, all routes go through proxies. The servers advertise an unusable address, so that they cannot bypass them.

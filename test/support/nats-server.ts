@@ -16,6 +16,8 @@ export interface NatsServerOptions {
   readonly maxPayloadBytes?: number;
   readonly jetStream?: boolean;
   readonly storeBytesMax?: number;
+  /** JetStream's `sync_interval`, such as `1s` or `always`. */
+  readonly syncInterval?: string;
   /** Extra lines for the configuration file. */
   readonly config?: string;
 }
@@ -99,7 +101,8 @@ function configOf(options: NatsServerOptions, directory: string): string {
   if (options.token !== undefined) lines.push(`authorization { token: "${options.token}" }`);
   if (options.maxPayloadBytes !== undefined) lines.push(`max_payload: ${options.maxPayloadBytes}`);
   const limit = options.storeBytesMax === undefined ? '' : `, max_file_store: ${options.storeBytesMax}`;
-  if (options.jetStream) lines.push(`jetstream { store_dir: "${storeOf(directory)}"${limit} }`);
+  const sync = options.syncInterval === undefined ? '' : `, sync_interval: "${options.syncInterval}"`;
+  if (options.jetStream) lines.push(`jetstream { store_dir: "${storeOf(directory)}"${limit}${sync} }`);
   return [...lines, options.config ?? '', ''].join('\n');
 }
 
