@@ -5,6 +5,7 @@ import { createPauser } from '../../platform/throttle.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import type { ErasurePlan, ErasureScope } from './plan.ts';
+import { writeInGroups } from './write-in-groups.ts';
 
 export interface PlannedErasure {
   readonly node: Node;
@@ -37,11 +38,16 @@ export async function redactLog(
     return redacted;
   }
 
-  for await (const batch of readCommits(node.log, 'start', scope.cutoff, job.signal)) {
-    const redacted = batch.map(redact);
-    await write?.(redacted);
-    job.report({ phase, done: batch.at(-1)!.commit, total: scope.cutoff, unit: 'commits' });
-    await pauseIfDue();
+  async function* readRedacted(): AsyncGenerator<readonly RecordedCommit[]> {
+    for await (const batch of readCommits(node.log, 'start', scope.cutoff, job.signal)) {
+      yield batch.map(redact);
+      await pauseIfDue();
+    }
   }
+
+  await writeInGroups(readRedacted(), node.throttle, async (commits) => {
+    await write?.(commits);
+    job.report({ phase, done: commits.at(-1)!.commit, total: scope.cutoff, unit: 'commits' });
+  });
   return counts;
 }
