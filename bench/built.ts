@@ -25,6 +25,7 @@ import type * as postsEvents from '../src/network/model/post-id.ts';
 import type * as timelineReads from '../src/network/feeds/timelines/reads.ts';
 import type * as timelinesEntry from '../src/network/model/edges.ts';
 import type * as memoryLoad from '../src/network/feeds/timelines/memory/load.ts';
+import type * as postgresDatabase from '../src/projections/postgres/database.ts';
 import type * as random from '../src/platform/random.ts';
 import type * as transportNatsTransport from '../src/transport/nats-transport.ts';
 
@@ -54,6 +55,7 @@ interface Modules {
   'dist/network/feeds/timelines/reads.js': typeof timelineReads;
   'dist/network/model/edges.js': typeof timelinesEntry;
   'dist/network/feeds/timelines/memory/load.js': typeof memoryLoad;
+  'dist/projections/postgres/database.js': typeof postgresDatabase;
   'dist/platform/random.js': typeof random;
   'dist/transport/nats-transport.js': typeof transportNatsTransport;
 }

@@ -196,7 +196,7 @@ const handlers = {
     return { seconds: (performance.now() - startedAt) / 1_000, summary };
   },
 
-  deleteContent: () => deleteContent(running().node),
+  deleteContent: (): Promise<number> => deleteContent(running().node, () => handlers.caughtUp()),
 
   erase: () => timeErasure(running()),
 

@@ -14,11 +14,12 @@ const shares = { posts: 0.01, accounts: 0.001 };
 const concurrency = 32;
 
 /** Deletes a share of the posts and accounts, and plants the markers. Returns the number of posts that must be erased at least. */
-export async function deleteContent(node: Node): Promise<number> {
+export async function deleteContent(node: Node, caughtUp: () => Promise<void>): Promise<number> {
   const { newPostId } = await built('dist/network/model/post-id.js');
+  const { withoutTimeouts } = await built('dist/projections/postgres/database.js');
   const { database } = node.readSide!;
 
-  async function send<Sent extends Command>(user: UserId, command: Sent): Promise<void> {
+  async function send(user: UserId, command: Command & Record<string, unknown>): Promise<void> {
     const [result] = await node.commands.sendAll(user, [{ commandId: randomUUID() as CommandId, clientChose: false, command }]);
     if (result!.outcome !== 'accepted') throw new Error(`${command.type} was not accepted: ${JSON.stringify(result)}`);
   }
@@ -42,13 +43,16 @@ export async function deleteContent(node: Node): Promise<number> {
 
   await createPost(survivor, markers.kept);
   const doomed = [...posts, { id: await createPost(survivor, markers.deleted), author: survivor }];
+  for (const { id } of accounts) await createPost(id, markers.deleted);
+  // The markers must reach PostgreSQL's files before they are deleted.
+  await caughtUp();
+  await withoutTimeouts(database).query({ text: 'checkpoint' });
+
   for (let from = 0; from < doomed.length; from += concurrency)
     await Promise.all(
       doomed.slice(from, from + concurrency).map(({ id, author }) => send(author, { type: 'DeletePost', postId: id, authorId: author })),
     );
-  for (const { id } of accounts) {
-    await createPost(id, markers.deleted);
-    await send(id, { type: 'DeleteAccount' });
-  }
+  for (const { id } of accounts) await send(id, { type: 'DeleteAccount' });
+  await caughtUp();
   return doomed.length + accounts.length;
 }

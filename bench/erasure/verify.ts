@@ -14,7 +14,6 @@ export async function verifyErasure<Report extends ErasureReport>(
   erase: () => Promise<Report>,
 ): Promise<Report> {
   const deletedPosts = await system.call('deleteContent', undefined);
-  await system.call('caughtUp', undefined);
   for (const folder of folders) assert(filesWith(markers.deleted, folder), `${folder} has no deleted text to erase`);
   const report = await erase();
   const erasedPosts = report.events['PostCreated'] ?? 0;
