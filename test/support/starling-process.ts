@@ -40,6 +40,8 @@ export interface StarlingProcess {
   stop(signal?: 'SIGTERM' | 'SIGINT'): Promise<number | NodeJS.Signals>;
   /** Sends SIGKILL. Its child processes may survive: see `endOrphans`. */
   kill(): Promise<void>;
+  /** Sends a signal, unless the process has ended. */
+  signal(signal: NodeJS.Signals): void;
   /** Resolves when the process exits for any reason. */
   readonly ended: Promise<number | NodeJS.Signals>;
 }
@@ -76,6 +78,7 @@ export async function startStarling(options: StarlingOptions): Promise<StarlingP
       child.kill(signal);
       return ended;
     },
+    signal: (signal) => void child.kill(signal),
     async kill() {
       child.kill('SIGKILL');
       await ended;

@@ -8,13 +8,16 @@ import { parsePosition } from '../../src/events/position.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { systemRandom } from '../../src/platform/random.ts';
+import { startWriter } from '../support/erasure/writer.ts';
+import { findMarkers, markerFor } from '../support/find-markers.ts';
 import { gql } from '../support/graphql-client.ts';
 import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { isRunning } from '../support/postgres-of.ts';
-import { writeRunsExtension } from '../support/runs-extension.ts';
+import { postRun, readTotal, writeRunsExtension } from '../support/runs-extension.ts';
 import { endOrphans, launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
+import { userClient } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
 
 async function loaderOf(pid: number): Promise<number | undefined> {
@@ -26,6 +29,11 @@ async function loaderOf(pid: number): Promise<number | undefined> {
 /** Field 41 of /proc/PID/stat is the scheduling policy, and 5 is SCHED_IDLE. */
 const hasIdlePolicy = async (pid: number) => (await readFile(`/proc/${pid}/stat`, 'utf8')).split(') ')[1]!.split(' ')[38] === '5';
 
+/** Returns the inode of the LMDB file that a process has open. */
+async function mappedLogOf(pid: number): Promise<string | undefined> {
+  return /(\d+) +\S+\/log\.mdb$/m.exec(await readFile(`/proc/${pid}/maps`, 'utf8'))?.[1];
+}
+
 /** Makes the log large enough to be replayed in a separate process. */
 async function importFollows(data: string): Promise<void> {
   const file = join(await tempDir('follows'), 'follows.tsv');
@@ -36,8 +44,8 @@ async function importFollows(data: string): Promise<void> {
 }
 
 test(
-  'on a busy site, replays and backups run in a low-priority process that exits with its job or node',
-  { timeout: 300_000 },
+  'on a busy site, replays, erasures and backups run in a low-priority process that exits with its job or node',
+  { timeout: 600_000 },
   async ({ skip }) => {
     skip(process.platform !== 'linux', 'needs /proc to find the process');
     const data = await livedInData('background-jobs');
@@ -55,9 +63,9 @@ test(
     const servedUntil = performance.now() + 3_000;
     await eventually(async () => (await home(), performance.now() > servedUntil), 'the node counts as busy', 30_000, 100);
 
-    async function beginReplay() {
+    async function begin(...args: string[]) {
       await home();
-      const command = launchStarling(['replay', '--data', data]);
+      const command = launchStarling([...args, '--data', data]);
       let loader: number | undefined;
       await eventually(async () => (await home(), (loader = await loaderOf(node.pid))), 'the process has started', 60_000, 10);
       await eventually(
@@ -70,23 +78,47 @@ test(
     }
     const waitForExit = (pid: number) => eventually(async () => !(await isRunning(pid)), 'the process has ended', 30_000);
 
-    const killed = await beginReplay();
+    const killed = await begin('replay');
     process.kill(killed.loader, 'SIGKILL');
     expect(await killed.ended).toBe(1);
     expect(killed.output()).toContain('the process that loads the rows exited unexpectedly (SIGKILL): run the command again');
 
-    const cancelled = await beginReplay();
+    const cancelled = await begin('replay');
     cancelled.child.kill('SIGINT');
     await waitForExit(cancelled.loader);
     await eventually(async () => !(await (await fetch(`${node.url}/metrics`)).text()).includes('are="total"'), 'the job has ended', 30_000);
 
-    const completed = await beginReplay();
+    const completed = await begin('replay');
     const { createPost } = await post();
     expect(await completed.ended, completed.output()).toBe(0);
     expect(completed.output()).toMatch(/network: the rows are equal, swapped[\s\S]*statistics: the rows are equal, swapped/);
     expect(completed.output()).toContain('extension: the rows are equal, swapped');
     expect(await isRunning(completed.loader)).toBe(false);
     expect((await home()).homeTimeline.edges).toEqual([{ node: createPost.post }]);
+
+    const marker = markerFor('erased in the background');
+    const ada = userClient(node.url, 'ada', token);
+    expect(await ada.act('deletePost', `id: "${(await ada.post(marker)).id}"`)).toBeUndefined();
+    const run = await postRun(node.url, token, 5);
+    const writer = await startWriter('writer', () => node.url);
+    onTestFinished(writer.abandon);
+
+    const failedErasure = await begin('erase', '--grace', '0');
+    process.kill(failedErasure.loader, 'SIGKILL');
+    expect(await failedErasure.ended).toBe(1);
+    expect(failedErasure.output()).toContain('exited unexpectedly (SIGKILL)');
+    expect(await findMarkers([data], [marker])).toHaveProperty(marker);
+
+    const oldFile = await mappedLogOf(node.pid);
+    const erasure = await begin('erase', '--grace', '0');
+    const loadedFile = await eventually(() => mappedLogOf(erasure.loader), 'the process has opened a log', 120_000);
+    expect(await erasure.ended, erasure.output()).toBe(0);
+    // Rows that were loaded from the original log would prove nothing about the copy.
+    expect(loadedFile).not.toBe(oldFile);
+    expect(await mappedLogOf(node.pid)).toBe(loadedFile);
+    await writer.finish();
+    expect(await findMarkers([data], [marker])).toEqual({});
+    expect(await readTotal(node.url, run)).toBe(5);
 
     const [archive, restored] = [join(await tempDir('backup'), 'backup.tar.gz'), join(await tempDir('restored'), 'data')];
     const { position } = (await gql(node.url, 'mutation { createPost(input: { text: "last" }) { position } }', {}, token)).createPost;
@@ -105,7 +137,7 @@ test(
     onTestFinished(() => copy.close());
     expect(copy.commitCount).toBeGreaterThanOrEqual(parsePosition(position)!.commit);
 
-    const orphaned = await beginReplay();
+    const orphaned = await begin('replay');
     await node.kill();
     await waitForExit(orphaned.loader);
     expect(await orphaned.ended).toBe(1);

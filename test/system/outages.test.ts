@@ -11,11 +11,11 @@ import { endOrphans, runStarling, startStarling } from '../support/starling-proc
 import type { StarlingProcess } from '../support/starling-process.ts';
 import { createRetryingClient } from '../support/retrying-client.ts';
 import type { RetryingClient } from '../support/retrying-client.ts';
-import { tempDir } from '../support/temp-dir.ts';
+import { canMount, fill, mountDisk } from '../support/small-disk.ts';
 import { eventually } from '../support/wait-for.ts';
 import { readWholeLog } from '../support/whole-log.ts';
 import { journalAreaBytes } from '../../src/events/lmdb/journal/journal.ts';
-import { mkdir, open, readdir, rm } from 'node:fs/promises';
+import { readdir, rm } from 'node:fs/promises';
 import { formOf, sample, upload } from '../support/images.ts';
 
 interface Edge {
@@ -314,38 +314,3 @@ test.skipIf(!canMount())(
     expect((await upload(node.url, token)).status).toBe(200);
   },
 );
-
-async function mountDisk(options: string): Promise<string> {
-  const disk = join(await tempDir('disk'), 'disk');
-  await mkdir(disk);
-  execFileSync('mount', ['-t', 'tmpfs', '-o', options, 'starling-test', disk]);
-  onTestFinished(() => void execFileSync('umount', ['--lazy', disk]));
-  return disk;
-}
-
-/** Writes until the file system is full. */
-async function fill(path: string): Promise<void> {
-  const file = await open(path, 'w');
-  try {
-    for (const bytes of [1_048_576, 4_096, 1]) {
-      const block = Buffer.alloc(bytes, 1);
-      const full = async () => {
-        await file.write(block);
-        return false;
-      };
-      for (let isDone = false; !isDone;)
-        isDone = await full().catch((cause: NodeJS.ErrnoException) => cause.code === 'ENOSPC' || Promise.reject(cause));
-    }
-  } finally {
-    await file.close();
-  }
-}
-
-function canMount(): boolean {
-  try {
-    execFileSync('unshare', ['--mount', 'mount', '-t', 'tmpfs', 'tmpfs', '/tmp'], { stdio: 'ignore', timeout: 10_000 });
-    return process.getuid?.() === 0;
-  } catch {
-    return false;
-  }
-}

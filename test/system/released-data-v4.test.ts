@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { withCorrections } from '../released/corrections-v4.ts';
 import { repeatStep } from '../released/steps.ts';
 import type { Need, Recording, Step } from '../released/steps.ts';
+import { eraseUpgraded } from '../support/erasure/erase-upgraded.ts';
 import { gql } from '../support/graphql-client.ts';
 import { startIdentityProvider } from '../support/identity-provider.ts';
 import { clockSetTo } from '../support/released-version.ts';
@@ -21,12 +22,35 @@ import { loseDatabase, readSettings } from '../support/user-settings.ts';
 const released = (name: string) => fileURLToPath(new URL(`../released/${name}`, import.meta.url));
 const recording = JSON.parse(await readFile(released('expected-v4.json'), 'utf8')) as Recording;
 
-test.for<[string, Need[]]>([
+/** The set marks deleted text with a prefix. */
+const deletedTexts =
+  'bio closed description edit former list message name note option passkey picture post question removed text warning word'
+    .split(' ')
+    .map((name) => `forget-${name}`);
+
+const dataSets: [string, Need[]][] = [
   ['data-v4.txz', ['provider', 'place', 'database', 'session']],
   ['data-v4.tgz', ['provider', 'place']],
   ['backup-v4.tar.gz', ['provider', 'database', 'session']],
-])('%s opens, and gives the responses of its release', { timeout: 240_000 }, async ([file, available]) => {
-  const { url, provider, starling } = await startOn(file);
+];
+
+test.for(dataSets)('%s opens, and gives the responses of its release', { timeout: 240_000 }, async ([file, available]) => {
+  await expectRecordedResponses(await startOn(file), available);
+});
+
+test.for(dataSets)('%s gives the same responses after an erasure', { timeout: 240_000 }, async ([file, available]) => {
+  const system = await startOn(file);
+  await eraseUpgraded(system.dataDirectory, system.clock, deletedTexts);
+  // Moderation histories showed two removed posts, which can no longer be appealed.
+  const steps = JSON.parse(JSON.stringify(recording.steps).replace(/forget-removed-by-\w+/g, '')) as Step[];
+  await expectRecordedResponses(system, available, steps);
+});
+
+async function expectRecordedResponses(
+  { url, provider, starling }: Awaited<ReturnType<typeof startOn>>,
+  available: readonly Need[],
+  recorded = recording.steps,
+): Promise<void> {
   const target = {
     ...recording,
     url,
@@ -34,7 +58,7 @@ test.for<[string, Need[]]>([
     tokens: { ...recording.tokens, ...(!available.includes('session') && (await logInAll(url))) },
   };
   const isPossible = ({ needs = [] }: { needs?: readonly Need[] }) => needs.every((need) => available.includes(need));
-  const steps = withCorrections(recording.steps, available).filter(isPossible);
+  const steps = withCorrections(recorded, available).filter(isPossible);
   expect(steps.length).toBeGreaterThan(150);
   const expected = ({ answer, error }: Step) => normalize(error ? { error } : { answer }, available);
   const actual = async (step: Step) => normalize(await repeatStep(step, target), available);
@@ -45,7 +69,7 @@ test.for<[string, Need[]]>([
   for (const { args, answer } of recording.commands.filter(isPossible)) expect(JSON.parse(await starling(...args))).toMatchObject(answer);
   for (const step of steps.filter(({ once }) => once)) expect(await actual(step), step.name).toMatchObject(expected(step));
   await starling('verify', ...(available.includes('database') ? ['--media'] : []));
-});
+}
 
 test.for(['data-v4.txz', 'backup-v4.tar.gz'])(
   'the settings in %s survive kill -9 and the loss of the database',
@@ -114,7 +138,7 @@ async function startOn(file: string) {
     return node;
   }
   const first = await start();
-  return { url: first.url, node: first, start, provider, smtp, starling, dataDirectory };
+  return { url: first.url, node: first, start, provider, smtp, starling, dataDirectory, clock };
 }
 
 async function logInAll(url: string): Promise<Record<string, string>> {

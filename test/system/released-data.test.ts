@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { extract } from 'tar';
 import { expect, onTestFinished, test } from 'vitest';
+import { eraseUpgraded } from '../support/erasure/erase-upgraded.ts';
 import { gql } from '../support/graphql-client.ts';
 import { clockSetTo } from '../support/released-version.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
@@ -14,6 +15,7 @@ import { eventually } from '../support/wait-for.ts';
 const released = (name: string) => fileURLToPath(new URL(`../released/${name}`, import.meta.url));
 const expected = JSON.parse(await readFile(released('expected-v2.json'), 'utf8')) as Expected;
 const handles = Object.keys(expected.passwords);
+const deletedTexts = [' backslashes'];
 
 interface Expected {
   readonly passwords: Readonly<Record<string, string>>;
@@ -41,12 +43,15 @@ async function fetchResponses(url: string, tokens: Readonly<Record<string, strin
   const { queries } = expected;
   const forEachUser = async <Result>(load: (handle: string) => Promise<Result>) =>
     Object.fromEntries(await Promise.all(handles.map(async (handle) => [handle, await load(handle)] as const)));
-  // Starting the node added a run. Wait for it to appear in the statistics, then remove it.
+  // Starting the node added a run, with the events of the upgrade and of any erasure. Wait for it to appear in the statistics, then remove it.
   const statistics = await eventually(async () => {
     const now = (await gql(url, queries.statistics)).statistics;
     return now.runs.edges.length > expected.answers.statistics.runs.edges.length && now;
   }, 'the statistics include the new run');
-  statistics.runs.edges.shift();
+  const { node: newRun } = statistics.runs.edges.shift();
+  statistics.amount -= newRun.amount;
+  statistics.elapsedSeconds = Number((statistics.elapsedSeconds - newRun.elapsedSeconds).toFixed(3));
+  statistics.speed = statistics.amount / statistics.elapsedSeconds;
   return {
     users: await forEachUser(async (handle) => (await gql(url, queries.user, { h: handle })).user),
     homeTimelines: await forEachUser(async (handle) => {
@@ -74,7 +79,7 @@ async function expectSound(dataDirectory: string): Promise<void> {
   expect(verified, verified.output).toMatchObject({ exitCode: 0 });
 }
 
-test('a released data directory returns the recorded responses, before and after a replay', async () => {
+test('a released data directory returns the recorded responses, before and after a replay and an erasure', async () => {
   const folder = await tempDir('released');
   await extract({ file: released('data-v2.tgz'), cwd: folder });
   const dataDirectory = join(folder, 'data');
@@ -91,6 +96,10 @@ test('a released data directory returns the recorded responses, before and after
     output: expect.stringMatching(/network: the rows are equal, swapped[\s\S]*statistics: the rows are equal, swapped/),
   });
   expect(await fetchResponses(node.url, tokens)).toEqual(expected.answers);
+
+  await eraseUpgraded(dataDirectory, env, deletedTexts);
+  expect(await fetchResponses(node.url, tokens)).toEqual(expected.answers);
+  await expectSound(dataDirectory);
 });
 
 test('a released backup restores its sessions and returns the recorded responses', async () => {
@@ -100,6 +109,8 @@ test('a released backup restores its sessions and returns the recorded responses
   expect(restored, restored.output).toMatchObject({ exitCode: 0 });
   const node = await start(dataDirectory);
   // A restored log has a new id, so its cursors differ.
+  expect(withoutCursors(await fetchResponses(node.url, expected.tokens))).toEqual(withoutCursors(expected.answers));
+  await eraseUpgraded(dataDirectory, env, deletedTexts);
   expect(withoutCursors(await fetchResponses(node.url, expected.tokens))).toEqual(withoutCursors(expected.answers));
   await Promise.all(handles.map((handle) => logIn(node.url, handle)));
   await expectSound(dataDirectory);

@@ -8,6 +8,7 @@ import type { Node } from '../../node/node.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { requireReadSide } from '../jobs/job.ts';
+import { explainFailure } from './explain-failure.ts';
 import type { ErasureScope } from './plan.ts';
 
 /** Records the start of `work`, and its failure, for `status` and for the schedule on every node. */
@@ -16,8 +17,9 @@ export async function recordAttempt<T>(node: Node, { signal }: JobContext, work:
   await record(node, { type: 'ErasureStarted', attempt });
   try {
     return await work();
-  } catch (error) {
-    node.logger.warn({ error: String(error) }, 'erasure failed');
+  } catch (cause) {
+    node.logger.warn({ error: String(cause) }, 'erasure failed');
+    const error = await explainFailure(node, cause);
     // If this fails too, `status` reports the run as interrupted.
     if (!signal.aborted) await record(node, { type: 'ErasureFailed', attempt, reason: reasonOf(error) }).catch(() => undefined);
     throw error;
