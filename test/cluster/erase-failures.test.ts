@@ -89,8 +89,7 @@ describe('an erasure on replicated JetStream', { timeout: 300_000 }, () => {
     await erasing.succeed('erase', '--grace', '0');
     const streams = await listLogStreams();
     const late = await runStarling(['start', '--data', dataDirectory, '--port', '0'], { env, ...released });
-    console.log('DEBUG', late);
-    expect(late.exitCode, late.output).toBe(1);
+    expect(late).toEqual({ exitCode: 1, output: expect.stringContaining('subjects overlap with an existing stream') });
     expect(await listLogStreams()).toEqual(streams);
     await scenario.expectErased();
   });
@@ -120,7 +119,6 @@ describe('an erasure on replicated JetStream', { timeout: 300_000 }, () => {
     });
     await client.flush();
     const { exitCode, output } = await erasing.run('erase', '--grace', '0');
-    console.log('DEBUG', output);
     expect(killed, output).toBeDefined();
     // The two remaining servers must accept writes.
     await scenario.expectWrites();
@@ -143,6 +141,11 @@ describe('an erasure on replicated JetStream', { timeout: 300_000 }, () => {
     expect(await findMarkers([follower.store], scenario.markers)).not.toEqual({});
 
     await follower.restart();
+    await waitUntilPossible();
+    const error = await erasing.interrupt('checking the copy', () => follower.kill());
+    await follower.restart();
+    console.log('DEBUG2', error?.message);
+    expect(error).toMatchObject({ code: 'LOG_UNAVAILABLE' });
     await waitUntilPossible();
     await scenario.eraseAndCheck();
   });

@@ -57,17 +57,18 @@ test('if only PostgreSQL is killed, the erasure fails and says why, and the next
   for (const phase of phases) {
     const scenario = await beginScenario(node);
     const error = await node.interrupt(phase, () => killPostgres(node));
-    expect.soft(error?.message, phase).toMatch(/PostgreSQL.*again/);
+    expect(error?.message, phase).toMatch(/PostgreSQL.*again/);
     await node.ready();
-    expect.soft((await node.status()).warnings, phase).toEqual([expect.stringMatching(/failed.*PostgreSQL|was interrupted/)]);
+    expect((await node.status()).warnings, phase).toEqual([expect.stringMatching(/failed.*PostgreSQL|was interrupted/)]);
     await scenario.eraseAndCheck();
   }
 });
 
-test('the command erases a stopped server, even after it was killed itself', { timeout }, async () => {
+test('a shutdown cancels an erasure, and the command erases the stopped server even after being killed', { timeout }, async () => {
   const node = await start();
   const scenario = await beginScenario(node, { writeTo: [] });
-  expect(await node.process.stop()).toBe(0);
+  expect(await node.interrupt('checking the copy', async () => node.process.signal('SIGTERM'))).toMatchObject({ code: 'STOPPING' });
+  expect(await node.process.ended).toBe(0);
 
   const killed = launchStarling(['erase', '--grace', '0', '--data', node.dataDirectory]);
   await eventually(() => killed.output().includes('checking the copy'), 'the copy has been checked', 60_000, 1);

@@ -30,10 +30,9 @@ test.skipIf(!canMount())(
     for (const phase of await sized(async () => mainPhases, { soak: () => node.listPhases() })()) {
       const scenario = await beginScenario(node);
       const error = await node.interrupt(phase, () => fill(filler));
-      expect.soft(error?.message, phase).toMatch(/space.* again/);
+      expect(error?.message, phase).toMatch(/space.* again/);
       await rm(filler);
       await node.ready();
-      console.log('DEBUG', (await node.status()).warnings);
       expect((await node.status()).warnings, phase).toEqual([expect.stringMatching(/space|was interrupted/)]);
       await scenario.eraseAndCheck();
     }

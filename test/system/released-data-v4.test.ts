@@ -42,14 +42,17 @@ test.for(dataSets)('%s gives the same responses after an erasure', { timeout: 24
   const system = await startOn(file);
   await eraseUpgraded(system.dataDirectory, system.clock, deletedTexts);
   // Moderation histories showed two removed posts, which can no longer be appealed.
-  const steps = JSON.parse(JSON.stringify(recording.steps).replace(/forget-removed-by-\w+/g, '')) as Step[];
-  await expectRecordedResponses(system, available, steps);
+  const redacted = JSON.parse(JSON.stringify(recording), (key, value: unknown) => {
+    if (typeof value !== 'string' || !value.startsWith('forget-removed')) return value;
+    return key === 'deletedText' ? null : '';
+  }) as Recording;
+  await expectRecordedResponses(system, available, redacted);
 });
 
 async function expectRecordedResponses(
   { url, provider, starling }: Awaited<ReturnType<typeof startOn>>,
   available: readonly Need[],
-  recorded = recording.steps,
+  recorded = recording,
 ): Promise<void> {
   const target = {
     ...recording,
@@ -58,7 +61,7 @@ async function expectRecordedResponses(
     tokens: { ...recording.tokens, ...(!available.includes('session') && (await logInAll(url))) },
   };
   const isPossible = ({ needs = [] }: { needs?: readonly Need[] }) => needs.every((need) => available.includes(need));
-  const steps = withCorrections(recorded, available).filter(isPossible);
+  const steps = withCorrections(recorded.steps, available).filter(isPossible);
   expect(steps.length).toBeGreaterThan(150);
   const expected = ({ answer, error }: Step) => normalize(error ? { error } : { answer }, available);
   const actual = async (step: Step) => normalize(await repeatStep(step, target), available);
@@ -66,7 +69,7 @@ async function expectRecordedResponses(
   // Counts settle shortly after the read models are built, as the rows of deleted accounts are removed.
   for (const step of steps.filter(({ once }) => !once))
     await expect.poll(() => actual(step), { message: step.name }).toMatchObject(expected(step));
-  for (const { args, answer } of recording.commands.filter(isPossible)) expect(JSON.parse(await starling(...args))).toMatchObject(answer);
+  for (const { args, answer } of recorded.commands.filter(isPossible)) expect(JSON.parse(await starling(...args))).toMatchObject(answer);
   for (const step of steps.filter(({ once }) => once)) expect(await actual(step), step.name).toMatchObject(expected(step));
   await starling('verify', ...(available.includes('database') ? ['--media'] : []));
 }

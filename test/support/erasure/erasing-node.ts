@@ -84,7 +84,6 @@ export async function startErasingNode(options: StarlingOptions): Promise<Erasin
       );
       if (injected === undefined) throw new Error(`the erasure ended before "${phase}"`, { cause: error });
       await injected;
-      console.log('DEBUG', new Date().toISOString(), phase, error?.code, error?.message);
       return error;
     },
     async remove() {
