@@ -144,7 +144,6 @@ describe('an erasure on replicated JetStream', { timeout: 300_000 }, () => {
     await waitUntilPossible();
     const error = await erasing.interrupt('checking the copy', () => follower.kill());
     await follower.restart();
-    console.log('DEBUG2', error?.message);
     expect(error).toMatchObject({ code: 'LOG_UNAVAILABLE' });
     await waitUntilPossible();
     await scenario.eraseAndCheck();
