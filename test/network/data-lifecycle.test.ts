@@ -64,7 +64,7 @@ test('data from every feature stays consistent through a backup, a restore and l
   });
   const block = await system.node.log.append(outboundStream, 'no-stream', { time: Date.now(), events: [{ type: 'OutboundBlocked' }] });
   await system.node.log.append(outboundStream, block, { time: Date.now(), events: [{ type: 'OutboundAllowed' }] });
-  await recordAttempt(system.node, quiet, () => Promise.reject(new Error('no space'))).catch(() => undefined);
+  await recordAttempt(system.node, 0, quiet, () => Promise.reject(new Error('no space'))).catch(() => undefined);
   await system.runJob({ job: 'erase', arguments: {} }, quiet);
   const used = new Set<string>((await readAll(system.node.log)).flatMap(({ events }) => events.map(({ type }) => type)));
   // Only redaction writes this event.

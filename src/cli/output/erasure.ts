@@ -29,6 +29,9 @@ export function describeErasure(report: ErasureReport): string[] {
 export function describePreview(preview: ErasurePreview): string[] {
   return [
     `Dry run: the content of ${countEvents(preview)} would be erased. Nothing was changed.`,
+    ...(preview.hasUnfinishedRun
+      ? ['The last erasure has not finished, so images and database files may hold more. The next run completes it.']
+      : []),
     ...describeDetails(preview),
     ...(preview.obstacle === null ? [] : ['', `An erasure cannot start now: ${preview.obstacle}`]),
   ];

@@ -12,24 +12,22 @@ import { explainFailure } from './explain-failure.ts';
 import type { ErasureScope } from './plan.ts';
 
 /** Records the start of `work`, and its failure, for `status` and for the schedule on every node. */
-export async function recordAttempt<T>(node: Node, { signal }: JobContext, work: () => Promise<T>): Promise<T> {
+export async function recordAttempt<T>(node: Node, deletedBy: number, { signal }: JobContext, work: () => Promise<T>): Promise<T> {
   const attempt = ((await readErasureState(node.log)).unfinished?.attempt ?? 0) + 1;
-  await record(node, { type: 'ErasureStarted', attempt });
+  await record(node, { type: 'ErasureStarted', attempt, deletedBy });
   try {
     return await work();
   } catch (cause) {
     node.logger.warn({ error: String(cause) }, 'erasure failed');
     const error = await explainFailure(node, cause);
     // If this fails too, `status` reports the run as interrupted.
-    if (!signal.aborted) await record(node, { type: 'ErasureFailed', attempt, reason: reasonOf(error) }).catch(() => undefined);
+    if (!signal.aborted) await record(node, { type: 'ErasureFailed', attempt, deletedBy, reason: reasonOf(error) }).catch(() => undefined);
     throw error;
   }
 }
 
 export async function recordCompletion(node: Node, { cutoff, deletedBy }: ErasureScope, holds: number): Promise<void> {
-  // An earlier run may have had a shorter grace period.
-  const { completed } = await readErasureState(node.log);
-  await record(node, { type: 'ErasureCompleted', cutoff, deletedBy: Math.max(deletedBy, completed?.deletedBy ?? 0), holds });
+  await record(node, { type: 'ErasureCompleted', cutoff, deletedBy, holds });
 }
 
 async function record(node: Node, event: ErasureStarted | ErasureFailed | ErasureCompleted): Promise<void> {

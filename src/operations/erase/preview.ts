@@ -7,10 +7,13 @@ import { redactLog } from './redact-log.ts';
 import { chooseScope, planFor } from './scope.ts';
 import { summarize } from './summary.ts';
 import type { ErasureSummary } from './summary.ts';
+import { readErasureState } from '../../network/instance/erasure/state.ts';
 
 export interface ErasurePreview extends ErasureSummary {
   /** Why a real run could not start now, or null. */
   readonly obstacle: string | null;
+  /** If so, files can still hold content that is gone from the log, and is therefore not counted. */
+  readonly hasUnfinishedRun: boolean;
 }
 
 /** A dry run. It changes nothing, and takes no lock. */
@@ -19,7 +22,11 @@ export async function previewErasure(node: Node, graceMs: number, job: JobContex
   await waitUntilReadable(node, job);
   const plan = await planFor(node, scope, job);
   const events = await redactLog({ node, plan, scope, job }, 'counting');
-  return { ...(await summarize(node, plan, scope, events)), obstacle: await findObstacle(node) };
+  return {
+    ...(await summarize(node, plan, scope, events)),
+    obstacle: await findObstacle(node),
+    hasUnfinishedRun: (await readErasureState(node.log)).unfinished !== undefined,
+  };
 }
 
 async function findObstacle(node: Node): Promise<string | null> {

@@ -13,6 +13,7 @@ import { replaceLog } from './replace-log.ts';
 import { chooseScope, planFor } from './scope.ts';
 import { summarize } from './summary.ts';
 import type { ErasureSummary } from './summary.ts';
+import type { ErasureScope } from './plan.ts';
 
 // An erasure replaces every file that can hold deleted content, while the system keeps serving:
 //   1. Scan the log to find what is due.
@@ -47,18 +48,25 @@ export async function erase(node: Node, options: ErasureOptions): Promise<Erasur
   requireEditions(node.log);
   await assertUpgraded(node);
   return withReplayLock(withoutTimeouts(requireReadSide(node).database), (assertLockHeld) =>
-    withoutBackups(node, options.job, () => recordAttempt(node, options.job, () => runSteps(node, options, assertLockHeld))),
+    withoutBackups(node, options.job, async () => {
+      const scope = await chooseScope(node, options.graceMs);
+      return recordAttempt(node, scope.deletedBy, options.job, () => runSteps(node, scope, options, assertLockHeld));
+    }),
   );
 }
 
-async function runSteps(node: Node, options: ErasureOptions, assertLockHeld: () => Promise<void>): Promise<ErasureReport> {
-  const { graceMs, job, createPlan = planFor } = options;
+async function runSteps(
+  node: Node,
+  scope: ErasureScope,
+  options: ErasureOptions,
+  assertLockHeld: () => Promise<void>,
+): Promise<ErasureReport> {
+  const { job, createPlan = planFor } = options;
   const editions = requireEditions(node.log);
   const startedMs = node.clock.monotonicMs();
   // What an interrupted run left behind would count against the free space.
   await editions.removeOthers(job.signal);
   await assertNoObstacle(node);
-  const scope = await chooseScope(node, graceMs);
   await waitForReadModels(node, job);
   const plan = await createPlan(node, scope, job);
   const { events, pausedMs } = await replaceLog({ node, plan, scope, job, assertLockHeld });

@@ -166,12 +166,12 @@ const version1: Record<
     { ...recordedOf({ type: 'ErasureScheduled', intervalMs: 604_800_000, graceMs: 86_400_000 }), stream: erasureStreams.ErasureScheduled },
   ],
   ErasureStarted: [
-    `[1,"erasure-attempts",3,8,1763700000123,null,[["ErasureStarted",1,2]]]`,
-    { ...recordedOf({ type: 'ErasureStarted', attempt: 2 }), stream: erasureStreams.ErasureStarted },
+    `[1,"erasure-attempts",3,8,1763700000123,null,[["ErasureStarted",1,2,5]]]`,
+    { ...recordedOf({ type: 'ErasureStarted', attempt: 2, deletedBy: 5 }), stream: erasureStreams.ErasureStarted },
   ],
   ErasureFailed: [
-    `[1,"erasure-attempts",3,8,1763700000123,null,[["ErasureFailed",1,2,"no space"]]]`,
-    { ...recordedOf({ type: 'ErasureFailed', attempt: 2, reason: 'no space' }), stream: erasureStreams.ErasureFailed },
+    `[1,"erasure-attempts",3,8,1763700000123,null,[["ErasureFailed",1,2,5,"no space"]]]`,
+    { ...recordedOf({ type: 'ErasureFailed', attempt: 2, deletedBy: 5, reason: 'no space' }), stream: erasureStreams.ErasureFailed },
   ],
   ErasureCompleted: [
     `[1,"erasure-results",3,8,1763700000123,null,[["ErasureCompleted",1,7,1763700000000,1]]]`,

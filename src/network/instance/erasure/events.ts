@@ -4,9 +4,14 @@ import type { StreamName } from '../../../events/ids.ts';
 
 /** `intervalMs` is null if erasure runs only on request. */
 export type ErasureScheduled = { readonly type: 'ErasureScheduled'; readonly intervalMs: number | null; readonly graceMs: number };
-/** `attempt` counts the runs since the last completed one, from 1. */
-export type ErasureStarted = { readonly type: 'ErasureStarted'; readonly attempt: number };
-export type ErasureFailed = { readonly type: 'ErasureFailed'; readonly attempt: number; readonly reason: string };
+/** `attempt` counts the runs since the last completed one, from 1. `deletedBy` lets the next run finish this one's work. */
+export type ErasureStarted = { readonly type: 'ErasureStarted'; readonly attempt: number; readonly deletedBy: number };
+export type ErasureFailed = {
+  readonly type: 'ErasureFailed';
+  readonly attempt: number;
+  readonly deletedBy: number;
+  readonly reason: string;
+};
 /** Everything that was deleted up to the commit `cutoff` and the time `deletedBy` has been erased, apart from a number of `holds`. */
 export type ErasureCompleted = {
   readonly type: 'ErasureCompleted';
@@ -36,22 +41,22 @@ export const erasureEvents = {
     fromFields: ([intervalMs, graceMs]) => ({ type: 'ErasureScheduled', intervalMs, graceMs }),
   }),
 
-  ErasureStarted: defineEvent<ErasureStarted, [number]>({
+  ErasureStarted: defineEvent<ErasureStarted, [number, number]>({
     version: 1,
     generation: 5,
     personal: [],
-    toFields: ({ attempt }) => [attempt],
-    fits: ([attempt, ...rest]) => Number.isInteger(attempt) && rest.length === 0,
-    fromFields: ([attempt]) => ({ type: 'ErasureStarted', attempt }),
+    toFields: ({ attempt, deletedBy }) => [attempt, deletedBy],
+    fits: (fields) => fields.length === 2 && fields.every(Number.isFinite),
+    fromFields: ([attempt, deletedBy]) => ({ type: 'ErasureStarted', attempt, deletedBy }),
   }),
 
-  ErasureFailed: defineEvent<ErasureFailed, [number, string]>({
+  ErasureFailed: defineEvent<ErasureFailed, [number, number, string]>({
     version: 1,
     generation: 5,
     personal: [],
-    toFields: ({ attempt, reason }) => [attempt, reason],
-    fits: ([attempt, reason, ...rest]) => Number.isInteger(attempt) && isText(reason) && rest.length === 0,
-    fromFields: ([attempt, reason]) => ({ type: 'ErasureFailed', attempt, reason }),
+    toFields: ({ attempt, deletedBy, reason }) => [attempt, deletedBy, reason],
+    fits: ([attempt, deletedBy, reason, ...rest]) => [attempt, deletedBy].every(Number.isFinite) && isText(reason) && rest.length === 0,
+    fromFields: ([attempt, deletedBy, reason]) => ({ type: 'ErasureFailed', attempt, deletedBy, reason }),
   }),
 
   ErasureCompleted: defineEvent<ErasureCompleted, [number, number, number]>({

@@ -30,6 +30,7 @@ beforeAll(async () => {
 });
 afterAll(() => system.stop());
 
+const dayMs = 24 * 3_600_000;
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const eraseNow = (options: Partial<ErasureOptions> = {}) => erase(system.node, { graceMs: 0, job: quiet, ...options });
 const isIn = async (path: string, marker: string) => marker in (await findMarkers([path], [marker]));
@@ -110,6 +111,7 @@ test('a report that arrives during a run keeps its evidence until it is closed',
   const result = await eraseNow();
   expect(result.holds).toMatchObject([{ kind: 'open-report', handle: 'ada', postId: id }]);
   expect(describeErasure(result)).toContain(`  @ada, post or message ${id}: report ${result.holds[0]!.id} is open`);
+  expect((await eraseNow({ graceMs: dayMs })).holds).toEqual(result.holds);
   expect(await isInLog(marker)).toBe(true);
 
   await system.runJob({ job: 'close-report', arguments: { id: result.holds[0]!.id } }, quiet);
@@ -144,4 +146,9 @@ test('a run waits for a backup, and leaves no copy of the log if it is canceled'
   await expect(running).rejects.toMatchObject({ name: 'AbortError' });
   expect([await isInLog(marker), await logFiles()]).toEqual([true, files]);
   expect((await status()).warnings).toEqual([expect.stringContaining('was interrupted')]);
+
+  // The next run finishes the urgent request, whatever its own grace period.
+  expect((await previewErasure(system.node, dayMs, quiet)).hasUnfinishedRun).toBe(true);
+  await eraseNow({ graceMs: dayMs });
+  expect(await isOnDisk(marker)).toBe(false);
 });

@@ -58,7 +58,7 @@ test('a new system erases after a week, once for all gateways', async () => {
 test("failed runs back off, and an unexpected error's text stays out of the log", async () => {
   const delays: number[] = [];
   while (delays.length < 9) {
-    await expect(recordAttempt(onDay(14), quiet, () => Promise.reject(new Error('private words')))).rejects.toThrow('private words');
+    await expect(recordAttempt(onDay(14), 0, quiet, () => Promise.reject(new Error('private words')))).rejects.toThrow('private words');
     const state = await readErasureState(system.node.log);
     expect(JSON.stringify(state)).not.toContain('private words');
     delays.push((nextRunAt(state)! - state.unfinished!.time) / 3_600_000);
