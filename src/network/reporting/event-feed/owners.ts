@@ -7,6 +7,7 @@ import type { Clock } from '../../../platform/clock.ts';
 import { findLinks } from './lookups.ts';
 import type { LookupPorts } from './lookups.ts';
 import { readStreamAfter } from './user-commits.ts';
+import { isRedacted } from '../../../events/redaction.ts';
 
 // An event has the external id that its user had at that commit, so it is the same whenever it is read. A user is linked at most once.
 // The link is found in the commits that pass through the feed, or else in the read model, or else in the user's stream.
@@ -50,6 +51,7 @@ export class Owners {
 
   /** Determines the external id of each owner as of its commit. */
   async complete(entries: readonly { readonly owner: Owner; readonly commit: RecordedCommit }[]): Promise<void> {
+    await this.#dropErasedIds(entries.filter(({ commit }) => isRedacted(commit)).map(({ owner }) => owner));
     const unknown = entries.filter(({ owner, commit }) => !advance(owner, commit));
     if (unknown.length === 0) return;
     await this.#searchReadModel(unknown.map(({ owner }) => owner));
@@ -60,6 +62,13 @@ export class Owners {
     this.#cache.clear();
     this.#cancelExpiry?.();
     this.#cancelExpiry = undefined;
+  }
+
+  /** A redacted commit may be the first sign that its owner's cached id has been erased too. */
+  async #dropErasedIds(owners: readonly Owner[]): Promise<void> {
+    const { log } = this.#ports;
+    for (const owner of new Set(owners))
+      if (owner.externalId !== null) searchCommit(owner, await log.commitAt({ logId: log.id, commit: owner.linkedAt!, index: 0 }));
   }
 
   async #searchReadModel(owners: readonly Owner[]): Promise<void> {

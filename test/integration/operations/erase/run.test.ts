@@ -19,12 +19,13 @@ import type { UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
+import { ensureUser, serverKey } from '../../../support/server-api.ts';
 
 let system: WholeSystem;
 let ada: UserClient, ben: UserClient;
 
 beforeAll(async () => {
-  system = await startWholeSystem();
+  system = await startWholeSystem({ serverKeys: serverKey });
   [ada, ben] = await signUp(system.urls[0], 'ada', 'ben');
   await ada.post('Still here');
 });
@@ -151,4 +152,15 @@ test('a run waits for a backup, and leaves no copy of the log if it is canceled'
   expect((await previewErasure(system.node, dayMs, quiet)).hasUnfinishedRun).toBe(true);
   await eraseNow({ graceMs: dayMs });
   expect(await isOnDisk(marker)).toBe(false);
+});
+
+test('the event feed stops serving an external id as soon as it is erased', async () => {
+  const [[url], externalId] = [system.urls, markerFor('external id')];
+  const readFeed = async () =>
+    (await fetch(`${url}/events?types=user.deleted`, { headers: { authorization: `Bearer ${serverKey}` } })).json();
+  await ensureUser(url, externalId, { handle: 'linked' });
+  await system.runJob({ job: 'delete-user', arguments: { handle: 'linked' } }, quiet);
+  expect(await readFeed()).toMatchObject({ events: [{ externalId }] });
+  await eraseNow();
+  expect(await readFeed()).toMatchObject({ events: [{ externalId: null, redacted: true }] });
 });
