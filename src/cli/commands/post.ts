@@ -7,7 +7,7 @@ const remove: CommandModule = {
     ...systemSettings,
     name: 'post delete',
     summary: "Delete any user's post. Replies to it are not deleted.",
-    positionals: [{ name: 'ID', description: 'the post id, as shown by "starling report list" and the API' }],
+    positionals: [{ name: 'ID', description: 'the URL of the post, or its id as shown by "starling report list" and the API' }],
     options: jsonOption,
     notes: ['The text remains in the event log until the next erasure. To erase it now, use "starling erase --grace 0".'],
   },

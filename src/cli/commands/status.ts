@@ -138,7 +138,7 @@ function describeWebhook({ webhook }: Pick<StatusReport, 'webhook'>): string[] {
   if (!webhook) return [];
   const { origin, lagSeconds, cursor } = webhook;
   return section('Webhook', [
-    ['receiver', origin ?? 'none: delivery is paused until a gateway runs with STARLING_WEBHOOK_URL'],
+    ['receiver', origin ?? 'none: delivery is paused until a gateway runs with STARLING_WEBHOOK_URL and outbound delivery is allowed'],
     ['delivery', lagSeconds === 0 ? 'up to date' : `${duration(lagSeconds)} behind`],
     ['checkpoint', cursor],
   ]);

@@ -1,6 +1,7 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import type { StreamName } from '../../events/ids.ts';
+import { userStreamOf } from '../../events/ids.ts';
 import { isRedacted, redactionOf } from '../../events/redaction.ts';
 import type { ContentKey } from '../../events/redaction-rules.ts';
 import { eventTypes } from '../../network/events.ts';
@@ -21,6 +22,7 @@ interface ErasedInStream {
 
 export class ErasedContent {
   readonly #streams = new Map<StreamName, ErasedInStream>();
+  readonly #endedStreams = new Set<StreamName>();
 
   /** Takes each commit up to the recovery point. */
   keep(commit: RecordedCommit): void {
@@ -31,7 +33,10 @@ export class ErasedContent {
     for (const event of events) {
       for (const key of endedKeys(event, stream)) {
         if (typeof key === 'string') for (const each of [key, ...(erased.children.get(key) ?? [])]) erased.repairs.delete(each);
-        else if ('stream' in key) this.#streams.delete(key.stream);
+        else if ('stream' in key) {
+          this.#streams.delete(key.stream);
+          this.#endedStreams.add(key.stream);
+        }
       }
       track(erased, event, isRedacted(commit));
     }
@@ -46,9 +51,11 @@ export class ErasedContent {
   }
 
   repairs(): Map<StreamName, Repair[]> {
-    return new Map(
-      [...this.#streams].flatMap(([stream, erased]) => (erased.repairs.size > 0 ? [[stream, [...erased.repairs.values()]]] : [])),
-    );
+    // Deleting an account also deletes other users' notes about it.
+    const isNeeded = (repair: Repair) =>
+      repair === 'password' || repair.type !== 'PrivateNoteCleared' || !this.#endedStreams.has(userStreamOf(repair.otherId));
+    const needed = [...this.#streams].map(([stream, erased]) => [stream, [...erased.repairs.values()].filter(isNeeded)] as const);
+    return new Map(needed.filter(([, all]) => all.length > 0));
   }
 }
 

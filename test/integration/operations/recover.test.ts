@@ -45,7 +45,7 @@ async function createLog(...times: number[]) {
     await draft.append(await readAll(await redactDeleted(log, job, 2_000)));
     await draft.activate();
   }
-  return { log, idOf, erase };
+  return { log, idOf, append, erase };
 }
 
 describe('the recovery point', () => {
@@ -99,6 +99,13 @@ test('state rows from after the point are omitted or moved back', async () => {
     { token_hash: 'a' },
     { read: place, archived: null },
   ]);
+});
+
+test('a note about an account that was erased before the point needs no repair', async () => {
+  const { log, idOf, append, erase } = await createLog(1, 2);
+  await append(0, { type: 'PrivateNoteSaved', otherId: idOf(1), text: 'Met at the harbor' });
+  await erase(1);
+  expect((await surveyLog(log, { commit: Infinity, time: Infinity }, job)).repairs).toEqual(new Map());
 });
 
 test('every table in a backup has a rule in rewind-rows.ts', () => {

@@ -17,7 +17,7 @@ export const emailFeature: Feature<'email'> = {
       {
         name: 'starling.addresses',
         description: 'changes of email addresses that are not in the event log yet',
-        notInLogBecause: 'the rows only wait to be recorded',
+        notInLogBecause: 'each row moves into the log within moments',
         backup: 'all',
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'by-feature',

@@ -23,7 +23,7 @@ export const registrationFeature: Feature<'registration'> = {
       {
         name: 'starling.invitations',
         description: 'changes of invitations that are not in the event log yet',
-        notInLogBecause: 'the rows only wait to be recorded',
+        notInLogBecause: 'each row moves into the log within moments',
         backup: 'all',
         onAccountDeletion: 'keep',
         expiry: 'by-feature',

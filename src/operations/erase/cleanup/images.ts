@@ -15,6 +15,7 @@ import { findLocalCluster } from '../../cluster/local-cluster.ts';
 import { JobFailed } from '../../jobs/job-failed.ts';
 import type { ErasurePlan, ErasureScope } from '../plan.ts';
 import { markErasedImages } from './mark-images.ts';
+import { live } from '../../../network/model/live-schema.ts';
 
 const imagesPerBatch = 500;
 
@@ -32,7 +33,7 @@ export async function eraseImages(
   try {
     const storage = address && (await openStorage(address, node.clock, ports));
     await storage?.removeAbandoned();
-    if (storage) await restoreLostRows(ports, storage.store, plan);
+    const orphans = storage ? await restoreLostRows(ports, storage.store, plan) : 0;
     const contested = await markErasedImages(node, ports, plan, scope);
     const images = storage ? await deleteMarked(ports, storage.store) : 0;
     const [left] = await ports.database.query<{ count: number }>({
@@ -40,6 +41,10 @@ export async function eraseImages(
         select count(*)::integer from cleared`,
     });
     const remains: string[] = [];
+    if (orphans > 0)
+      remains.push(
+        `The media store has ${counted(orphans, 'file')} with no known owner. List them with "starling verify --media", and delete them.`,
+      );
     if (contested > 0) remains.push(`Users were reattaching ${counted(contested, 'deleted image')}. Run the erasure again.`);
     if (left!.count > 0)
       remains.push(
@@ -61,21 +66,34 @@ async function findStore({ media, directory }: Node): Promise<StoreAddress | und
   return address && 'folder' in address && !(await exists(join(address.folder, 'files'))) ? undefined : address;
 }
 
-/** Files have no upload row after the database was lost. */
+/** Files have no upload row after the database was lost. Returns the number of files that no event names either. */
 async function restoreLostRows(
   { database, signal, pauseIfDue }: ScrubPorts,
   store: MediaStore,
   plan: Pick<ErasurePlan, 'hasImage'>,
-): Promise<void> {
+): Promise<number> {
   const ids: string[] = [];
-  const flush = () => database.query({ text: insertMissingUploads('id = any($1::text[])'), values: [plainArray(ids.splice(0))] });
+  let orphans = 0;
+
+  async function flush(): Promise<void> {
+    const batch = ids.splice(0);
+    const erased = batch.filter((id) => plan.hasImage(id, undefined));
+    await database.query({ text: insertMissingUploads('id = any($1::text[])'), values: [plainArray(erased)] });
+    const unknown = await database.query({
+      text: `select from unnest($1::text[]) file (id) where not exists (select from starling.uploads where id = file.id)
+        and not exists (select from ${live}.picture_uses where id = file.id)`,
+      values: [batch],
+    });
+    orphans += unknown.length;
+  }
+
   for await (const { key } of store.list()) {
     signal.throwIfAborted();
-    const id = key.slice(0, key.indexOf('.'));
-    if (plan.hasImage(id, undefined) && ids.push(id) === imagesPerBatch) await flush();
+    if (ids.push(key.slice(0, key.indexOf('.'))) === imagesPerBatch) await flush();
     await pauseIfDue();
   }
   await flush();
+  return orphans;
 }
 
 /** Keeps the row of an image that has no file here, in case the gateways use a different store. */

@@ -129,3 +129,9 @@ test("removes abandoned temporary files, and only names the operator's copies", 
   expect(await readdir(path)).not.toContain('copied-tables.ndjson.new');
   for (const copy of copies) await rm(copy, { recursive: true });
 });
+
+test('names the files of an upload that was never posted and has lost its row', async () => {
+  const { id } = await upload(system.urls[0], ada.token!);
+  await sql(`delete from starling.uploads where id = '${id}'`);
+  expect((await erase()).remains).toContainEqual(expect.stringContaining('files with no known owner'));
+});

@@ -164,3 +164,10 @@ test('the event feed stops serving an external id as soon as it is erased', asyn
   await eraseNow();
   expect(await readFeed()).toMatchObject({ events: [{ externalId: null, redacted: true }] });
 });
+
+test('an operator can delete a post by the URL in an erasure request', async () => {
+  const { id, url } = await ada.post('Please remove this');
+  const remove = (target: string) => system.runJob({ job: 'delete-post', arguments: { id: target } }, quiet);
+  await expect(remove(url.replace('@ada', '@ben'))).rejects.toThrow('there is no post');
+  expect(await remove(url)).toEqual({ id, author: 'ada' });
+});

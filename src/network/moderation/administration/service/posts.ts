@@ -5,15 +5,25 @@ import type { PostId } from '../../../model/post-id.ts';
 import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { findAuthor } from '../queries.ts';
+import { parseNumericId } from '../../../../events/position.ts';
+import { findPostIdAt } from '../../../content/posts/position-queries.ts';
 
+/** Accepts a post's id or URL. */
 export async function deleteAnyPost(
   caller: CommandLine,
   id: string,
 ): Promise<Result<{ readonly postId: PostId; readonly author: Handle }>> {
   await caller.waitForLogTail();
-  const postId = parsePostId(id);
+  const postId = parsePostId(id) ?? (await findByUrl(caller, id));
   const author = postId && (await findAuthor(caller.services.database, postId));
   if (!author) return fail('post-not-found', 'id');
   const reply = await caller.send(author.id, { type: 'DeletePost', postId, authorId: author.id, byOperator: true });
   return toResult(reply, 'id', { postId, author: author.handle });
+}
+
+async function findByUrl({ services: { database, evidenceLog } }: CommandLine, url: string): Promise<PostId | undefined> {
+  const [, handle, number = ''] = /\/@(\w+)\/(\d+)$/.exec(url) ?? [];
+  const position = parseNumericId(evidenceLog.id, number);
+  const postId = position && (await findPostIdAt(database, position));
+  return postId && (await findAuthor(database, postId))?.handle === handle ? postId : undefined;
 }
