@@ -56,6 +56,8 @@ test('a data directory can be downgraded and upgraded until it contains a newer 
   // A node that has just started may still be catching up.
   let atLeast = '';
   const read = () => gql(url, everything, { atLeast });
+  // A log that this version creates begins with a newer event, the erasure schedule.
+  await runWith(program, async () => undefined);
   const written = await runWith(undefined, async () => {
     for (const client of clients) await client.command('register', { handle: client.handle, password: 'correct horse battery' });
     atLeast = await write(clients, 'new');

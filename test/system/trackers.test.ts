@@ -84,6 +84,7 @@ test('a tracker stores and delivers each message exactly once across a crash and
   );
   await gql(starling.url, 'query ($p: Position) { user(handle: "jack", atLeast: $p) { id } }', { p: deleteAccount.position });
 
+  expect(await runStarling(['erase', '--grace', '0', '--data', dataDirectory])).toMatchObject({ exitCode: 0 });
   const backup = join(directory.path, 'backup.tar.gz');
   await runStarling(['registration', 'close', '--data', dataDirectory]);
   expect(await runStarling(['backup', backup, '--data', dataDirectory])).toMatchObject({ exitCode: 0 });
