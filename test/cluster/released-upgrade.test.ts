@@ -78,6 +78,7 @@ async function createSystem(name: string, release: Release, skip: (reason: strin
       });
       await eventually(() => node.output().includes('is ready'), 'the actor node is ready', 60_000);
     },
+    verify: (version: Version) => runStarling(['verify', '--log', 'jetstream'], { env, program: programOf(version) }),
     /** Checks that the log and the read models are consistent with each other and with what the clients received. */
     async expectSound(load: Load, versions: readonly Version[]): Promise<void> {
       const { acknowledged, pushes } = await writeClientRecords([load], await tempDir('records'));
@@ -133,10 +134,13 @@ test.for<Release>(['second', 'last'])(
     const [, ...users] = await signUp(nodes[0]!.url, 'listener', 'shy1', 'shy2', 'shy3', 'shy4', 'shy5', 'shy6');
     const attempts = users.flatMap((user) => [newAbilities[release](user), ...(release === 'second' ? [user.act('lockAccount')] : [])]);
     await Promise.all(attempts.map((attempt) => expect(attempt).rejects.toThrow('OVERLOADED')));
+    // Once the last old node has left, settings are migrated to events that it cannot read.
+    const verified = await system.verify('released');
+    expect(verified, verified.output).toMatchObject({ exitCode: 0 });
     await replace(2, 'present');
 
     await load.finish();
-    await system.expectSound(load, ['released', 'present']);
+    await system.expectSound(load, ['present']);
     for (const user of users) expect(await newAbilities[release](user)).toBe(true);
   },
 );
