@@ -213,7 +213,7 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     await fritz.getByText('There are no posts to show here.').waitFor();
 
     await fritz.getByRole('link', { name: 'Settings' }).click();
-    await fritz.getByText('remains on the server and in its backups').waitFor();
+    await fritz.getByText('your username cannot be used again').waitFor();
     await button('Log out').click();
     await fritz.getByRole('button', { name: 'Discard and log out' }).click();
     await fritz.getByRole('link', { name: 'Log in' }).waitFor();

@@ -115,7 +115,8 @@ export function moderation(stage: () => Stage): void {
     expect([...operator.complaints, ...hiro.complaints]).toEqual([]);
     await logIn(hugo, 'hugo');
     await button(hugo, 'Delete account').click();
-    await hugo.getByText('erased from the server within 8 days').waitFor();
+    // The lived-in log has no erasure schedule.
+    await hugo.getByText('until the operators erase it').waitFor();
     await button(hugo, 'Delete permanently').click();
     await hugo.getByText('Your account has been deleted.').waitFor();
   });
