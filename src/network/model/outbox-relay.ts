@@ -1,13 +1,13 @@
 import type { Command } from '../../actors/decider.ts';
 import { limits } from '../../config/limits.ts';
-import { LogUnavailable, WrongExpectedVersion } from '../../events/event-log.ts';
+import { LogUnavailable } from '../../events/event-log.ts';
 import type { EventLog, ExpectedVersion, NonEmpty } from '../../events/event-log.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import type { ClusterView, GatewayServices } from '../../gateway/context.ts';
 import type { Projection } from '../../projections/projection.ts';
-import { detectLostCommits } from '../../projections/runner/checkpoints.ts';
+import { appendSystemEvent } from './system-stream.ts';
 
 // Email addresses, invitations and apps reach the log through a transactional outbox. A change is first a row of a state table, which the
 // same request then records as an event. A `RowMigration` records the rows that were left by a crash, an outage or an earlier version.
@@ -48,18 +48,7 @@ export function createOutboxRelay({ log, database, clock, commands, caughtUp, cl
     canWrite: (generation) => cluster.understands?.(generation) ?? false,
     head: (stream) => log.head(stream),
     waitFor: (position) => caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs),
-
-    async append(stream, expected, events) {
-      // Appending to a truncated log would hide the data loss.
-      const lostEnd = await detectLostCommits(database, log, projections);
-      if (lostEnd) throw new LogUnavailable(lostEnd.message);
-      try {
-        return (await log.append(stream, expected, { time: clock.now(), events })).position;
-      } catch (error) {
-        if (error instanceof WrongExpectedVersion) return undefined;
-        throw error;
-      }
-    },
+    append: (stream, expected, events) => appendSystemEvent({ log, database, clock, projections }, stream, expected, ...events),
 
     async send(userId, command) {
       const { reply } = await commands.send(userId, command);

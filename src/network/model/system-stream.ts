@@ -1,11 +1,12 @@
 import { LogUnavailable, WrongExpectedVersion } from '../../events/event-log.ts';
-import type { EventLog, ExpectedVersion } from '../../events/event-log.ts';
+import type { EventLog, ExpectedVersion, NonEmpty } from '../../events/event-log.ts';
 import type { DomainEvent, EventType } from '../../events/event-types.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { Clock } from '../../platform/clock.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { detectLostCommits } from '../../projections/runner/checkpoints.ts';
+import type { Position } from '../../events/position.ts';
 
 // A site-wide setting is the last event of its own stream. It needs no actor or read model, so it is also correct during a rebuild.
 
@@ -33,23 +34,23 @@ export async function readLastEvent<Type extends EventType>(log: EventLog, strea
 }
 
 /**
- * Returns false if another node appended first. The caller must check that every node supports the event's generation.
+ * Returns the position of the commit, or undefined if another node appended first.
+ * The caller must check that every node supports the event's generation.
  * @throws the other errors of `EventLog.append`.
  */
 export async function appendSystemEvent(
   { log, database, clock, projections }: SystemStreamPorts,
   stream: StreamName,
   head: ExpectedVersion,
-  event: DomainEvent,
-): Promise<boolean> {
+  ...events: NonEmpty<DomainEvent>
+): Promise<Position | undefined> {
   // Appending to a truncated log would hide the data loss.
   const lostEnd = await detectLostCommits(database, log, projections);
   if (lostEnd) throw new LogUnavailable(lostEnd.message);
   try {
-    await log.append(stream, head, { time: clock.now(), events: [event] });
-    return true;
+    return (await log.append(stream, head, { time: clock.now(), events })).position;
   } catch (error) {
-    if (error instanceof WrongExpectedVersion) return false;
+    if (error instanceof WrongExpectedVersion) return undefined;
     throw error;
   }
 }

@@ -35,7 +35,7 @@ export function isFenceError(error: unknown): boolean {
   return hasErrorCode(error, messageTooLarge);
 }
 
-/** Ends an edition for good, and returns the sequence of its last commit. It is safe to repeat, also concurrently. */
+/** Permanently closes an edition to appends, and returns the sequence of its last commit. Repeated and concurrent calls are safe. */
 export async function fenceEdition(ports: SpacePorts, edition: number, successor: number): Promise<number> {
   const { api, space } = ports;
   const stream = natsStreamOf(space, edition);

@@ -20,8 +20,8 @@ export async function readRequirement(log: EventLog): Promise<Requirement> {
 }
 
 /** Replaces `current`. Returns false if another node changed it first. */
-export function changeRequirement(ports: SystemStreamPorts, current: Requirement, name: string | null): Promise<boolean> {
-  return appendSystemEvent(ports, extensionStream, current.head, { type: 'RequiredExtensionChanged', name });
+export async function changeRequirement(ports: SystemStreamPorts, current: Requirement, name: string | null): Promise<boolean> {
+  return (await appendSystemEvent(ports, extensionStream, current.head, { type: 'RequiredExtensionChanged', name })) !== undefined;
 }
 
 export function describeMissingExtension(gateway: string, name: string): string {

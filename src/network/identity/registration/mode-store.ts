@@ -1,13 +1,13 @@
-import { LogUnavailable } from '../../../events/event-log.ts';
+import { WrongExpectedVersion } from '../../../events/event-log.ts';
 import type { EventLog, ExpectedVersion } from '../../../events/event-log.ts';
 import type { ClusterView, GatewayServices } from '../../../gateway/context.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Projection } from '../../../projections/projection.ts';
-import { detectLostCommits } from '../../../projections/runner/checkpoints.ts';
 import { registrationEvents, registrationStream } from './events.ts';
 import { readCachedMode, writeCachedMode } from './mode-cache.ts';
 import type { RegistrationMode } from './mode-cache.ts';
+import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
 
 // The registration mode is the last event of its stream, and the row of `mode-cache.ts` caches it. As long as the stream is empty, the row decides: earlier
 // versions know only the row, so the first event is appended when the last of their nodes has left.
@@ -35,11 +35,8 @@ const retryMs = 1_000;
 
 export function createRegistrationModeStore({ log, database, clock, cluster, projections }: Ports): RegistrationModeStore {
   async function readRecorded(): Promise<{ readonly head: ExpectedVersion; readonly mode?: RegistrationMode }> {
-    const head = await log.head(registrationStream);
-    if (head === 'no-stream') return { head };
-    const event = (await log.commitAt(head.position))?.events[0];
-    if (event?.type !== 'RegistrationModeChanged') throw new LogUnavailable('the registration mode cannot be read from the event log');
-    return { head, mode: event.mode };
+    const { head, event } = await readLastEvent(log, registrationStream, 'RegistrationModeChanged');
+    return { head, ...(event && { mode: event.mode }) };
   }
 
   /** Without `wanted`, keeps the current mode. Returns whether the log agrees with the row afterwards. */
@@ -50,11 +47,9 @@ export function createRegistrationModeStore({ log, database, clock, cluster, pro
     if (mode !== cached) await writeCachedMode(db, mode);
     if (mode === (recorded.mode ?? 'OPEN')) return true;
     if (recorded.mode === undefined && !cluster.understands?.(registrationEvents.RegistrationModeChanged.generation)) return false;
-    // Appending to a truncated log would hide the data loss.
-    const lostEnd = await detectLostCommits(db, log, projections);
-    if (lostEnd) throw new LogUnavailable(lostEnd.message);
-    await log.append(registrationStream, recorded.head, { time: clock.now(), events: [{ type: 'RegistrationModeChanged', mode }] });
-    return true;
+    const ports = { log, database: db, clock, projections };
+    if (await appendSystemEvent(ports, registrationStream, recorded.head, { type: 'RegistrationModeChanged', mode })) return true;
+    throw new WrongExpectedVersion(registrationStream);
   }
 
   return {

@@ -8,7 +8,7 @@ import { noSiblings } from '../../../gateway/siblings.ts';
 import type { Siblings } from '../../../gateway/siblings.ts';
 import { siteStream } from './events.ts';
 import type { Description } from './events.ts';
-import { createRetentionPeriod } from '../erasure/retention-period.ts';
+import { daysUntilErased, readSchedule } from '../erasure/schedule.ts';
 
 export interface About extends Description {
   /** Incremented on every edit. */
@@ -38,8 +38,9 @@ export function createAbout(ports: { readonly log: EventLog; readonly clock: Clo
   const { log, clock, siblings = noSiblings } = ports;
   const broadcast = siblings.inEach('site described', updateCache);
   let cached = defaultAbout;
-  let refreshedAt = -Infinity;
-  let refreshing: Promise<unknown> | undefined;
+  let days: number | null = null;
+  const refreshDescription = refreshWhenStale(clock, () => log.head(siteStream, { allowStale: true }).then(load));
+  const refreshDays = refreshWhenStale(clock, async () => (days = daysUntilErased(await readSchedule(log))));
 
   async function load(head: ExpectedVersion): Promise<void> {
     if (head === 'no-stream' || versionOf(head) <= cached.version) return;
@@ -55,15 +56,14 @@ export function createAbout(ports: { readonly log: EventLog; readonly clock: Clo
 
   return {
     async read() {
-      if (clock.monotonicMs() - refreshedAt >= cacheTtlMs) {
-        refreshedAt = clock.monotonicMs();
-        refreshing = settlesWithin(readTimeoutMs, log.head(siteStream, { allowStale: true }).then(load), clock);
-      }
-      await refreshing;
+      await refreshDescription();
       return cached;
     },
 
-    erasedWithinDays: createRetentionPeriod(log, clock),
+    async erasedWithinDays() {
+      await refreshDays();
+      return days;
+    },
 
     async describe(description, expectedVersion, by) {
       const head = await log.head(siteStream);
@@ -81,6 +81,19 @@ export function createAbout(ports: { readonly log: EventLog; readonly clock: Clo
       await broadcast({ ...description, version: expectedVersion + 1 });
       return true;
     },
+  };
+}
+
+/** Returns a function that calls `refresh` at most once per `cacheTtlMs`, and never fails. */
+function refreshWhenStale(clock: Clock, refresh: () => Promise<unknown>): () => Promise<unknown> | undefined {
+  let refreshedAt = -Infinity;
+  let refreshing: Promise<unknown> | undefined;
+  return () => {
+    if (clock.monotonicMs() - refreshedAt >= cacheTtlMs) {
+      refreshedAt = clock.monotonicMs();
+      refreshing = settlesWithin(readTimeoutMs, refresh(), clock);
+    }
+    return refreshing;
   };
 }
 

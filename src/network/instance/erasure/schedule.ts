@@ -16,6 +16,7 @@ export interface ErasureSchedule {
   readonly setAt: number | null;
 }
 
+const dayMs = 24 * 3_600_000;
 const stream = erasureStreams.ErasureScheduled;
 
 /** A copy keeps its positions only if commits are numbered consecutively, which excludes EventStoreDB. */
@@ -25,6 +26,11 @@ export const supportsOnlineErasure = (log: EventLog): boolean => log.dense;
 export async function readSchedule(log: EventLog): Promise<ErasureSchedule> {
   const event = supportsOnlineErasure(log) ? (await readLastEvent(log, stream, 'ErasureScheduled')).event : undefined;
   return { intervalMs: event?.intervalMs ?? null, graceMs: event?.graceMs ?? limits.erasureGraceMsDefault, setAt: event?.time ?? null };
+}
+
+/** Returns the number of days within which the schedule erases deleted content, or null if it is off. */
+export function daysUntilErased({ intervalMs, graceMs }: ErasureSchedule): number | null {
+  return intervalMs === null ? null : Math.ceil((intervalMs + graceMs) / dayMs);
 }
 
 /** Setting the same schedule again changes nothing, so a deployment script cannot postpone the next run. */

@@ -1,11 +1,10 @@
-import { LogUnavailable, WrongExpectedVersion } from '../../../events/event-log.ts';
 import type { EventLog, ExpectedVersion } from '../../../events/event-log.ts';
 import type { ClusterView, GatewayServices } from '../../../gateway/context.ts';
 import type { Projection } from '../../../projections/projection.ts';
-import { detectLostCommits } from '../../../projections/runner/checkpoints.ts';
 import { Cursors } from '../event-feed/cursor.ts';
 import { webhookEvents, webhookStream } from './events.ts';
 import { insertCheckpoint, markRecorded, readWebhookRow, replaceCheckpoint } from './queries.ts';
+import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
 
 // The checkpoint is a row, because it moves with every request. But an empty database looks like a new webhook, which starts at the end of
 // the log. The cursor is therefore also recorded in the log: at the first start, after a seek, and occasionally during delivery. Losing the
@@ -52,24 +51,14 @@ export async function recordCheckpoint({ log, database, clock, cluster, projecti
     const row = await readWebhookRow(database);
     if (row === undefined) return;
     if (row.cursor === cursor) return markRecorded(database, row);
-    // Appending to a truncated log would hide the data loss.
-    const lostEnd = await detectLostCommits(database, log, projections);
-    if (lostEnd) throw new LogUnavailable(lostEnd.message);
-    try {
-      await log.append(webhookStream, head, { time: clock.now(), events: [{ type: 'WebhookCheckpointed', cursor: row.cursor }] });
-      return await markRecorded(database, row);
-    } catch (error) {
-      if (!(error instanceof WrongExpectedVersion)) throw error;
-    }
+    const event = { type: 'WebhookCheckpointed', cursor: row.cursor } as const;
+    if (await appendSystemEvent({ log, database, clock, projections }, webhookStream, head, event)) return markRecorded(database, row);
   }
 }
 
 export async function readRecorded(log: EventLog): Promise<{ readonly head: ExpectedVersion; readonly cursor?: string }> {
-  const head = await log.head(webhookStream);
-  if (head === 'no-stream') return { head };
-  const event = (await log.commitAt(head.position))?.events[0];
-  if (event?.type !== 'WebhookCheckpointed') throw new LogUnavailable("the webhook's checkpoint cannot be read from the event log");
-  return { head, cursor: event.cursor };
+  const { head, event } = await readLastEvent(log, webhookStream, 'WebhookCheckpointed');
+  return { head, ...(event && { cursor: event.cursor }) };
 }
 
 /** After a failure, the copy remains due, and the holder of the lease retries it. */

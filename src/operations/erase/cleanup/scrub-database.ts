@@ -12,6 +12,7 @@ import type { ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts'
 import { overwriteWal } from '../../../projections/postgres/scrub/wal.ts';
 import type { JobContext } from '../../jobs/context.ts';
 import { withScrubPorts } from './scrub-ports.ts';
+import { megabytes } from '../../../text/megabytes.ts';
 
 /** `VACUUM FULL` is not attempted on a larger table, where it would block requests only to time out. */
 const lockedRewriteBytesMax = 32 * 2 ** 20;
@@ -81,9 +82,7 @@ async function scrubTable(ports: ScrubPorts, table: string, folder: string | und
   if (!isOwner) return [`Deleted rows remain in the files of ${table}, which belongs to another role. Run the erasure as its owner.`];
   // The copy and its WAL must not fill the disk, which usually also holds the event log.
   if (folder !== undefined && (await freeBytes(folder)) < 2 * bytes)
-    throw new ScrubBlocked(
-      `rewriting ${table} needs ${Math.ceil((2 * bytes) / 1e6)} MB in ${folder}: free some space, and run the erasure again`,
-    );
+    throw new ScrubBlocked(`rewriting ${table} needs ${megabytes(2 * bytes)} in ${folder}: free some space, and run the erasure again`);
 
   const remains: string[] = [];
   const isRewritten = (bytes <= lockedRewriteBytesMax && (await vacuumFull(ports, table))) || (await rewriteOnline(ports, table));
