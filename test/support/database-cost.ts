@@ -1,0 +1,126 @@
+// Counts the work that PostgreSQL does for an action. Unlike times, these counts do not depend on the machine or its load.
+//
+// The counts come from auto_explain, which sends the executed plan of each statement to its client as a notice. It ships with PostgreSQL,
+// like pg_stat_statements, but needs no restart and also reports the rows that a statement read and discarded.
+
+import pg from 'pg';
+
+export interface DatabaseCost {
+  readonly statements: number;
+  /** Accesses to shared buffers, whether or not the page was cached. */
+  readonly buffers: number;
+  /** Rows read from tables and indexes. An index-only scan can read hundreds of them in one buffer access. */
+  readonly rows: number;
+  /** Each statement, the most expensive first. */
+  readonly details: readonly StatementCost[];
+}
+
+export interface StatementCost {
+  readonly text: string;
+  readonly buffers: number;
+  readonly rows: number;
+  /** The rows read from each index or table. */
+  readonly scans: Readonly<Record<string, number>>;
+}
+
+interface PlanNode {
+  readonly 'Node Type': string;
+  readonly 'Relation Name'?: string;
+  readonly 'Index Name'?: string;
+  readonly 'Subplan Name'?: string;
+  readonly 'CTE Name'?: string;
+  readonly 'Actual Rows': number;
+  readonly 'Actual Loops': number;
+  readonly 'Rows Removed by Filter'?: number;
+  readonly 'Rows Removed by Index Recheck'?: number;
+  readonly 'Shared Hit Blocks': number;
+  readonly 'Shared Read Blocks': number;
+  readonly Plans?: readonly PlanNode[];
+}
+
+const startExplaining = `load 'auto_explain'; set auto_explain.log_min_duration = 0; set auto_explain.log_analyze = on;
+  set auto_explain.log_buffers = on; set auto_explain.log_timing = off; set auto_explain.log_format = json;
+  set auto_explain.log_level = notice`;
+const stopExplaining = 'set auto_explain.log_min_duration = -1';
+
+// These run on timers, so their number depends on how long the action takes.
+const polledTables = /^(leases|checkpoints|pg_\w+)$/;
+const backgroundStatements = [
+  /\b(into|update|delete from) statistics\w*\./,
+  /^update trackers\.sources source set reader/,
+  /^select id from trackers\.trackers where exists/,
+  /^select defined\.id as "trackerId"/,
+  /^\s*\(select muter as owner/,
+  /ends_at::float8 as due/,
+];
+
+/**
+ * Measures the statements that this process sends during `action` and the projection of its events. Nothing else may use the system in the
+ * meantime. A request that a gateway serves from its cache costs nothing.
+ */
+export async function measureDatabaseCost(system: { caughtUp(): Promise<void> }, action: () => Promise<unknown>): Promise<DatabaseCost> {
+  const details: StatementCost[] = [];
+  await system.caughtUp();
+  const stop = explainStatements((text, plan) => {
+    const nodes = flatten(plan);
+    const isPolling = nodes.flatMap((node) => node['Relation Name'] ?? []).every((table) => polledTables.test(table));
+    if (!isPolling && !backgroundStatements.some((pattern) => pattern.test(text.replace(/\s+/g, ' ')))) details.push(costOf(text, nodes));
+  });
+  try {
+    await action();
+    await system.caughtUp();
+  } finally {
+    stop();
+  }
+  return {
+    statements: details.length,
+    buffers: sum(details.map(({ buffers }) => buffers)),
+    rows: sum(details.map(({ rows }) => rows)),
+    details: details.toSorted((a, b) => b.buffers + b.rows - a.buffers - a.rows),
+  };
+}
+
+/** Turns auto_explain on for each connection while it is borrowed from a pool, until the returned function is called. */
+function explainStatements(onPlan: (text: string, plan: PlanNode) => void): () => void {
+  const pools = pg.Pool.prototype as { connect: (this: pg.Pool) => Promise<pg.PoolClient> };
+  const { connect } = pools;
+  const onNotice = ({ message = '' }: { readonly message?: string | undefined }) => {
+    if (!message.startsWith('duration:')) return;
+    const explained = JSON.parse(message.slice(message.indexOf('{')));
+    onPlan(explained['Query Text'], explained.Plan);
+  };
+  pools.connect = async function () {
+    const client = await connect.call(this);
+    const release = client.release.bind(client);
+    await client.query(startExplaining).catch((cause: unknown) => {
+      release(true);
+      throw cause;
+    });
+    client.on('notice', onNotice);
+    client.release = (failure) => {
+      client.off('notice', onNotice);
+      client.query(stopExplaining).then(() => release(failure), release);
+    };
+    return client;
+  };
+  return () => void (pools.connect = connect);
+}
+
+function costOf(text: string, nodes: readonly PlanNode[]): StatementCost {
+  const scans: Record<string, number> = {};
+  for (const node of nodes) {
+    const source = node['Index Name'] ?? node['Relation Name'];
+    const rowsPerLoop = node['Actual Rows'] + (node['Rows Removed by Filter'] ?? 0) + (node['Rows Removed by Index Recheck'] ?? 0);
+    if (source && rowsPerLoop > 0 && node['Node Type'].endsWith('Scan'))
+      scans[source] = (scans[source] ?? 0) + Math.round(rowsPerLoop * node['Actual Loops']);
+  }
+  // The root includes the buffers of its children, except for the writes in a `with` clause whose results nothing reads.
+  const read = new Set(nodes.filter((node) => node['Actual Loops'] > 0).map((node) => `CTE ${node['CTE Name']}`));
+  const roots = nodes.filter((node, index) => index === 0 || (node['Node Type'] === 'ModifyTable' && !read.has(node['Subplan Name']!)));
+  const buffers = sum(roots.map((node) => node['Shared Hit Blocks'] + node['Shared Read Blocks']));
+  return { text, buffers, rows: sum(Object.values(scans)), scans };
+}
+
+const flatten = (node: PlanNode): PlanNode[] => [node, ...(node.Plans ?? []).flatMap(flatten)];
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
