@@ -29,8 +29,8 @@ const loadNotified = createPostLoader<{ readonly ids: readonly UserId[] }>(
         where number < ${priorityAncestorsMax})
     select notified.id::text from (
       select id, 0 as rank from speakers where number = 1
-      union all select recipient, 0 from ${live}.notifications
-        where about = wanted.id and (kind = 'CONVERSATION' or kind = 'QUOTE' and exists (select from speakers))
+      union all select unnest(array_remove(participants::uuid[] || quoted_author_id, null)), 0
+        from ${live}.reply_addressees where post_id = wanted.id
       union all select users.id, mentions.number + 1 from ${live}.mentions join ${live}.users using (handle) where post_id = wanted.id
     ) notified where not ${isBlocked('$2::uuid', 'notified.id')}
     group by notified.id order by (select min(number) from speakers where speakers.id = notified.id), min(rank), notified.id) as ids
@@ -58,8 +58,9 @@ export async function findReplyAddressees(parent: PostRow, text: string, without
 /** Loads `details.to` of an existing post, without users who are outside its audience or have a block with the viewer. */
 export const loadAddressees = createPostLoader<{ readonly ids: readonly UserId[] }>(
   'addressees',
-  `select array(select recipient::text from ${live}.notifications
-    join ${live}.posts on posts.id = about and ${isInAudience('notifications.recipient', 'posts')}
-    where about = wanted.id and kind = 'CONVERSATION' and not ${isBlocked('$2::uuid', 'notifications.recipient')} order by recipient) as ids
+  `select array(select addressee.id::text
+    from ${live}.reply_addressees join ${live}.posts on posts.id = post_id, unnest(participants::uuid[]) as addressee (id)
+    where post_id = wanted.id and ${isInAudience('addressee.id', 'posts')} and not ${isBlocked('$2::uuid', 'addressee.id')}
+    order by addressee.id) as ids
   from unnest($1::uuid[]) with ordinality as wanted (id, number) order by number`,
 );

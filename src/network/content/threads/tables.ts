@@ -1,6 +1,6 @@
 import { readModelTable } from '../../model/table.ts';
 import { isPublicOrUnlisted } from '../posts/details.ts';
-import { rowsIfPostHas } from '../posts/parts.ts';
+import { notifiedParticipantsOf, rowsIfPostHas } from '../posts/parts.ts';
 
 /** The parent of each reply. The parent may have been deleted. */
 export const replies = readModelTable({
@@ -61,6 +61,34 @@ const threadLinks = readModelTable({
   onAccountDeletion: { keepBecause: 'it does not identify any user' },
 });
 
+/**
+ * The users whom a reply addresses, besides its parent's author and its mentions. The next reply copies them into its event, so they must
+ * be written in the same transaction as the post. Queries omit the users who have been deleted since.
+ */
+const replyAddressees = readModelTable({
+  name: 'reply_addressees',
+  columns: {
+    post_id: 'uuid not null',
+    place: 'bigint not null',
+    // The user ids in `details.to`, except for the quoted author.
+    participants: 'text[] not null',
+    // Remains set after the quote is revoked.
+    quoted_author_id: 'uuid',
+  },
+  key: ['post_id'],
+  addedBy: {
+    PostCreated: rowsIfPostHas(['addressees', 'quote'], (post, { user }) => {
+      if (post.inReplyTo === undefined || post.history) return [];
+      const quoted = post.details?.quote?.authorId ?? null;
+      const participants = notifiedParticipantsOf(post, user).filter((other) => other !== quoted);
+      return { post_id: post.postId, participants: participants.join(' '), quoted_author_id: quoted };
+    }),
+  },
+  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  appendedByReplay: true,
+  onAccountDeletion: 'in-batches',
+});
+
 /** The reply controls of a thread, each valid from its log position onward. Without a row, everyone can reply. */
 const replyRules = readModelTable({
   name: 'answer_rules',
@@ -103,4 +131,4 @@ const leftThreads = readModelTable({
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-export const threadTables = [threadLinks, replyRules, hiddenReplies, leftThreads];
+export const threadTables = [threadLinks, replyAddressees, replyRules, hiddenReplies, leftThreads];

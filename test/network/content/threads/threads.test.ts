@@ -309,3 +309,24 @@ test('a thread survives the deletion of a participant’s account, and passes ve
   expect((await maria.readPost(root, `linesBelow ${line}`)).linesBelow.map(describeLine)).toEqual(['b', 'deleted', 'd', 'e']);
   expect(await maria.notifications()).toEqual(['b', 'd', 'e']);
 });
+
+// This test comes last, because it damages the read model.
+test('the recipients of a reply do not depend on the notifications table', async () => {
+  const [[maria, ama, hiro], [quoted, named, newcomer]] = [await threeUsers(), await threeUsers()];
+  const [deleted, suspended, blocked] = await threeUsers();
+  const root = await maria.post(`a ${[named, deleted, suspended, blocked].map(({ handle }) => `@${handle}`).join(' ')}`);
+  const c = await hiro.post('c', await ama.post('b', root), `quote: "${await quoted.post('q')}"`);
+  await append(quoted.id, { type: 'QuoteRevoked', postId: c });
+  await append(suspended.id, { type: 'AccountSuspended' });
+  await deleted.mutate('deleteAccount', 'password: "correct horse"');
+  await blocked.actOnUser('block', newcomer);
+  const recipientsOfReply = async () => {
+    await system.caughtUp();
+    await system.node.readSide!.database.query({ text: `delete from ${live}.notifications` });
+    return (await maria.readPost(await newcomer.post('d', c), 'to { id }')).to.map(({ id }: Data) => id);
+  };
+  const expected = [maria.id, ama.id, quoted.id, named.id];
+  expect(await recipientsOfReply()).toEqual(expected.toSorted());
+  await append(suspended.id, { type: 'AccountRestored' });
+  expect(await recipientsOfReply()).toEqual([...expected, suspended.id].toSorted());
+});
