@@ -205,13 +205,12 @@ export async function startNode(application: Application, config: Config, option
   function readSidePorts() {
     const onApplied = meters.count.bind(meters, 'eventsProjected');
     const isClusterUpToDate = () => (membership.supportedVersions().tables ?? 0) >= projections[0].version;
-    const { databaseConnections = limits.databaseConnections, natsUrl } = config;
+    const { databaseConnections = limits.databaseConnections } = config;
     return {
       ...ports,
       roles: ownRoles,
       ...(options.beforeServing && { beforeServing: options.beforeServing }),
       stateMigrations: application.stateMigrations ?? [],
-      isSingleNode: natsUrl === undefined,
       databaseConnections: workers?.plan.connections.main ?? databaseConnections,
       onApplied,
       isPartitioned: () => membership.isPartitioned(),

@@ -25,7 +25,6 @@ import { isRequired } from '../projections/projection.ts';
 import type { Projection } from '../projections/projection.ts';
 import type { RunningProjection } from '../projections/runner/runner.ts';
 import { startProjection } from '../projections/runner/runner.ts';
-import type { ProjectionOptions } from '../projections/runner/runner-state.ts';
 import { readProjectionStatuses } from '../projections/runner/statuses.ts';
 import type { ProjectionStatus } from '../projections/runner/statuses.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
@@ -37,6 +36,7 @@ import { BatchTracing } from '../projections/runner/batch-tracing.ts';
 import { traceCaughtUp } from '../projections/runner/traced-caught-up.ts';
 import { subscribeTracedCommits } from '../transport/traced-commits.ts';
 import type { Transport } from '../transport/transport.ts';
+import { announceWaiters, watchWaiters } from './projection-waiters.ts';
 
 /** The response timeout for a projection batch. It is long because a batch has thousands of rows and the server may be busy. */
 const batchTimeoutMs = 30_000;
@@ -85,10 +85,6 @@ export interface ReadSidePorts {
   readonly throttle?: Throttle;
   /** Called with the number of events in each applied batch. */
   readonly onApplied: (events: number) => void;
-  /** True if no other node serves requests. */
-  readonly isSingleNode: boolean;
-  /** Reports whether requests in this node's other processes are waiting for a projection. */
-  readonly hasWaiters?: CaughtUp['hasWaiters'];
   /** Returns whether this node is partitioned from the cluster. */
   readonly isPartitioned: () => boolean;
   /** Returns whether every node uses this read model version or a later one. */
@@ -119,12 +115,10 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   if (roles.includes('projections') && ports.isClusterUpToDate()) await dropOutdated(database, projections);
   await ports.beforeServing?.(database, log);
   const positions = createPositions(database, log.id, projections);
-  const caughtUp = createCaughtUp({ readModel: positions, clock });
+  const caughtUp = announceWaiters(createCaughtUp({ readModel: positions, clock }), ports);
   stack.push('waiting for read models', () => caughtUp.close());
-  // In a cluster, assume that a request on another node is always waiting.
-  const hasWaiters = ports.isSingleNode ? (ports.hasWaiters ?? caughtUp.hasWaiters) : () => true;
   const running = roles.includes('projections')
-    ? await startProjections(target, { ...ports, caughtUp, hasWaiters, poolSize: share.projections }, stack)
+    ? await startProjections(target, { ...ports, caughtUp, poolSize: share.projections }, stack)
     : [];
   const restore = async () =>
     roles.length > 0 && recreateMissingTables(database, { projections: created, stateMigrations, logId: log.id, logger });
@@ -156,7 +150,7 @@ function shareConnections({ databaseConnections: all, roles, projections }: Read
 
 async function startProjections(
   target: DatabaseTarget,
-  ports: ReadSidePorts & Pick<ProjectionOptions, 'hasWaiters'> & { readonly caughtUp: CaughtUp; readonly poolSize: number },
+  ports: ReadSidePorts & { readonly caughtUp: CaughtUp; readonly poolSize: number },
   stack: ShutdownStack,
 ): Promise<RunningProjection[]> {
   const { log, logger, clock, nodeId, poolSize, projections } = ports;
@@ -169,11 +163,13 @@ async function startProjections(
     responseTimeoutMs: batchTimeoutMs,
   });
   stack.push('database of the projections', () => own.close());
+  const { hasWaiters, stop } = await watchWaiters(ports.caughtUp, ports);
+  stack.push('waiters for projections', stop);
   const tracing = ports.tracer && new BatchTracing(ports.tracer);
   if (tracing) stack.push('traced commits', await subscribeTracedCommits(ports, (traced) => tracing.addCommit(traced)));
   return Promise.all(
     projections.map(async (projection) => {
-      const started = await startProjection({ ...ports, projection, log, database: own, tracing });
+      const started = await startProjection({ ...ports, projection, log, database: own, tracing, hasWaiters });
       stack.push(`projection ${projection.name}`, () => started.stop());
       return started;
     }),

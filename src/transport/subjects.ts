@@ -13,3 +13,4 @@ export const commandSubject = (space: string, nodeId: string, shard: number | '*
 export const membersSubject = (space: string) => `starling.${space}.members`;
 export const metersSubject = (space: string) => `starling.${space}.meters`;
 export const tracedCommitsSubject = (space: string) => `starling.${space}.traced-commits`;
+export const waitersSubject = (space: string) => `starling.${space}.waiters`;

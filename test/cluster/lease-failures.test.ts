@@ -74,7 +74,6 @@ test('a node that only runs jobs accepts an outdated read model, so that it can 
     isPartitioned: () => false,
     isClusterUpToDate: () => true,
     projections,
-    isSingleNode: true,
     databaseConnections: 16,
   };
   expect((await openReadSide(target, { ...ports, roles: [] }, stack)).running).toEqual([]);
@@ -96,7 +95,6 @@ test('a PostgreSQL connection error names DATABASE_URL and explains the fix', as
     isPartitioned: () => false,
     isClusterUpToDate: () => true,
     projections,
-    isSingleNode: true,
     databaseConnections: 16,
   };
   const open = (user: string, name: string) =>
@@ -120,7 +118,6 @@ test('a node opens no more connections than configured', async () => {
     isPartitioned: () => false,
     isClusterUpToDate: () => true,
     projections,
-    isSingleNode: true,
     databaseConnections: 10,
   };
   const readSide = await openReadSide(

@@ -19,7 +19,6 @@ import { openReadSide } from '../read-side.ts';
 import type { ReadSide } from '../read-side.ts';
 import { createShutdownStack } from '../shutdown-stack.ts';
 import type { ShutdownStack } from '../shutdown-stack.ts';
-import { subscribeWaiters, publishWaiters } from './waiters.ts';
 import { Channel } from './channel.ts';
 import type { Frame } from './channel.ts';
 import { mirrorMembership } from './mirror-membership.ts';
@@ -124,12 +123,10 @@ async function openPorts(
       roles: [role],
       databaseConnections: connections,
       onApplied: (events) => meters.count('eventsProjected', events),
-      isSingleNode: true,
-      ...(role === 'projections' && { hasWaiters: await subscribeWaiters(ports) }),
       isPartitioned: () => false,
       isClusterUpToDate: () => true,
     },
     stack,
   );
-  return { ...ports, ...readSide, meters, caughtUp: publishWaiters(readSide.caughtUp, ports) };
+  return { ...ports, ...readSide, meters };
 }

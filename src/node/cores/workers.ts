@@ -10,7 +10,6 @@ import { readProjectionStatus } from '../../projections/runner/statuses.ts';
 import type { Transport } from '../../transport/transport.ts';
 import type { ReadSide } from '../read-side.ts';
 import type { ShutdownStack } from '../shutdown-stack.ts';
-import { publishWaiters } from './waiters.ts';
 import { forkWorker } from './fork.ts';
 import type { Forked } from './fork.ts';
 import type { Plan } from './plan.ts';
@@ -90,7 +89,7 @@ export function forkWorkers(program: URL, plan: Plan, config: Config, clock: Clo
           return reported ?? readProjectionStatus(readSide.database, ports.log, projection);
         },
       }));
-      return { ...readSide, running, caughtUp: publishWaiters(readSide.caughtUp, { transport: ports.bareTransport, clock }) };
+      return { ...readSide, running };
     },
 
     /** Resolves when all gateways are listening. */

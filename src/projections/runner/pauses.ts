@@ -8,22 +8,18 @@ import type { Clock } from '../../platform/clock.ts';
 const defaultPauseMs: NonNullable<Projection['pauseMs']> = { min: 3, max: 25 };
 
 /**
- * The pause grows by one millisecond for this many events in the batch. Longer pauses pay off under load, because an event costs a third
- * less in a batch of 100 than in a batch of 30.
+ * While nobody is waiting, the pause is one millisecond per event of the batch, up to this limit. It therefore builds up only from about
+ * 1,000 events per second, where CPU is scarce. A fixed pause would also save CPU at lower rates, but make queries without `atLeast` stale.
  */
-const eventsPerPauseMs = 2;
+const pauseMsMaxWithoutWaiters = 50;
 
-/**
- * Events per millisecond of pause while a request may be waiting. Only imports and catch-ups have batches large enough to lengthen that
- * pause.
- */
-const eventsPerPauseMsWithWaiters = 16;
+/** Events per millisecond of pause while a request or subscriber is waiting. Only imports and catch-ups lengthen that pause. */
+const eventsPerPauseMs = 16;
 
 /** The pause depends on the batch's size rather than its duration, which varies with the other load on the machine. */
 export function pauseMsAfter({ pauseMs = defaultPauseMs }: Pick<Projection, 'pauseMs'>, eventCount: number, hasWaiters: boolean): number {
-  if (!hasWaiters && pauseMs.withoutWaiters !== undefined) return pauseMs.withoutWaiters;
-  const eventsPerMs = hasWaiters ? eventsPerPauseMsWithWaiters : eventsPerPauseMs;
-  return Math.min(pauseMs.max, Math.max(pauseMs.min, eventCount / eventsPerMs));
+  if (hasWaiters) return Math.min(pauseMs.max, Math.max(pauseMs.min, eventCount / eventsPerPauseMs));
+  return pauseMs.withoutWaiters ?? Math.min(pauseMsMaxWithoutWaiters, Math.max(pauseMs.min, eventCount));
 }
 
 /**

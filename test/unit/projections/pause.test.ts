@@ -9,6 +9,7 @@ test('a projection pauses longer after larger batches, up to a maximum', () => {
   expect(pauseMsAfter(networkProjection, 160, true)).toBe(10);
   expect(pauseMsAfter(networkProjection, 4_096, true)).toBe(25);
   expect([40, 800, 4_096].map((events) => pauseMsAfter(statisticsProjection, events, true))).toEqual([20, 50, 100]);
+  expect([1, 40, 4_096].map((events) => pauseMsAfter(networkProjection, events, false))).toEqual([3, 40, 50]);
   expect(pauseMsAfter(statisticsProjection, 1, false)).toBe(250);
 });
 

@@ -28,9 +28,9 @@ export class RetryingReader {
     return this.#closing.aborted;
   }
 
-  async waitForReadModel(position: Position): Promise<void> {
+  async waitForReadModel(position: Position, { isLowPriority = false } = {}): Promise<void> {
     if (position.commit === 0) return;
-    while (!this.isClosed && !(await this.#ports.caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs, true)));
+    while (!this.isClosed && !(await this.#ports.caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs, isLowPriority)));
   }
 
   /** Wraps `db` so that queries fail once the gateway closes. Shutdown then does not wait for a long load. */

@@ -27,6 +27,8 @@ import { RetryingReader } from './retrying-reader.ts';
 interface Feed {
   /** Called once, with the position at which the log subscription starts. */
   begin(position: Position): void;
+  /** While no client is subscribed, the projection may use longer batches. */
+  hasSubscribers(): boolean;
   /** Sends the batches to subscribed clients. Never called concurrently. */
   publish(batches: readonly Batch[]): Promise<void>;
   /** Called if the log is corrupt. No more batches follow. */
@@ -121,7 +123,7 @@ export class LogSubscriber {
     // 1. Wait for the read model, so that a client can query anything it receives from a subscription or a timeline.
     this.indexUpdater.isWaiting = true;
     const isIndexEnabled = this.#ports.indexBytesMax > 0;
-    if (loggedEvents.length > 0 || isIndexEnabled) await this.reader.waitForReadModel(end);
+    if (loggedEvents.length > 0 || isIndexEnabled) await this.reader.waitForReadModel(end, { isLowPriority: !feed.hasSubscribers() });
     this.indexUpdater.isWaiting = false;
     const events = loggedEvents.some(({ event }) => followerChangeEvents.includes(event.type))
       ? await this.#resolveFollows(loggedEvents)

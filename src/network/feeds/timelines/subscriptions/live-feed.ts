@@ -74,6 +74,7 @@ export class LiveFeed implements LiveUpdates {
     this.#catchUps = new CatchUps({ ...ports, audiences: this.#audiences, recordings: this.#recordings, position: () => this.#position });
     this.started = subscriber.start({
       begin: (position) => (this.#position = position),
+      hasSubscribers: () => this.#streams.size > 0 || this.posts.streams.size > 0,
       publish: (batches) => this.#publish(batches),
       fail: (error) => {
         this.#corruption = error;

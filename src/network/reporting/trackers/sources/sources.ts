@@ -17,7 +17,7 @@ export function createSources(
   { log, clock, caughtUp }: { log: EventLog; clock: Clock; caughtUp: CaughtUp },
 ): (name: SourceRef) => Source | undefined {
   const own = ownPosts(log, async (position, signal) => {
-    while (!signal.aborted && !(await caughtUp.waitFor(['network'], position, waitMs, true)));
+    while (!signal.aborted && !(await caughtUp.waitFor(['network'], position, waitMs)));
   });
   const opened = new Map(external.map((source) => [`${source.type} ${source.name}`, openExternalSource(source, clock)]));
   return ({ type, name }) => (type === 'STARLING' ? (name === null ? own : undefined) : opened.get(`${type} ${name}`));
