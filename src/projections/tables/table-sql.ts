@@ -25,11 +25,27 @@ export function writeRows(schema: SchemaName, table: Table, changes: RowChanges,
       return createStatement(schema, table, remove, countingSql(sql, own, '-'), set);
     }),
     ...addedSet(table, changes.added).map((set) => {
-      const sql = `${addSql(table, set.columns, counts ?? [])} on conflict (${table.key.join(', ')}) do nothing`;
+      const sql = `${addSql(table, set.columns, counts ?? [])} on conflict (${table.key.join(', ')}) ${conflictActionSql(table)}`;
       return createStatement(schema, table, add, countingSql(sql, own, '+'), set);
     }),
-    ...rowSets(changes.changed).map((set) => createStatement(schema, table, 'change', changeSql(table, set.columns), set)),
+    ...rowSets(withoutUpserted(table, changes)).map((set) => createStatement(schema, table, 'change', changeSql(table, set.columns), set)),
   ];
+}
+
+function conflictActionSql({ name, upserts }: Table): string {
+  if (upserts === undefined) return 'do nothing';
+  const valuesOf = (row: string) => `row(${upserts.map((column) => `${row}.${column}`).join(', ')})`;
+  return `do update set (${upserts.join(', ')}) = ${valuesOf('excluded')}
+    where ${name}.place < excluded.place and ${valuesOf(name)} is distinct from ${valuesOf('excluded')}`;
+}
+
+/** Omits each change that comes from the same event as the row's insert, which already applies it. */
+function withoutUpserted({ key, upserts }: Table, { added, changed }: RowChanges): readonly Row[] {
+  if (upserts === undefined) return changed;
+  const columns = [...key, 'place'];
+  const identify = (row: Row) => columns.map((column) => row[column]).join(' ');
+  const inserted = new Set(added.map(identify));
+  return changed.filter((row) => !inserted.has(identify(row)));
 }
 
 /** New rows all have the same columns. */

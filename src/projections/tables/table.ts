@@ -42,6 +42,11 @@ export interface Table<Columns extends ColumnTypes = ColumnTypes, Whole = Row, P
   /** Returns a row's key and its new values. A reapplied event does not affect a row that was inserted after it. */
   readonly changedBy?: ByEvent<Part | readonly Part[]>;
   /**
+   * The columns that `addedBy` overwrites in an existing row. If an event both adds a row and changes these columns to the same values, one
+   * statement then does both. Do not combine this with `countedIn`, which would count the existing row again.
+   */
+  readonly upserts?: readonly (keyof Columns & string)[];
+  /**
    * Maintains counters in other tables. With `{ 'users.game_count': 'player_id' }`, each row increments `game_count` of the user whose id
    * is in `player_id`. That column must be the first column of an index.
    * A table cannot count its own rows this way, because a statement does not see the rows that it inserts.

@@ -43,6 +43,8 @@ export const posts = readModelTable({
     like_count: 'count',
   },
   key: ['id'],
+  // Free space lets an updated count stay on its page, so that the update writes to none of the indexes.
+  fillfactor: 85,
   uniqueIndexes: { posts_by_place: '(place)' },
   indexes: {
     posts_by_author: '(author_id, place)',

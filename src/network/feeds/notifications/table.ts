@@ -47,6 +47,7 @@ export const notifications = readModelTable({
     wasDeleted('new.recipient'),
     `new.kind in ('LIKE', 'REPOST') and not exists (select from schema.posts where posts.id = new.about and not (closed and new.kind = 'REPOST'))`,
   ],
+  upserts: ['undone'],
   changedBy: {
     UserFollowed: ({ followeeId }, { user }) => ({ undone: false, ...keyOf(followeeId, 'FOLLOW', user, user) }),
     UserUnfollowed: ({ followeeId }, { user }) => ({ undone: true, ...keyOf(followeeId, 'FOLLOW', user, user) }),
