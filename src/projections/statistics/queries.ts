@@ -5,10 +5,11 @@ import type { List, Page, PageRange, Rows } from '../pages.ts';
 import { plainArray } from '../postgres/database.ts';
 import type { Queryable } from '../postgres/database.ts';
 import type { Position } from '../../events/position.ts';
+import { statisticsSchema } from './projection.ts';
 
 // A fast clock may have produced timestamps in the future. So a run's start is capped at its earliest event, and an open run's end at the
 // current time.
-const began = 'least(run.started_at, (select (min(second) + 1) * 1000 from statistics.seconds where run_id = run.id))';
+const began = 'least(run.started_at, (run.first_event_at / 1000 + 1) * 1000)';
 const now = '(extract(epoch from clock_timestamp()) * 1000)::bigint';
 
 /** An SQL expression for the duration of `run`. An open run lasts until its last event. */
@@ -29,7 +30,7 @@ const runRows: Rows<RunColumns, RunRow> = {
     run.id, run.place, run.label, run.started_at, run.ended_at, ${runMs} as elapsed_ms,
     (
       select coalesce(json_agg(json_build_object('type', type, 'amount', amount, 'peak', peak) order by type), '[]')
-      from statistics.types where run_id = run.id
+      from ${statisticsSchema}.types where run_id = run.id
     ) as by_type`,
   from: 'run',
   toRow: (logId, found) => {
@@ -54,8 +55,8 @@ const runRows: Rows<RunColumns, RunRow> = {
 
 const allRuns: List = {
   name: 'runs',
-  schema: 'statistics',
-  entries: (condition) => `select * from statistics.runs where ${condition}`,
+  schema: statisticsSchema,
+  entries: (condition) => `select * from ${statisticsSchema}.runs where ${condition}`,
 };
 
 /** Lists runs, newest first. */
@@ -67,7 +68,7 @@ export function readRuns(db: Queryable, logId: LogId, range: PageRange): Promise
 export async function findRunsById(db: Queryable, logId: LogId, ids: readonly RunId[]): Promise<(RunRow | null)[]> {
   const found = await db.query<RunColumns>({
     name: 'runs-by-id',
-    text: `select ${runRows.columns} from statistics.runs ${runRows.from} where run.id = any($1::uuid[])`,
+    text: `select ${runRows.columns} from ${statisticsSchema}.runs ${runRows.from} where run.id = any($1::uuid[])`,
     values: [plainArray(ids)],
   });
   const byId = new Map(found.map((columns) => [columns.id, runRows.toRow(logId, columns)]));
@@ -83,9 +84,9 @@ export async function readTotals(
     name: 'totals',
     text: `
       select
-        (select coalesce(sum(amount), 0) from statistics.types) as amount,
-        (select coalesce(sum(${runMs}), 0) from statistics.runs run) as elapsed_ms,
-        (select place from starling.checkpoints where projection = 'statistics') as read_at`,
+        (select coalesce(sum(amount), 0) from ${statisticsSchema}.types) as amount,
+        (select coalesce(sum(${runMs}), 0) from ${statisticsSchema}.runs run) as elapsed_ms,
+        (select place from starling.checkpoints where projection = '${statisticsSchema}') as read_at`,
   });
   return {
     amount: Number(found!.amount),

@@ -17,7 +17,8 @@ export const runs = toTableSql({
     started_at: 'bigint not null',
     // Null while the run is open.
     ended_at: 'bigint',
-    // Null before the first event.
+    // The earliest and latest timestamps. Null before the first event.
+    first_event_at: 'bigint',
     last_event_at: 'bigint',
     label: 'text not null',
   },
@@ -87,16 +88,19 @@ export async function startAndEndRuns(db: Queryable, schema: SchemaName, commits
   }
 }
 
-export async function recordLastEvents(db: Queryable, schema: SchemaName, events: readonly AssignedEvent[]): Promise<void> {
-  const last = new Map<RunId, number>();
-  for (const { run, time } of events) last.set(run, Math.max(time, last.get(run) ?? time));
+export async function recordEventTimes(db: Queryable, schema: SchemaName, events: readonly AssignedEvent[]): Promise<void> {
+  const [earliest, latest] = [new Map<RunId, number>(), new Map<RunId, number>()];
+  for (const { run, time } of events) {
+    earliest.set(run, Math.min(time, earliest.get(run) ?? time));
+    latest.set(run, Math.max(time, latest.get(run) ?? time));
+  }
   await db.query({
-    name: `${schema} note-last-events`,
+    name: `${schema} record-event-times`,
     text: inSchema(
-      `update schema.runs set last_event_at = greatest(last_event_at, last.time)
-       from unnest($1::uuid[], $2::bigint[]) as last (id, time) where runs.id = last.id`,
+      `update schema.runs set first_event_at = least(first_event_at, earliest), last_event_at = greatest(last_event_at, latest)
+       from unnest($1::uuid[], $2::bigint[], $3::bigint[]) as batch (id, earliest, latest) where runs.id = batch.id`,
       schema,
     ),
-    values: [plainArray([...last.keys()]), plainArray([...last.values()])],
+    values: [plainArray([...latest.keys()]), plainArray([...earliest.values()]), plainArray([...latest.values()])],
   });
 }

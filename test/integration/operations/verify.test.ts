@@ -242,17 +242,17 @@ describe('read models', () => {
        insert into network5.posts select * from network5.posts where author_id = (select id from network5.users where handle = $9)`,
       { posts: 2, entriesDoubled: 2 * 4 - 2 },
     ],
-    [`update statistics.types set amount = amount + 1 where type = 'PostCreated'`, { statistics: 1 }],
-    [`delete from statistics.types where type = 'PostCreated'`, { statistics: 1 }],
-    [`update statistics.seconds set amount = amount + 1 where type = 'UserRegistered'`, { statistics: 1 }],
-    [`update statistics.seconds set second = second + 7 where type = 'PostCreated'`, { statistics: 2 }],
-    [`insert into statistics.seconds select run_id, 1, 'Other', 1, 1 from statistics.types limit 1`, { statistics: 1 }],
-    [`update statistics.types set peak = peak + 1 where type = 'PostCreated'`, { statistics: 1 }],
-    ['update statistics.runs set ended_at = 7', { statistics: 1 }],
-    ['update statistics.runs set started_at = started_at + 1', { statistics: 1 }],
-    ['update statistics.runs set last_event_at = last_event_at + 1', { statistics: 1 }],
-    [`update statistics.runs set label = 'other'`, { statistics: 1 }],
-    ['delete from statistics.runs', { statistics: 1 }],
+    [`update statistics2.types set amount = amount + 1 where type = 'PostCreated'`, { statistics: 1 }],
+    [`delete from statistics2.types where type = 'PostCreated'`, { statistics: 1 }],
+    [`update statistics2.seconds set amount = amount + 1 where type = 'UserRegistered'`, { statistics: 1 }],
+    [`update statistics2.seconds set second = second + 7 where type = 'PostCreated'`, { statistics: 1 }],
+    [`insert into statistics2.seconds select 'Other', 1, run_id, 1, 1, 1 from statistics2.types limit 1`, { statistics: 1 }],
+    [`update statistics2.types set peak = peak + 1 where type = 'PostCreated'`, { statistics: 1 }],
+    ['update statistics2.runs set ended_at = 7', { statistics: 1 }],
+    ['update statistics2.runs set started_at = started_at + 1', { statistics: 1 }],
+    ['update statistics2.runs set last_event_at = last_event_at + 1', { statistics: 1 }],
+    [`update statistics2.runs set label = 'other'`, { statistics: 1 }],
+    ['delete from statistics2.runs', { statistics: 1 }],
     [`update network5.users set bio = 'other' where handle = $9`, { users: 1 }],
     ['delete from network5.post_words where post_id in (select post_id from network5.post_words limit 1)', { rows: 1, search: 3 }],
     [`update network5.user_words set name_words = '{other}'`, { rows: 10, search: 2 }],
@@ -262,14 +262,14 @@ describe('read models', () => {
     ],
   ];
   test.each([networkProjection, statisticsProjection])('detects corrupted rows in $name', async (projection) => {
-    const own = faults.filter(([sql]) => sql.includes('statistics.') === (projection === statisticsProjection));
+    const own = faults.filter(([sql]) => sql.includes('statistics2.') === (projection === statisticsProjection));
     await expectDetected(await copyOfSmall(), projection, own, /^delete/);
   });
 
   const checkpoints: readonly Corruption[] = [
     [`update starling.checkpoints set place = place + 1024 where projection = 'network5'`, { beyondLog: 1 }],
     [`delete from starling.checkpoints where projection = 'network5'`, { noCheckpoint: 1 }],
-    [`delete from starling.checkpoints where projection = 'network5'; delete from statistics.runs`, { noCheckpoint: 1, statistics: 1 }],
+    [`delete from starling.checkpoints where projection = 'network5'; delete from statistics2.runs`, { noCheckpoint: 1, statistics: 1 }],
     ['delete from starling.checkpoints', { noCheckpoint: 2 }],
   ];
   test.each(checkpoints)('%s', async (sql, expected) => {

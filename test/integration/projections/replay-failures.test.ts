@@ -81,7 +81,7 @@ describe('a replay after a failure', () => {
     ]);
     for (let post = 11; post <= 20; post += 1) await after.post(1, post);
     await expect(rollback(options)).rejects.toThrow('there are no rows from before a replay');
-    expect(await schemas(database)).toEqual(['network5', 'statistics']);
+    expect(await schemas(database)).toEqual(['network5', 'statistics2']);
   });
 
   it('rebuilds a dropped schema, as a restart does', async () => {

@@ -115,11 +115,11 @@ describe('replay', () => {
     ]);
     const bio = async () => (await readModel.userByHandle('user_3' as never))!.bio;
     expect(await bio()).toBe('altered');
-    expect(await schemas(database)).toEqual(['network5', 'statistics']);
+    expect(await schemas(database)).toEqual(['network5', 'statistics2']);
 
     expect(outcomes(await rebuild(writer.log, database, { force: true }))).toEqual(['different true', 'equal true']);
     expect(await bio()).toBe('');
-    expect(await schemas(database)).toEqual(['network5', 'network5_old', 'statistics', 'statistics_old']);
+    expect(await schemas(database)).toEqual(['network5', 'network5_old', 'statistics2', 'statistics2_old']);
     const after = await writer.post(3, 5_000);
     await reach(after);
     const rollbackOptions = { projections: [networkProjection], log: writer.log, database, clock: systemClock, logger: silentLogger };
@@ -148,7 +148,7 @@ describe('replay', () => {
     const writer = createWriter();
     const { database, reach, running } = await postgres.project(writer.log);
     await reach(await writeHistory(writer));
-    await database.query({ text: 'drop schema starling, network5, statistics cascade' });
+    await database.query({ text: 'drop schema starling, network5, statistics2 cascade' });
     await writer.post(1, 999_998);
     const stopped = async () => (await Promise.all(running.map((each) => each.status()))).every(({ stoppedBy }) => stoppedBy !== null);
     await eventually(stopped, 'the projections have stopped', 20_000);
@@ -234,14 +234,14 @@ describe('replay', () => {
     });
     await expect(cancelled).rejects.toThrow();
     await other;
-    expect(await schemas(database)).toEqual(['network5', 'statistics']);
+    expect(await schemas(database)).toEqual(['network5', 'statistics2']);
     // A replay that is killed while loading leaves its shadow schema, but no lock.
     await database.query({
       text: `create schema network5_shadow; create table network5_shadow.users (x int);
              insert into starling.checkpoints (projection, log_id, version, epoch) values ('network5_shadow', '${writer.log.id}', 1, 0)`,
     });
     expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true']);
-    expect(await schemas(database)).toEqual(['network5', 'network5_old', 'statistics', 'statistics_old']);
+    expect(await schemas(database)).toEqual(['network5', 'network5_old', 'statistics2', 'statistics2_old']);
   });
 
   it('reports a commit that cannot be applied, and removes its partial work', async () => {

@@ -6,8 +6,7 @@ import { packEventPosition } from '../../../src/events/position.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
 
 // A reference model of runs and their event counts. An event belongs to the last run that started before it.
-// Per-second counts would not fit in memory for a long log, so their distribution is summarized by the sum of the seconds and of their
-// squares.
+// Unlike the projection, it keeps the count of every second.
 
 export interface StatisticsModel {
   apply(commit: RecordedCommit): void;
@@ -22,12 +21,8 @@ interface ModelRun {
   lastEventAt: number | null;
 }
 
-interface Amount {
-  events: number;
-  lastPlace: number;
-  seconds: bigint;
-  squares: bigint;
-}
+/** Event counts by second. */
+type Amount = Map<number, number>;
 
 export function createStatisticsModel(findings: Findings): StatisticsModel {
   const runs = new Map<RunId, ModelRun>();
@@ -35,15 +30,10 @@ export function createStatisticsModel(findings: Findings): StatisticsModel {
   let current: RunId | undefined;
   let open: RunId | undefined;
 
-  function count({ commit, time }: RecordedCommit, run: RunId, type: string, index: number): void {
-    const key = `${run} ${type}`;
-    const amount = amounts.get(key) ?? { events: 0, lastPlace: 0, seconds: 0n, squares: 0n };
-    amounts.set(key, amount);
-    const second = BigInt(Math.floor(time / 1_000));
-    amount.events += 1;
-    amount.lastPlace = packEventPosition(commit, index);
-    amount.seconds += second;
-    amount.squares += second * second;
+  function count({ time }: RecordedCommit, run: RunId, type: string): void {
+    const [key, second] = [`${run} ${type}`, Math.floor(time / 1_000)];
+    const amount: Amount = amounts.get(key) ?? new Map();
+    amounts.set(key, amount.set(second, (amount.get(second) ?? 0) + 1));
     const { lastEventAt } = runs.get(run)!;
     runs.get(run)!.lastEventAt = Math.max(time, lastEventAt ?? time);
   }
@@ -54,7 +44,7 @@ export function createStatisticsModel(findings: Findings): StatisticsModel {
       const impossible = (what: string) => findings.addFault('impossibleEvents', `commit ${commit.commit} (${stream}): ${what}`);
       for (const [index, event] of events.entries()) {
         if (event.type !== 'RunStarted' && event.type !== 'RunEnded') {
-          if (current !== undefined) count(commit, current, event.type, index);
+          if (current !== undefined) count(commit, current, event.type);
           continue;
         }
         if (stream !== runsStream) impossible(`${event.type} is outside the runs stream`);
@@ -86,7 +76,7 @@ export function createStatisticsModel(findings: Findings): StatisticsModel {
 
 async function compareRuns(session: Queryable, runs: ReadonlyMap<RunId, ModelRun>, findings: Findings): Promise<void> {
   const rows = await session.query<Record<'place' | 'started_at' | 'ended_at' | 'last_event_at' | 'label', string | null> & { id: RunId }>({
-    text: 'select id, place, started_at, ended_at, last_event_at, label from statistics.runs order by id',
+    text: 'select id, place, started_at, ended_at, last_event_at, label from statistics2.runs order by id',
   });
   const unseen = new Set(runs.keys());
   for (const { id, place, started_at: startedAt, ended_at: endedAt, last_event_at: lastEventAt, label } of rows) {
@@ -106,35 +96,23 @@ async function compareRuns(session: Queryable, runs: ReadonlyMap<RunId, ModelRun
 }
 
 async function compareAmounts(session: Queryable, amounts: ReadonlyMap<string, Amount>, findings: Findings): Promise<void> {
-  const rows = await session.query<
-    Record<'run' | 'type', string> & Record<'amount' | 'peak' | 'events' | 'most' | 'place' | 'seconds' | 'squares', string | null>
-  >({
+  const rows = await session.query<{ key: string; amount: number; peak: number; recent: [second: number, amount: number][] | null }>({
     text: `
-      select run_id::text as run, type, types.amount, peak, over.events, over.most, over.place, over.seconds, over.squares
-      from statistics.types full join (
-        select run_id, type, sum(amount) as events, max(amount) as most, max(place) as place,
-          sum(second::numeric * amount) as seconds, sum(second::numeric * second * amount) as squares
-        from statistics.seconds group by run_id, type
-      ) over using (run_id, type)
-      order by run_id, type`,
+      select run_id || ' ' || type as key, amount::int, peak::int, recent from statistics2.types full join (
+        select run_id, type, json_agg(array[second, amount]) as recent from statistics2.seconds group by run_id, type
+      ) seconds using (run_id, type)`,
   });
-  const unseen = new Map(amounts);
-  for (const row of rows) {
-    const { run, type } = row;
-    const expected = amounts.get(`${run} ${type}`) ?? { events: 0, lastPlace: 0, seconds: 0n, squares: 0n };
-    unseen.delete(`${run} ${type}`);
-    const what = (events: string | null) => `run ${run}: ${events ?? 'no'} ${type}`;
-    const hasSameDistribution =
-      row.seconds === String(expected.seconds) && row.squares === String(expected.squares) && Number(row.place) === expected.lastPlace;
-    if (Number(row.amount) !== expected.events) findings.addFault('statistics', `${what(row.amount)}, and the log has ${expected.events}`);
-    if (Number(row.events) !== expected.events)
-      findings.addFault('statistics', `${what(row.events)} over all seconds, and the log has ${expected.events}`);
-    else if (!hasSameDistribution)
-      findings.addFault('statistics', `${what(row.events)}, but their times or last position differ from the log`);
-    else if (row.peak !== null && row.peak !== row.most)
-      findings.addFault('statistics', `${what(row.peak)} at peak, but the busiest second has ${row.most}`);
+  const unseen = new Set(amounts.keys());
+  for (const { key, amount, peak, recent } of rows) {
+    unseen.delete(key);
+    const counts = [...(amounts.get(key)?.values() ?? [])];
+    const [total, highest] = [counts.reduce((sum, each) => sum + each, 0), counts.reduce((max, each) => Math.max(max, each), 0)];
+    if (amount !== total || peak !== highest)
+      findings.addFault('statistics', `run ${key}: ${amount} events, peak ${peak}, but the log has ${total}, peak ${highest}`);
+    else if (recent?.some(([second, count]) => amounts.get(key)?.get(second) !== count))
+      findings.addFault('statistics', `run ${key}: a per-second count differs from the log`);
   }
-  for (const [key, { events }] of unseen) findings.addFault('statistics', `run ${key}: missing, and the log has ${events}`);
+  for (const key of unseen) findings.addFault('statistics', `run ${key}: missing`);
   findings.markChecked('read models', { 'kinds of events in runs': rows.length });
 }
 
