@@ -3,7 +3,7 @@ import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import type { Queryable } from '../../../src/projections/postgres/database.ts';
 import { ensureLive } from '../../../src/projections/runner/checkpoints.ts';
-import { readWholeLog } from '../../support/whole-log.ts';
+import { readAll } from '../../support/whole-log.ts';
 import { usePostgres } from './setup.ts';
 import { createWriter } from './writer.ts';
 
@@ -18,7 +18,7 @@ async function createTables() {
 
   /** Applies the new commits as one batch, and returns its statements. */
   async function applyBatch(): Promise<string[]> {
-    const commits: RecordedCommit[] = (await readWholeLog(writer.log)).slice(applied);
+    const commits: RecordedCommit[] = (await readAll(writer.log)).slice(applied);
     applied += commits.length;
     const statements: string[] = [];
     const recording: Queryable = {

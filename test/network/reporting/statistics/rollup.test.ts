@@ -8,7 +8,7 @@ import { readRuns } from '../../../../src/projections/statistics/queries.ts';
 import { usePostgres } from '../../../integration/projections/setup.ts';
 import { createWriter, startTime } from '../../../integration/projections/writer.ts';
 import { fc } from '../../../support/fast-check.ts';
-import { readWholeLog } from '../../../support/whole-log.ts';
+import { readAll } from '../../../support/whole-log.ts';
 
 const postgres = usePostgres();
 const { tables } = statisticsProjection;
@@ -25,7 +25,7 @@ async function writePosts(seconds: readonly number[]): Promise<RecordedCommit[]>
   const writer = createWriter();
   await writer.startRun(1, startTime);
   for (const [index, second] of seconds.entries()) await writer.post(index, index, 'x', startTime + second * 1_000);
-  return readWholeLog(writer.log);
+  return readAll(writer.log);
 }
 
 /** Rebuilds the tables and returns their rows. With `overlap`, each batch repeats the last commits of the previous one. */

@@ -43,6 +43,22 @@ function slowReceiver() {
   };
 }
 
+test('the feed lets the projection use long batches only while nobody is subscribed', async () => {
+  world = createWorld();
+  const waitFor = vi.spyOn(world.caughtUp, 'waitFor');
+  const isLowPriority = async () => {
+    await flushTasks();
+    await world.post(ann);
+    await flushTasks();
+    return waitFor.mock.lastCall![3];
+  };
+  expect(await isLowPriority()).toBe(true);
+  const stream = world.feed.homeTimeline(ann, undefined);
+  expect(await isLowPriority()).toBe(false);
+  stream.end();
+  expect(await isLowPriority()).toBe(true);
+});
+
 test('a follow delivers no earlier posts, and an unfollow stops delivery immediately', async () => {
   world = createWorld();
   const received = collect(world.feed.homeTimeline(ann, undefined));
