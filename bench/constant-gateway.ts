@@ -56,6 +56,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     logTail: async () => (await log.tail())?.position,
     maskError: (error) => ({ message: String(error) }),
     popular: {} as NetworkServices['popular'],
+    searchIndex: {} as NetworkServices['searchIndex'],
     mutedWords: {} as NetworkServices['mutedWords'],
     timelinePages: {} as TimelinePages,
     // Subscriptions are not used.

@@ -2,6 +2,7 @@ import { users } from '../src/network/identity/accounts/table.ts';
 import { follows } from '../src/network/graph/follows/table.ts';
 import { live } from '../src/network/model/live-schema.ts';
 import { hashtags, posts } from '../src/network/content/posts/tables.ts';
+import { searchSchema } from '../src/network/feeds/search/projection.ts';
 import { postWords, userWords } from '../src/network/feeds/search/tables.ts';
 import { inSchema } from '../src/projections/tables/table-sql.ts';
 import { toTableSql } from '../src/projections/tables/table.ts';
@@ -31,9 +32,10 @@ export function seedStatements(size: SeedSize): string[] {
     fill(users, userRows),
     fill(userWords, `select id, n, array[handle], array[given, family] from people`),
     fill(posts, postRows),
-    fill(postWords, `select id, place, ('@' || author) || words, '{}', ${dateTerms} from written`),
+    inSchema(fill(postWords, `select id, place, ('@' || author) || words, '{}', ${dateTerms}, 0 from written`), searchSchema),
     fill(hashtags, `select words[1], id, place from written where tagged`),
-    ...[follows, users, userWords, posts, postWords, hashtags].map(({ name }) => `vacuum (analyze) schema.${name}`),
+    ...[follows, users, userWords, posts, hashtags].map(({ name }) => `vacuum (analyze) schema.${name}`),
+    `vacuum (analyze) ${searchSchema}.${postWords.name}`,
     'drop table people, written; checkpoint',
   ].map((sql) => inSchema(sql, live));
 }

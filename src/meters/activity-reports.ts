@@ -61,7 +61,7 @@ export async function readActivity(metrics: Metrics, nodeId: string): Promise<Ac
     readHistogram(metrics.transportSeconds),
     readHistogram(metrics.actorSeconds),
     readHistogram(metrics.appendSeconds),
-    readHistogram(metrics.projectionSeconds, (labels) => !['statistics', 'extension'].includes(String(labels['projection']))),
+    readHistogram(metrics.projectionSeconds, (labels) => !['statistics', 'search', 'extension'].includes(String(labels['projection']))),
     readHistogram(metrics.pushSeconds),
   ]);
   // Exclude the throughput subscription, so that watching an idle site does not make it look busy.

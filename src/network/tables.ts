@@ -9,6 +9,7 @@ import { features } from './registry.ts';
 import { inWriteOrder } from '../projections/tables/write-order.ts';
 import type { StateTableSql } from '../projections/migrate.ts';
 import { rowMigrationTable } from './model/row-migration/freeze.ts';
+import { searchProjection } from './feeds/search/projection.ts';
 
 const tables = inWriteOrder(features.flatMap((feature) => feature.tables ?? []));
 
@@ -23,7 +24,7 @@ export const networkProjection = createProjection({
   cleanUp: accountCleanup(tables),
 });
 
-export const projections: NonEmpty<Projection> = [networkProjection, statisticsProjection];
+export const projections: NonEmpty<Projection> = [networkProjection, statisticsProjection, searchProjection];
 
 /** The SQL that creates the tables outside the log. */
 export const stateMigrations: readonly StateTableSql[] = [

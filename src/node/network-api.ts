@@ -16,6 +16,7 @@ import { registerRule } from '../network/extension/rule/register.ts';
 import { RequirementWatcher } from '../network/extension/rule/watcher.ts';
 import { openEventFeed } from '../network/event-feed.ts';
 import { createReadMarkers } from '../network/feeds/notifications/read-markers.ts';
+import { SearchIndexReader } from '../network/feeds/search/index-reader.ts';
 import { PopularityCache } from '../network/feeds/search/popular.ts';
 import { createTimelineReads } from '../network/feeds/timelines/reads.ts';
 import { startTimelines } from '../network/feeds/timelines/start.ts';
@@ -142,6 +143,7 @@ async function start(
     postRule: await createPostRule(extension, requirement),
     limitUpload: rateLimiter.limitUpload,
     suggested: config.suggested,
+    searchIndex: new SearchIndexReader(engineServices),
     popular: new PopularityCache(database, ports.clock),
     dashboard,
     eventFeed,

@@ -41,6 +41,9 @@ import { announceWaiters, watchWaiters } from './projection-waiters.ts';
 /** The response timeout for a projection batch. It is long because a batch has thousands of rows and the server may be busy. */
 const batchTimeoutMs = 30_000;
 
+/** If one projection is blocked and another is applying a long batch, a third connection can still renew the leases. */
+const projectionConnectionsMin = 3;
+
 /** The read models, and the projections that update them. A node that runs only actors has no read side. */
 export interface ReadSide {
   readonly database: Database;
@@ -135,15 +138,15 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
 
 /**
  * Divides the connection budget. One connection is reserved for LISTEN. Projections get a separate pool, whose application name shows other
- * nodes that this node is alive. It has one connection per projection, plus at least one for renewing leases.
+ * nodes that this node is alive. It has at least one connection per projection if the budget allows.
  */
 function shareConnections({ databaseConnections: all, roles, projections }: ReadSidePorts): {
   readonly requests: number;
   readonly projections: number;
 } {
-  const quarter = Math.max(projections.length + 1, Math.min(2 * projections.length, Math.floor(all / 4)));
-  // An optional projection does not take either of the last two connections for requests.
-  const affordable = Math.max(projections.filter(isRequired).length + 1, all - 3);
+  const quarter = Math.max(projectionConnectionsMin, projections.length, Math.min(2 * projections.length, Math.floor(all / 4)));
+  // Further projections do not take either of the last two connections for requests.
+  const affordable = Math.max(projectionConnectionsMin, all - 3);
   const forProjections = roles.includes('projections') ? Math.min(quarter, affordable) : 0;
   return { requests: all - forProjections - 1, projections: forProjections };
 }

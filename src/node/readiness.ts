@@ -58,14 +58,13 @@ export function createReadiness({ log, transport, readSide, lossGuard, clock, lo
   /** Returns no results while the log or the database is unavailable. */
   async function checkReadModels(reading: ReadSide, logStatus: LogStatus) {
     if (logStatus === undefined) return [];
-    if (!readModels.areComplete && logStatus.tail)
-      await reading.caughtUp.waitFor(
-        reading.projections.map(({ name }) => name),
-        logStatus.tail,
-        catchUpWaitMs,
-      );
+    const essential = reading.projections.filter(({ isAuxiliary }) => !isAuxiliary).map(({ name }) => name);
+    if (!readModels.areComplete && logStatus.tail) await reading.caughtUp.waitFor(essential, logStatus.tail, catchUpWaitMs);
     const statuses = await readStatuses(reading, log).catch(() => []);
-    return statuses.map((status) => ({ status, problem: readModels.findProblem(status, logStatus.tail?.commit ?? 0) }));
+    return statuses.map((status) => ({
+      status,
+      problem: essential.includes(status.name) && readModels.findProblem(status, logStatus.tail?.commit ?? 0),
+    }));
   }
 
   return async () => {

@@ -29,6 +29,8 @@ export interface Projection {
    * the nodes that run it create its tables. A swap locks only its first table, so slow queries on the others cannot delay it.
    */
   readonly isOptional?: boolean;
+  /** Set this if the read model's queries check its progress themselves. A node then stays ready while it is behind or stopped. */
+  readonly isAuxiliary?: boolean;
   readonly tables: readonly TableSql[];
   /** Applies commits to a schema in log order. Must be idempotent. Replays pass no logger, because they would repeat old messages. */
   write(db: Queryable, schema: SchemaName, commits: readonly RecordedCommit[], logger?: Logger): Promise<void>;

@@ -25,7 +25,7 @@ async function expectConsistent({ log }: Writer, projected: Projected) {
   expect(await compareWithModel(log, database, sized(50, { soak: Infinity }))).toEqual([]);
   const { projections } = await replay({ projections: bothProjections, log, database, clock: systemClock, logger: silentLogger });
   expect(projections.flatMap(({ tables }) => tables.filter(({ equal }) => !equal))).toEqual([]);
-  expect(projections.map(({ outcome }) => outcome)).toEqual(['equal', 'equal']);
+  expect(projections.map(({ outcome }) => outcome)).toEqual(['equal', 'equal', 'equal']);
 }
 
 /**

@@ -4,6 +4,7 @@ import { formatNumber } from './format.ts';
 
 const labels: Readonly<Record<string, string>> = {
   network: t('dashboard.readModel.network'),
+  search: t('dashboard.readModel.search'),
   statistics: t('dashboard.readModel.statistics'),
 };
 

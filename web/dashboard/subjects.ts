@@ -4,6 +4,7 @@ import type { Rate } from './metrics.ts';
 /** The first match wins, so `PostLiked` counts as a like. */
 const subjects = [
   [/^network$/, t('dashboard.readModel.network')],
+  [/^search$/, t('dashboard.readModel.search')],
   [/^statistics$/, t('dashboard.readModel.statistics')],
   [/timeline/i, t('dashboard.subject.timelines')],
   [/notification/i, t('notifications.title')],

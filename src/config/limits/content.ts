@@ -84,6 +84,12 @@ export const contentLimits = {
   passwordLengthMax: 256,
   /** Characters in a search query. Each word needs a lookup. */
   searchLengthMax: 200,
+  /** The share of a gateway's database connections that post searches can use at once. The rest stay available if searches are blocked. */
+  searchConnectionShareMax: 0.5,
+  /** Post searches that are running or waiting for a connection, per gateway. */
+  searchesPendingMax: 1_000,
+  /** How long a post search waits for a connection, and then for a lock on the index. */
+  searchQueueTimeoutMs: 5_000,
   /** Characters in a `commandId`. */
   commandIdLengthMax: 100,
   /** Characters in a request's `extensions.commandId`, from which the ids of its mutations are derived. */

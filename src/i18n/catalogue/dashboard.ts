@@ -233,6 +233,7 @@ export const dashboardTexts = {
     ar: 'هذا المنشور محذوف أو غير متاح.',
   },
   'dashboard.readModel.network': { en: 'network', de: 'Netzwerk', es: 'red', fr: 'réseau', ja: 'ネットワーク', ar: 'الشبكة' },
+  'dashboard.readModel.search': { en: 'search', de: 'Suche', es: 'búsqueda', fr: 'recherche', ja: '検索', ar: 'البحث' },
   'dashboard.readModel.statistics': {
     en: 'statistics',
     de: 'Statistik',

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { readProgramSearch } from '../../config/config.ts';
 import { confirmedEnd } from '../../events/confirmed-end.ts';
 import type { EventLog } from '../../events/event-log.ts';
-import { networkProjection } from '../../network/tables.ts';
+import { projections } from '../../network/tables.ts';
 import { openDataDirectory, postgresFolder } from '../../platform/disk/data-directory.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import { readSiteKey } from '../../platform/disk/site-key-file.ts';
@@ -85,11 +85,11 @@ async function findTables({ log: from, databaseUrl }: SystemLocation, log: Event
 }
 
 async function requireComparable(database: Database): Promise<void> {
-  const { schema, cleanUp } = networkProjection;
-  if ((await findCheckpoint(database, schema)) === undefined || (await cleanUp?.isNeeded(database, schema)))
-    refuse(
-      'the read models of the source are not up to date, so the move could not be verified: run this version of Starling on the source until "starling verify" succeeds',
-    );
+  for (const { schema, cleanUp } of projections)
+    if ((await findCheckpoint(database, schema)) === undefined || (await cleanUp?.isNeeded(database, schema)))
+      refuse(
+        'the read models of the source are not up to date, so the move could not be verified: run this version of Starling on the source until "starling verify" succeeds',
+      );
   if (!(await allowsTemporaryTables(database)))
     refuse('verification needs temporary tables: set DATABASE_URL to a primary server and a role with the TEMPORARY privilege');
 }

@@ -5,10 +5,8 @@ import type { Position } from '../../events/position.ts';
 import { limits } from '../../config/limits.ts';
 import { readUserLists } from '../../network/graph/relationships/user-lists.ts';
 import { readNotifications } from '../../network/feeds/notifications/queries.ts';
-import { postTermsSql, userWordsSql } from '../../network/feeds/search/tables.ts';
 import { readHomeTimeline } from '../../network/feeds/timelines/home.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
-import { checkFollowersOnlyPosts } from './followers-only-check.ts';
 import { compareMemory } from './compare-memory.ts';
 import type { Comparison } from './compare-tables.ts';
 import { sampleViewers } from './sample.ts';
@@ -16,9 +14,6 @@ import type { Sample, Viewer } from './sample.ts';
 import { networkProjection } from '../../network/tables.ts';
 
 const firstPage = { take: 'first', count: limits.pageSizeMax } as const;
-
-/** The number of words sampled from each search index. */
-const wordsSearched = 100;
 
 /** Runs the gateway's queries for a sample of users. Correct rows can still yield wrong pages if an index is corrupt. */
 export async function compareQueries(comparison: Comparison, sample: Sample): Promise<void> {
@@ -39,8 +34,6 @@ export async function compareQueries(comparison: Comparison, sample: Sample): Pr
     entries,
   });
   findings.markChecked('notifications', { users: viewers.length, entries: notifications });
-  await compareSearch(comparison);
-  await checkFollowersOnlyPosts(comparison);
   await compareMemory(comparison, viewers);
 }
 
@@ -119,32 +112,7 @@ async function compareLists({ live, rebuilt, log, findings }: Comparison, viewer
   }
 }
 
-async function compareSearch({ live, rebuilt, findings }: Comparison): Promise<void> {
-  const indexes = [
-    ['posts', `${networkProjection.schema}.post_words`, 'words || poll_words', `${postTermsSql} @> $1::text[]`],
-    ['imported posts', `${networkProjection.schema}.history_words`, 'words || poll_words', `${postTermsSql} @> $1::text[]`],
-    [
-      'people',
-      `${networkProjection.schema}.user_words`,
-      'handle_words || name_words',
-      `${userWordsSql} @@ array_to_tsvector($1::text[])::text::tsquery`,
-    ],
-  ] as const;
-  let searched = 0;
-  for (const [what, table, words, matches] of indexes) {
-    const text = `select word, count(distinct place)::int as have from (select place, unnest(${words}) as word from ${table}) words
-      group by word order by hashtext(word) limit ${wordsSearched}`;
-    for (const { word, have } of await rebuilt.query<{ word: string; have: number }>({ text })) {
-      const found = await count(live, `${table} where ${matches}`, [word]);
-      // The word is user content, so the report omits it.
-      if (found !== have) findings.addFault('search', `${what}: a search for one word found ${found}, expected ${have}`);
-      searched += 1;
-    }
-  }
-  findings.markChecked('read models', { 'words searched': searched });
-}
-
-async function count(db: Queryable, from: string, ...values: unknown[]): Promise<number> {
-  const [found] = await db.query<{ count: string }>({ text: `select count(*) from ${from}`, values });
+async function count(db: Queryable, from: string): Promise<number> {
+  const [found] = await db.query<{ count: string }>({ text: `select count(*) from ${from}` });
   return Number(found!.count);
 }

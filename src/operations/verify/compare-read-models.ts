@@ -7,8 +7,10 @@ import { systemClock } from '../../platform/clock.ts';
 import type { Database, Queryable } from '../../projections/postgres/database.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { compareQueries } from './compare-queries.ts';
+import { compareSearch } from './compare-search.ts';
 import { compareTables } from './compare-tables.ts';
 import type { Comparison } from './compare-tables.ts';
+import { checkFollowersOnlyPosts } from './followers-only-check.ts';
 import { backgroundSettings, withRebuildConnection } from './rebuild.ts';
 import type { RebuildConnection } from './rebuild.ts';
 import type { Sample } from './sample.ts';
@@ -69,6 +71,8 @@ function compareSnapshot(projection: Projection, rebuilt: RebuildConnection, por
 
 export async function compareProjection(comparison: Comparison, projection: Projection, sample: Sample): Promise<void> {
   await compareTables(comparison, projection);
+  await compareSearch(comparison, projection);
+  await checkFollowersOnlyPosts(comparison, projection);
   if (projection.name === 'network') await compareQueries(comparison, sample);
 }
 

@@ -51,6 +51,8 @@ export interface Fault {
 export interface Findings {
   /** Marks a section as checked, so that the report lists its faults even if their count is 0. `facts` counts what was checked. */
   markChecked(section: Section, facts: Readonly<Record<string, number>>): void;
+  /** Like `markChecked`, for a count to which several checks contribute. */
+  addChecked(section: Section, fact: string, count: number): void;
   /** Records a fault. `example` must not contain user content. `order` sorts examples that are found out of order. */
   addFault(kind: FaultKind, example: string, order?: number): void;
   /** Records that the read models cannot be compared yet. */
@@ -83,6 +85,9 @@ export function createFindings(examplesMax: number): Findings {
     },
     markChecked(section, facts) {
       looked[section] = { ...looked[section], ...facts };
+    },
+    addChecked(section, fact, count) {
+      looked[section] = { ...looked[section], [fact]: (looked[section]?.[fact] ?? 0) + count };
     },
     addFault(kind, example, order = Infinity) {
       const fault = found.get(kind) ?? { count: 0, examples: [] };

@@ -17,6 +17,7 @@ import { openEventFeed } from '../../../src/network/event-feed.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
 import { createRegistrationModeStore } from '../../../src/network/identity/registration/mode-store.ts';
 import { createAbout } from '../../../src/network/instance/about/about.ts';
+import { SearchIndexReader } from '../../../src/network/feeds/search/index-reader.ts';
 import { PopularityCache } from '../../../src/network/feeds/search/popular.ts';
 import { MutedWords } from '../../../src/network/graph/filters/muted-words.ts';
 import { createReadMarkers } from '../../../src/network/feeds/notifications/read-markers.ts';
@@ -32,9 +33,8 @@ import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import type { CaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import type { Database, Statement } from '../../../src/projections/postgres/database.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
-import { stateMigrations, networkProjection, projections } from '../../../src/network/tables.ts';
+import { stateMigrations, projections } from '../../../src/network/tables.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
-import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
 import { readProjectionStatuses } from '../../../src/projections/runner/statuses.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
 import { createSources } from '../../../src/network/reporting/trackers/sources/sources.ts';
@@ -87,9 +87,7 @@ export async function startSystem(
   const plainReadModel = createReadModel(database, log.id);
   const caughtUp = createCaughtUp({ readModel: plainReadModel, clock: systemClock });
   const running = await Promise.all(
-    [networkProjection, statisticsProjection].map((projection) =>
-      startProjection({ ...ports, nodeId: 'test', projection, log, database, caughtUp }),
-    ),
+    projections.map((projection) => startProjection({ ...ports, nodeId: 'test', projection, log, database, caughtUp })),
   );
   const sessions = createPostgresSessions({ isRevoked, ...ports, database: counted });
   const sources = createSources([], { log, clock: systemClock, caughtUp });
@@ -124,6 +122,7 @@ export async function startSystem(
     caughtUp: options.caughtUp?.(caughtUp) ?? caughtUp,
     maskError: createErrorMask(ports),
     mutedWords,
+    searchIndex: new SearchIndexReader({ database, logId: log.id, caughtUp, clock: systemClock }),
     popular: new PopularityCache(database, systemClock),
     timelinePages: timelines.timelinePages,
     // These tests use no subscriptions.

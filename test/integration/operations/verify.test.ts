@@ -34,6 +34,7 @@ import { withRebuildConnection } from '../../../src/operations/verify/rebuild.ts
 import type { Projection } from '../../../src/projections/projection.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
 import { compareWithModel } from '../../support/model/verify-with-model.ts';
+import { searchProjection } from '../../../src/network/feeds/search/projection.ts';
 
 const postgres = usePostgres();
 const quiet: JobContext = { signal: new AbortController().signal, report: () => undefined };
@@ -254,15 +255,15 @@ describe('read models', () => {
     [`update statistics2.runs set label = 'other'`, { statistics: 1 }],
     ['delete from statistics2.runs', { statistics: 1 }],
     [`update network5.users set bio = 'other' where handle = $9`, { users: 1 }],
-    ['delete from network5.post_words where post_id in (select post_id from network5.post_words limit 1)', { rows: 1, search: 3 }],
+    ['delete from search1.post_words where post_id in (select post_id from search1.post_words limit 1)', { rows: 1, search: 3 }],
     [`update network5.user_words set name_words = '{other}'`, { rows: 10, search: 2 }],
     [
       `insert into network5.posts select '00000000-0000-0000-0000-000000000000', id, 7, 7, null, null, '', null, false, null, false, false, false, false, null, null, null, null, null, null, 0, 0, 0 from network5.users where handle = $9`,
       { posts: 1, entriesForeign: 1 },
     ],
   ];
-  test.each([networkProjection, statisticsProjection])('detects corrupted rows in $name', async (projection) => {
-    const own = faults.filter(([sql]) => sql.includes('statistics2.') === (projection === statisticsProjection));
+  test.each([networkProjection, statisticsProjection, searchProjection])('detects corrupted rows in $name', async (projection) => {
+    const own = faults.filter(([sql]) => sql === 'select' || sql.includes(`${projection.schema}.`));
     await expectDetected(await copyOfSmall(), projection, own, /^delete/);
   });
 
@@ -270,7 +271,7 @@ describe('read models', () => {
     [`update starling.checkpoints set place = place + 1024 where projection = 'network5'`, { beyondLog: 1 }],
     [`delete from starling.checkpoints where projection = 'network5'`, { noCheckpoint: 1 }],
     [`delete from starling.checkpoints where projection = 'network5'; delete from statistics2.runs`, { noCheckpoint: 1, statistics: 1 }],
-    ['delete from starling.checkpoints', { noCheckpoint: 2 }],
+    ['delete from starling.checkpoints', { noCheckpoint: 3 }],
   ];
   test.each(checkpoints)('%s', async (sql, expected) => {
     const { log, database } = await copyOfSmall();
@@ -370,7 +371,7 @@ describe('read models', () => {
     for (let post = 100; post < 5_300; post += 1) await writer.append(userStreamOf(writer.userId(1)), [{ type: 'CommandNoted' }]);
     await reach(await writer.post(2, 50));
     const report = await verify(log, database);
-    expect(faultsOf(report)).toEqual({ impossibleEvents: 1, rows: 1 });
+    expect(faultsOf(report)).toEqual({ impossibleEvents: 1, rows: 2 });
     expect(examplesOf(report)[1]).toContain('network: cannot be rebuilt from the log');
   });
 });

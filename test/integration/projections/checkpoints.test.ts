@@ -49,7 +49,7 @@ it('does not mistake a stale log replica for a database that is ahead', async ()
   await assertSameHistory(database, staleLog, projections);
   reachedLeader = false;
   const report = await replay({ projections: bothProjections, log: staleLog, database, clock: systemClock, logger: silentLogger });
-  expect(report.projections.map(({ outcome }) => outcome)).toEqual(['equal', 'equal']);
+  expect(report.projections.map(({ outcome }) => outcome)).toEqual(['equal', 'equal', 'equal']);
 });
 
 it('rejects a database that belongs to another log', async () => {

@@ -49,7 +49,7 @@ describe('a replay after a failure', () => {
       const found = await database.query<{ commit: string }>({
         text: `select place / 1024 as commit from starling.checkpoints where projection like '%_shadow' and place is not null`,
       });
-      return found.length === 2 && found.every(({ commit }) => Number(commit) === early);
+      return found.length === bothProjections.length && found.every(({ commit }) => Number(commit) === early);
     };
     await eventually(loaded, 'the early commits are loaded', 20_000);
     const restarts = postgres.server.restarts();
@@ -78,6 +78,7 @@ describe('a replay after a failure', () => {
     expect(report.projections.map(({ outcome, swapped }) => `${outcome} ${swapped}`)).toEqual([
       'not-comparable true',
       'not-comparable true',
+      'not-comparable true',
     ]);
     for (let post = 11; post <= 20; post += 1) await after.post(1, post);
     await expect(rollback(options)).rejects.toThrow('there are no rows from before a replay');
@@ -92,11 +93,11 @@ describe('a replay after a failure', () => {
     const outcomes = async () => (await replay(options)).projections.map(({ outcome, swapped }) => `${outcome} ${swapped}`);
     await outcomes();
     await database.query({ text: 'drop schema network5 cascade' });
-    expect(await outcomes()).toEqual(['built true', 'equal true']);
+    expect(await outcomes()).toEqual(['built true', 'equal true', 'equal true']);
     await database.query({ text: 'drop schema network5 cascade' });
     const { reach } = await postgres.project(log, bothProjections, database);
     await reach(await writer.post(1, 1));
-    expect(await outcomes()).toEqual(['equal true', 'equal true']);
+    expect(await outcomes()).toEqual(['equal true', 'equal true', 'equal true']);
   });
 
   it('succeeds after the schemas listed in DATABASE_OF_ANOTHER_LOG are dropped', async () => {

@@ -84,7 +84,7 @@ describe('replay', () => {
     const report = await rebuild(writer.log, database, { onProgress: (each) => progress.push(each) });
     isRunning = false;
     await writing;
-    expect(outcomes(report)).toEqual(['equal true', 'equal true']);
+    expect(outcomes(report)).toEqual(['equal true', 'equal true', 'equal true']);
     expect(largeTables(report)).toMatchObject([
       { table: 'users', liveRows: 30, rebuiltRows: 30, equal: true },
       { table: 'follows', liveRows: 102, rebuiltRows: 102, equal: true },
@@ -97,7 +97,7 @@ describe('replay', () => {
     for (const each of running) expect((await each.status()).stoppedBy).toBeNull();
     expect((await readModel.publicTimeline(null, { take: 'first', count: 1 })).rows[0]!.position).toEqual(last);
     // Events after the swap were applied correctly too.
-    expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true']);
+    expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true', 'equal true']);
   });
 
   it('reports differences per table, swaps only when forced, and can be rolled back', async () => {
@@ -107,7 +107,7 @@ describe('replay', () => {
     await database.query({ text: `update network5.users set bio = 'altered' where handle = 'user_3'` });
     await database.query({ text: `delete from network5.posts where place = (select max(place) from network5.posts)` });
     const unforced = await rebuild(writer.log, database);
-    expect(outcomes(unforced)).toEqual(['different false', 'equal false']);
+    expect(outcomes(unforced)).toEqual(['different false', 'equal false', 'equal false']);
     expect(largeTables(unforced)).toMatchObject([
       { table: 'users', liveRows: 30, rebuiltRows: 30, equal: false },
       { table: 'follows', equal: true },
@@ -117,7 +117,7 @@ describe('replay', () => {
     expect(await bio()).toBe('altered');
     expect(await schemas(database)).toEqual(['network5', 'statistics2']);
 
-    expect(outcomes(await rebuild(writer.log, database, { force: true }))).toEqual(['different true', 'equal true']);
+    expect(outcomes(await rebuild(writer.log, database, { force: true }))).toEqual(['different true', 'equal true', 'equal true']);
     expect(await bio()).toBe('');
     expect(await schemas(database)).toEqual(['network5', 'network5_old', 'statistics2', 'statistics2_old']);
     const after = await writer.post(3, 5_000);
@@ -130,31 +130,31 @@ describe('replay', () => {
     await rollback(rollbackOptions);
     expect(await bio()).toBe('');
     await reach(await writer.post(3, 5_002));
-    expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true']);
+    expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true', 'equal true']);
   });
 
   it('builds all read models in an empty database', async () => {
     const writer = createWriter();
     const position = await writeHistory(writer);
     const database = await postgres.createDatabase();
-    expect(outcomes(await rebuild(writer.log, database))).toEqual(['built true', 'built true']);
+    expect(outcomes(await rebuild(writer.log, database))).toEqual(['built true', 'built true', 'built true']);
     const { readModel, reach } = await postgres.project(writer.log, bothProjections, database);
     await reach(position);
     expect(await readModel.credentials('user_5' as never)).toMatchObject({ userId: writer.userId(5), passwordHash: 'hash 5' });
-    expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true']);
+    expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true', 'equal true']);
   });
 
   it('rebuilds a database that was emptied while projections were running, and they resume', async () => {
     const writer = createWriter();
     const { database, reach, running } = await postgres.project(writer.log);
     await reach(await writeHistory(writer));
-    await database.query({ text: 'drop schema starling, network5, statistics2 cascade' });
+    await database.query({ text: 'drop schema starling, network5, statistics2, search1 cascade' });
     await writer.post(1, 999_998);
     const stopped = async () => (await Promise.all(running.map((each) => each.status()))).every(({ stoppedBy }) => stoppedBy !== null);
     await eventually(stopped, 'the projections have stopped', 20_000);
-    expect(outcomes(await rebuild(writer.log, database))).toEqual(['built true', 'built true']);
+    expect(outcomes(await rebuild(writer.log, database))).toEqual(['built true', 'built true', 'built true']);
     await reach(await writer.post(1, 999_999));
-    expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true']);
+    expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true', 'equal true']);
   });
 
   it('swaps without comparing when the projection version has changed', async () => {
@@ -213,7 +213,11 @@ describe('replay', () => {
       swapped: false,
       detail: `not comparable: the live rows are at commit ${position.commit}, but the log ends at commit ${cut}`,
     });
-    expect(outcomes(await rebuild(shorter, database, { force: true }))).toEqual(['not-comparable true', 'not-comparable true']);
+    expect(outcomes(await rebuild(shorter, database, { force: true }))).toEqual([
+      'not-comparable true',
+      'not-comparable true',
+      'not-comparable true',
+    ]);
   });
 
   it('rejects a concurrent replay, and cleans up after a canceled or killed one', async () => {
@@ -240,7 +244,7 @@ describe('replay', () => {
       text: `create schema network5_shadow; create table network5_shadow.users (x int);
              insert into starling.checkpoints (projection, log_id, version, epoch) values ('network5_shadow', '${writer.log.id}', 1, 0)`,
     });
-    expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true']);
+    expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true', 'equal true']);
     expect(await schemas(database)).toEqual(['network5', 'network5_old', 'statistics2', 'statistics2_old']);
   });
 
@@ -273,7 +277,7 @@ describe('replay', () => {
     );
     try {
       for (let round = 0; round < sized(2, { soak: 3 }); round += 1)
-        expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true']);
+        expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true', 'equal true']);
     } finally {
       isRunning = false;
       await reading;

@@ -15,10 +15,11 @@ import type { Queries } from '../../support/queries.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
 import type { RunningProjection } from '../../../src/projections/runner/runner.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
+import { searchProjection } from '../../../src/network/feeds/search/projection.ts';
 import { startTestPostgres } from '../../support/postgres.ts';
 import type { TestPostgres } from '../../support/postgres.ts';
 
-export const bothProjections = [networkProjection, statisticsProjection] as const;
+export const bothProjections = [networkProjection, statisticsProjection, searchProjection] as const;
 
 /** Provides one PostgreSQL for the test file, and cleans up after each test. For `own`, see `startTestPostgres`. */
 export function usePostgres({ own = false } = {}) {

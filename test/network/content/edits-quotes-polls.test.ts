@@ -265,7 +265,7 @@ test('the projection produces the same rows for any batch size, for duplicate ba
   const { database } = system.node.readSide!;
   const commits = await commitsOf(system.node.log);
   await expect.poll(() => networkProjection.cleanUp!.isNeeded(database, live)).toBe(false);
-  const tables = ['posts', 'hashtags', 'mentions', 'post_words', 'picture_uses', 'quotes', 'votes', 'post_news'];
+  const tables = ['posts', 'hashtags', 'mentions', 'picture_uses', 'quotes', 'votes', 'post_news'];
   const rowsOf = (schema: string) =>
     Promise.all(tables.map((table) => database.query({ text: `select * from ${schema}.${table} order by 1, 2, 3` })));
   for (const size of [7, commits.length]) {

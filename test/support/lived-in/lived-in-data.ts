@@ -58,6 +58,6 @@ async function fill(data: string): Promise<void> {
   const config = readConfig({ data, port: '0' }, {}, false);
   const { node, stop } = await runNode(config, config.roles, silentLogger);
   const { position } = (await node.log.tail())!;
-  await node.readSide!.caughtUp.waitFor(['network', 'statistics'], position, 60_000);
+  await node.readSide!.caughtUp.waitFor(['network', 'statistics', 'search'], position, 60_000);
   await stop();
 }

@@ -161,6 +161,14 @@ export const postErrorTexts = {
     ja: 'サーバーが拡張機能「{name}」なしで起動されたため、投稿できません。運営者が拡張機能を読み込むか、「{command}」を実行する必要があります。',
     ar: 'النشر غير متاح لأن الخادم بدأ من دون الإضافة «{name}». يجب أن يحمّلها المشغّل أو ينفّذ «{command}».',
   },
+  'error.searchNotCaughtUp': {
+    en: 'The search index is not up to date. Try again later.',
+    de: 'Der Suchindex ist nicht aktuell. Versuche es später erneut.',
+    es: 'El índice de búsqueda no está actualizado. Inténtalo de nuevo más tarde.',
+    fr: 'L’index de recherche n’est pas à jour. Réessayez plus tard.',
+    ja: '検索インデックスが最新ではありません。しばらくしてからもう一度お試しください。',
+    ar: 'فهرس البحث غير محدّث. حاول مرة أخرى لاحقًا.',
+  },
   'error.searchTooLong': {
     en: 'A search can have at most {max} characters. This one has {length}.',
     de: 'Eine Suche darf höchstens {max} Zeichen lang sein. Diese hat {length}.',

@@ -1,9 +1,11 @@
 import type { Feature } from '../../model/feature.ts';
+import type { SearchIndexReader } from './index-reader.ts';
 import type { PopularityCache } from './popular.ts';
-import { postWords, historyWords, userWords } from './tables.ts';
+import { userWords } from './tables.ts';
 
 export const searchFeature: Feature = {
-  tables: [postWords, historyWords, userWords],
+  // The index for posts has its own projection: see `projection.ts`.
+  tables: [userWords],
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it is derived from other features' },
 };
@@ -11,5 +13,6 @@ export const searchFeature: Feature = {
 declare module '../../model/context.ts' {
   interface NetworkServices {
     readonly popular: PopularityCache;
+    readonly searchIndex: SearchIndexReader;
   }
 }

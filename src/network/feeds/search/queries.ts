@@ -5,6 +5,7 @@ import { positionOrNull } from '../../../events/position.ts';
 import { textArray } from '../../../projections/postgres/database.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostColumns, PostRow } from '../../model/post-row.ts';
+import { searchSchema } from './projection.ts';
 import { spanBits, postSpansSql, postTermsSql } from './tables.ts';
 import { authorWord } from './terms.ts';
 import { hiddenFrom, isLimited } from '../../visibility/accounts-sql.ts';
@@ -51,6 +52,14 @@ const library = `select id as post_id from ${live}.posts where author_id = $3::u
 /** Posts of a limited account appear only in that account's own searches. */
 const isSearchable = `${passesFeedRules('$3::uuid')} and (not ${isLimited('posts.author_id')} or posts.author_id = $3::uuid)`;
 
+/**
+ * Joins the index row `found` to its post. The index may be behind or ahead of `posts`, so its terms count only if they come from the version
+ * that would be shown.
+ */
+const isSameVersion = 'posts.id = found.post_id and coalesce(posts.edit_count, 0) = found.edit_count';
+
+const isShown = `(select ${isSearchable} from ${live}.posts where ${isSameVersion})`;
+
 /** The first term identifies the author, so posts of inactive, limited or hidden accounts are excluded without reading their rows. */
 const hasVisibleAuthor = `words[1] not in (
   select '@' || id from hidden union all select '@' || user_id from ${live}.absences where state <> 'gone'
@@ -65,7 +74,7 @@ const longSpansMax = 64;
 const shortPerLong = 2 ** (spanBits.long - spanBits.short);
 
 const selectMatchesWhere = (matchCondition: string, condition: string) => `
-  select place, post_id from ${live}.post_words where ${matchCondition} and ${condition} and place < $1 and place > $2 and ${hasVisibleAuthor}`;
+  select place, post_id, edit_count from ${searchSchema}.post_words where ${matchCondition} and ${condition} and place < $1 and place > $2 and ${hasVisibleAuthor}`;
 
 /** A GIN index returns all matches at once, unordered. It is therefore queried span by span, newest first, until the page is full. */
 const matches = (matchCondition: string) => `
@@ -94,17 +103,17 @@ const matchingPosts = (matchCondition: string, variant: string): List => ({
   // Only used to check whether there is a previous page. The post at the cursor usually settles that, so it is examined first.
   entries: (condition) => `
     select place, id as post_id, null::uuid as reposted_by from (select * from ${live}.posts where ${condition} order by place offset 0) posts
-    where (select ${matchCondition} and ${isSearchable} from ${live}.post_words where post_id = posts.id)`,
+    where (select ${matchCondition} and ${isSearchable} from ${searchSchema}.post_words found where ${isSameVersion})`,
   page: ({ limit }) => `
     with newest as materialized (
       select place, id as post_id, null::uuid as reposted_by
       from (select * from ${live}.posts where not history and place < $1 and place > $2 order by place desc limit ${limit * newestPerEntry}) posts
-      where (select ${matchCondition} from ${live}.post_words where post_id = posts.id) and ${isSearchable}
+      where (select ${matchCondition} from ${searchSchema}.post_words found where ${isSameVersion}) and ${isSearchable}
       order by place desc limit ${limit})
     select * from newest where (select count(*) from newest) = ${limit}
     union all (
       select place, post_id, null::uuid from (${matches(matchCondition)} offset 0) found
-      where (select count(*) from newest) < ${limit} and (select ${isSearchable} from ${live}.posts where posts.id = found.post_id) limit ${limit})`,
+      where (select count(*) from newest) < ${limit} and ${isShown} limit ${limit})`,
 });
 
 /** Starts from the library, which is usually far smaller than the list of all posts with a word. */
@@ -112,21 +121,20 @@ const matchingInLibrary = (matchCondition: string, variant: string): List => ({
   name: `found-posts ${variant}`,
   schema: live,
   with: `${hiddenFrom('$3::uuid')}, found as materialized (
-    select matching.place, matching.post_id from (${library}) library,
-      lateral (select * from ${live}.post_words where post_id = library.post_id offset 0) matching where ${matchCondition}),`,
+    select matching.place, matching.post_id, matching.edit_count from (${library}) library,
+      lateral (select * from ${searchSchema}.post_words where post_id = library.post_id offset 0) matching where ${matchCondition}),`,
   entries: (condition) => `select place, post_id, null::uuid as reposted_by from found
-    where (select ${isSearchable} from ${live}.posts where posts.id = found.post_id) and ${condition}`,
+    where ${isShown} and ${condition}`,
 });
 
 /** Like `matchingPosts`, for imported history. */
 function matchingHistory(matchCondition: string, { within, orderBy, limit }: HistoryRange): string {
-  const isShown = `(select ${isSearchable} from ${live}.posts where posts.id = found.post_id)`;
   return `
     with ${hiddenFrom('$3::uuid')},
     newest as materialized (
-      select post_id from (select * from ${live}.history_words where ${within} order by ${orderBy} limit ${limit} * ${newestPerEntry}) found
+      select post_id from (select * from ${searchSchema}.history_words where ${within} order by ${orderBy} limit ${limit} * ${newestPerEntry}) found
       where ${matchCondition} and ${isShown} order by ${orderBy} limit ${limit}),
-    matches as materialized (select post_id, created_at, place from ${live}.history_words where ${matchCondition} and ${hasVisibleAuthor}),
+    matches as materialized (select post_id, created_at, place, edit_count from ${searchSchema}.history_words where ${matchCondition} and ${hasVisibleAuthor}),
     page as materialized (
       select * from newest where (select count(*) from newest) = ${limit}
       union all (

@@ -36,11 +36,12 @@ export const searchCursorKind = (type: SearchType, text: string): CursorKind => 
 
 export async function searchForPosts(context: Context, input: SearchInput): Promise<Connection<PostRow>> {
   const { text, kind, range } = await prepareSearch(context, 'POSTS', input);
-  const { database, logId, clock } = context.services;
+  const { searchIndex, logId, clock } = context.services;
   const { excluded, ...search } = parsePostSearch(text, (handleInput) => resolveAuthor(handleInput, context), clock.now());
   const viewer = search.inLibrary ? viewerOf(context) : context.viewerId;
+  await searchIndex.waitUntilCurrent();
   const read = async (part: PageRange) =>
-    toConnection(await searchPosts(database, logId, viewer, search, part), logId, (row) => postEdge(kind, row));
+    toConnection(await searchIndex.read((db) => searchPosts(db, logId, viewer, search, part)), logId, (row) => postEdge(kind, row));
   return withoutMutedWords(context, 'public', range, read, excluded.length > 0 ? (post) => !hasAnyTerm(post, excluded) : undefined);
 }
 

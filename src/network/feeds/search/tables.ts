@@ -1,4 +1,5 @@
 import { readModelTable } from '../../model/table.ts';
+import { table } from '../../../projections/tables/table.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { createdAtOf } from '../../content/posts/history.ts';
 import { isPublic } from '../../content/posts/details.ts';
@@ -29,13 +30,15 @@ const termColumns = {
   poll_words: 'text[] collate "C" not null',
   // Terms that edits cannot change, such as the date.
   fixed_terms: 'text[] collate "C" not null',
+  // The version of the post that these terms come from.
+  edit_count: 'int not null',
 } as const;
 
 /** An SQL expression for all of a post's search terms. */
 export const postTermsSql = '(words || poll_words || fixed_terms)';
 
 /** Only public posts are searchable. */
-export const postWords = readModelTable({
+export const postWords = table({
   name: 'post_words',
   columns: {
     post_id: 'uuid not null',
@@ -45,14 +48,13 @@ export const postWords = readModelTable({
   key: ['post_id'],
   indexes: { post_words_by_word: `using gin (${postTermsSql}, ${postSpansSql}) ${pendingListLimit}` },
   addedBy: { PostCreated: (post, eventContext) => (post.history ? [] : toWordRows(post, eventContext)) },
-  changedBy: { PostEdited: editableWords },
+  changedBy: { PostEdited: (edit, eventContext) => editableWords(edit, edit.number, eventContext) },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
-  onAccountDeletion: 'in-batches',
 });
 
 /** Like `postWords`, for imported history. It is listed after all other results, ordered by its original date. */
-export const historyWords = readModelTable({
+export const historyWords = table({
   name: 'history_words',
   columns: { post_id: 'uuid not null', place: 'bigint not null', created_at: 'bigint not null', ...termColumns },
   key: ['post_id'],
@@ -63,10 +65,9 @@ export const historyWords = readModelTable({
       return rows.map((row) => ({ created_at: createdAtOf(post.postId, post.history, eventContext.time), ...row }));
     },
   },
-  changedBy: { PostEdited: editableWords },
+  changedBy: { PostEdited: (edit, eventContext) => editableWords(edit, edit.number, eventContext) },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
-  onAccountDeletion: 'in-batches',
 });
 
 /** The tsvector for prefix matches. `array_to_tsvector` applies no language rules, such as stemming. */
@@ -101,10 +102,17 @@ export const userWords = readModelTable({
 });
 
 /** The columns that an edit changes. An edit only includes the poll if it changed. */
-function editableWords({ postId, text, details }: PostContent, { user }: EventContext) {
+function editableWords({ postId, text, details }: PostContent, editCount: number, { user }: EventContext) {
   if (!isPublic(details)) return [];
   const words = [authorWord(user), ...tokenizeForIndex(visibleText(text, details)), ...propertyTerms({ ...details, text })].join(' ');
-  return [{ post_id: postId, words, ...(details?.poll && { poll_words: tokenizeForIndex(details.poll.options.join(' ')).join(' ') }) }];
+  return [
+    {
+      post_id: postId,
+      words,
+      edit_count: editCount,
+      ...(details?.poll && { poll_words: tokenizeForIndex(details.poll.options.join(' ')).join(' ') }),
+    },
+  ];
 }
 
 function toWordRows(post: PostCreated, eventContext: EventContext) {
@@ -112,7 +120,7 @@ function toWordRows(post: PostCreated, eventContext: EventContext) {
   const isReply = Boolean(inReplyTo ?? history?.parentUnavailable);
   const properties = propertyTerms({ isReply, hasPoll: Boolean(details?.poll), hasQuote: Boolean(details?.quote) });
   const fixed = [...dateTerms(postTime(postId, createdAtOf(postId, history, eventContext.time))), ...properties].join(' ');
-  return editableWords(post, eventContext).map((row) => ({ fixed_terms: fixed, poll_words: '', ...row }));
+  return editableWords(post, 0, eventContext).map((row) => ({ fixed_terms: fixed, poll_words: '', ...row }));
 }
 
 function visibleText(text: string, details: { readonly contentWarning?: string } | undefined): string {

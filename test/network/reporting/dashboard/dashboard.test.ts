@@ -43,7 +43,7 @@ test('the dashboard shows the node’s process and shards, and the state of the 
   );
   expect(nodes).toEqual([{ name: expect.any(String), pid: process.pid, phase: 'serving', shards: expect.any(Array) }]);
   expect(nodes[0].shards).toHaveLength(256);
-  expect([projections, replay]).toEqual([['network', 'statistics'].map((name) => ({ name, stoppedBy: null })), null]);
+  expect([projections, replay]).toEqual([['network', 'statistics', 'search'].map((name) => ({ name, stoppedBy: null })), null]);
 });
 
 test('the dashboard traces a new post, and shows command rates and the latency of each stage', async () => {
