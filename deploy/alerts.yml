@@ -23,6 +23,11 @@ groups:
         for: 2m
         annotations:
           summary: 'Only {{ $value }} replicas of the event log are responding: restart the NATS server that `starling status` reports before another one fails'
+      - alert: StarlingStorageLow
+        expr: starling_storage_low > 0 or predict_linear(starling_storage_free_bytes[1d], 2 * 86400) < 0
+        for: 30m
+        annotations:
+          summary: 'The {{ $labels.store }} store of {{ $labels.instance }} is almost full, or will be within two days: see `starling status`'
       - alert: StarlingRefuses
         expr: sum(rate(starling_graphql_errors_total{code=~"OVERLOADED|TIMEOUT"}[5m])) > 0.1
         for: 5m

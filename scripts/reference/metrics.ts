@@ -22,7 +22,7 @@ export async function metricsPage(): Promise<string> {
       ['Metric', 'Type', 'Labels', 'Description'],
       definitions.map(({ name, type, labelNames, help }) => [code(name), type, labelNames.map(code).join(', '), fromHelpText(help)]),
     ),
-    'The label `field` is the name of a GraphQL subscription. `dependency` is `mail`, `push`, `storage` or `identity-provider`. `are` is `done` or `total`.',
+    'The label `field` is the name of a GraphQL subscription. `dependency` is `mail`, `push`, `storage` or `identity-provider`. `store` is `log`, `database` or `media`. `are` is `done` or `total`.',
     'Histograms are in seconds, with buckets from 0.5 milliseconds to 10 seconds. The two delay histograms ignore delays of a minute or more, which come from catching up after an outage.',
     'Starling also exposes the standard `process_*` and `nodejs_*` metrics of prom-client, which cover CPU time, memory, garbage collection and event loop lag.',
   );

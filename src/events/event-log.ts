@@ -86,8 +86,24 @@ export interface EventLog {
    */
   replicas?(): Promise<LogReplicas>;
 
+  /**
+   * Returns how much of its size limit the log has used. Only logs whose servers enforce such a limit implement this.
+   * @throws {LogUnavailable}
+   */
+  capacity?(): Promise<LogCapacity>;
+
   /** Waits for in-flight appends to finish. New appends fail with `LogUnavailable`. */
   close(): Promise<void>;
+}
+
+export interface LogCapacity {
+  /** The log's name on its servers. */
+  readonly name: string;
+  readonly usedBytes: number;
+  /** Null if no limit is set. */
+  readonly freeBytes: number | null;
+  /** True if it is time to raise the limit. */
+  readonly isLow: boolean;
 }
 
 export interface LogReplicas {

@@ -8,6 +8,10 @@ import type { Role } from '../config/settings.ts';
 import { startMetricsServer } from './metrics-server.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import type { Application } from './application.ts';
+import { measureStorage, storeFoldersOf } from './storage.ts';
+import type { StoreFolders } from './storage.ts';
+import type { Clock } from '../platform/clock.ts';
+import type { DataDirectory } from '../platform/disk/data-directory.ts';
 
 interface MeasuredNode extends Pick<Application, 'decider' | 'projections'> {
   readonly metrics: Metrics;
@@ -15,14 +19,17 @@ interface MeasuredNode extends Pick<Application, 'decider' | 'projections'> {
   readonly log: EventLog;
   /** Undefined if the log is on external servers. */
   readonly logDirectory: string | undefined;
+  readonly directory: DataDirectory;
+  readonly clock: Clock;
   readonly membership: Membership;
   readonly ready: () => Promise<Readiness>;
 }
 
 /** Sets up a node's metrics, and serves them on a separate port if one is configured. */
-export async function startMetrics({ host, metricsPort: port }: Config, node: MeasuredNode, stack: ShutdownStack): Promise<void> {
+export async function startMetrics({ host, media, metricsPort: port }: Config, node: MeasuredNode, stack: ShutdownStack): Promise<void> {
   await declareSeries(node);
   node.metrics.beforeScrape(() => sampleGauges(node));
+  node.metrics.beforeScrape(() => sampleStorage(node, storeFoldersOf({ ...node, media })));
   if (port !== undefined) await startMetricsServer({ host, port }, node, stack);
 }
 
@@ -52,4 +59,18 @@ async function sampleGauges({ metrics, membership, ready, log, logDirectory }: M
   if (replicas !== undefined) metrics.logReplicas.set(replicas.all);
   metrics.logReplicasResponding.set(replicas === undefined ? 0 : replicas.all - replicas.silent.length);
   if (logDirectory !== undefined) metrics.logBytes.set(await folderBytes(logDirectory));
+}
+
+async function sampleStorage({ metrics, log, clock }: MeasuredNode, folders: StoreFolders): Promise<void> {
+  const storage = await measureStorage(log, folders, clock);
+  metrics.storageFreeBytes.reset();
+  metrics.storageLow.reset();
+  for (const { kind, stores, usedBytes, freeBytes, isLow } of storage) {
+    if (kind === 'stream') metrics.logBytes.set(usedBytes);
+    if (freeBytes === null) continue;
+    for (const store of stores) {
+      metrics.storageFreeBytes.set({ store }, freeBytes);
+      metrics.storageLow.set({ store }, isLow ? 1 : 0);
+    }
+  }
 }

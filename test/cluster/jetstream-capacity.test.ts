@@ -11,6 +11,8 @@ import { systemRandom } from '../../src/platform/random.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { eventually } from '../support/wait-for.ts';
 import { eventTypes } from '../../src/network/events.ts';
+import { measureStorage } from '../../src/node/storage.ts';
+import { findStorageWarnings } from '../../src/operations/status/storage-warnings.ts';
 
 const natsStream = 'STARLING_test';
 const stream = 'user-1' as StreamName;
@@ -64,7 +66,10 @@ it('warns before a log reaches max_bytes, and then rejects appends but still ser
   await (await open()).close();
   await edit(nats.url, { max_bytes: 2_000_000 });
   const log = await open();
+  const statusWarnings = async () => findStorageWarnings(await measureStorage(log, {}, systemClock));
+  expect(await statusWarnings()).toEqual([]);
   await fill(log);
+  expect(await statusWarnings()).toEqual([expect.stringContaining(`nats stream edit ${natsStream} --max-bytes`)]);
   expect(await log.readOnlyReason!()).toBeUndefined();
   const { head, error } = await fill(log, commitOf(800));
   expect(error).toMatchObject({ code: 'LOG_UNAVAILABLE', message: expect.stringContaining('raise max_bytes') });

@@ -16,6 +16,7 @@ import type { LogStatus, NodeStatus, StatusReport } from '../../operations/statu
 import type { MediaStatus } from '../../network/reporting/dashboard/media-status.ts';
 import { findLocalCluster, localClusterSettings } from '../../operations/cluster/local-cluster.ts';
 import { describeErasureStatus } from '../output/erasure.ts';
+import { describeStorage } from '../output/storage.ts';
 
 /** This is longer than a node needs to detect that its log or database is unavailable. */
 const statusTimeoutMs = 30_000;
@@ -31,7 +32,7 @@ export const spec: CommandSpec = {
   environment: [...serverSettings, 'media'],
   notes: [
     'By default, the command queries the server that is running on ./data. If there is none, it inspects the cluster at NATS_URL and the read models at DATABASE_URL, and --log defaults to jetstream. If you set --data or STARLING_DATA, it queries only the server or "starling cluster" on that directory.',
-    'The exit code is 0 if the system is healthy, and 1 if it is not running or has a problem. An unreachable replica of the event log is only a warning.',
+    'The exit code is 0 if the system is healthy, and 1 if it is not running or has a problem. Low disk space and an unreachable replica of the event log are only warnings.',
     'Failures of email, Web Push, the webhook, image uploads and the identity provider are listed with their cause, under DEGRADED if they are ongoing. They do not change the exit code.',
   ],
 };
@@ -191,6 +192,7 @@ function table(rows: readonly (readonly [string, string])[], report: Omit<Cluste
       ? section('Nodes', nodes)
       : ['', 'No nodes found. Check that they are running and that --space (STARLING_SPACE) matches theirs.']),
     ...(projections ? section('Read models', projections) : ['', 'Set DATABASE_URL to see the status of the read models.']),
+    ...describeStorage(report.storage),
     ...describeErasureStatus(report.erasure),
     ...describeWebhook(report),
     ...describeExemptions(report),

@@ -155,6 +155,12 @@ export const contentLimits = {
   mediaFreeBytesMin: 256 * 1024 * 1024,
   /** Disk space that a backup must leave free for the data directory. The event log and PostgreSQL must be able to grow. */
   backupFreeBytesMin: 256 * 1024 * 1024,
+  /** Percentage of free disk space below which `starling status` warns. */
+  lowDiskPercent: 10,
+  /** Lowest threshold of that warning, for small disks. */
+  lowDiskBytesMin: 1024 * 1024 * 1024,
+  /** Highest threshold of that warning, for large disks. */
+  lowDiskBytesMax: 10 * 1024 * 1024 * 1024,
   /** Timeout for an upload. This allows for slow mobile connections. */
   uploadTimeoutMs: 10 * 60_000,
   /** Concurrent uploads per node. */

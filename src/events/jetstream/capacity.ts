@@ -1,5 +1,6 @@
 import type { Logger } from '../../platform/logger.ts';
 import type { StreamInfo } from './api.ts';
+import type { LogCapacity } from '../event-log.ts';
 
 /** The percentage of `max_bytes` at which the first warning is logged. It is repeated at each further step. */
 const fullPercentMin = 80;
@@ -26,4 +27,14 @@ const commitBytes = 1_024;
 /** A full stream rejects appends but can still be read. */
 export function isStreamFull({ config, state }: StreamInfo): boolean {
   return config.max_bytes > 0 && state.bytes + commitBytes > config.max_bytes;
+}
+
+export function capacityOf(name: string, { config, state }: StreamInfo): LogCapacity {
+  const isLimited = config.max_bytes > 0;
+  return {
+    name,
+    usedBytes: state.bytes,
+    freeBytes: isLimited ? Math.max(0, config.max_bytes - state.bytes) : null,
+    isLow: isLimited && 100 * state.bytes >= fullPercentMin * config.max_bytes,
+  };
 }

@@ -6,7 +6,7 @@ import type { EventTypes } from '../event-types.ts';
 import { orUnavailable } from './api.ts';
 import type { JetStreamApi } from './api.ts';
 import { createAppend } from './append.ts';
-import { createCapacityReport, isStreamFull } from './capacity.ts';
+import { createCapacityReport, isStreamFull, capacityOf } from './capacity.ts';
 import type { ConsumerReport } from './delivery/consumer-report.ts';
 import { deliver } from './delivery/deliver.ts';
 import { createEnds } from './ends.ts';
@@ -110,6 +110,7 @@ export function createEditionLog(ports: LogPorts, edition: number): EditionLog {
     commitsAfter,
     readOnlyReason: async () =>
       isStreamFull(await orUnavailable(info())) ? 'it has reached max_bytes of its NATS stream. Raise it' : undefined,
+    capacity: async () => capacityOf(stream, await orUnavailable(info())),
     async replicas() {
       const found = await orUnavailable(info());
       return { stream, all: found.config.num_replicas, silent: unresponsiveReplicas(found) };

@@ -107,6 +107,7 @@ function createLog(parts: LogParts, options: JetStreamLogOptions): EventLog {
     tail: () => current.run((log) => log.tail()),
     subscribe: (...args) => subscribeAcrossEditions(ports, current, ...args),
     readOnlyReason: () => current.run((log) => log.readOnlyReason()),
+    capacity: () => current.run((log) => log.capacity()),
     replicas: () => current.run((log) => log.replicas()),
     editions: createEditions(ports, current),
     close: () => (closed ??= close()),

@@ -29,11 +29,15 @@ import {
 import type { NodeStatus, ReadModelStatus, StatusReport } from './node-status.ts';
 import { readMediaStatus } from '../../network/reporting/dashboard/media-status.ts';
 import { loadErasureStatus } from './erasure-status.ts';
+import { findStorageWarnings } from './storage-warnings.ts';
+import { measureStorage, mediaFolderOf } from '../../node/storage.ts';
+import type { StoreFolders } from '../../node/storage.ts';
+import { findLocalCluster } from '../cluster/local-cluster.ts';
 
 /** The status of a cluster, read by a process that is not a member. */
 export interface ClusterReport extends Pick<
   StatusReport,
-  'pictures' | 'erasure' | 'rateLimitExemptions' | 'dependencyFailures' | 'webhook'
+  'pictures' | 'erasure' | 'storage' | 'rateLimitExemptions' | 'dependencyFailures' | 'webhook'
 > {
   /** True if `problems` is empty. */
   readonly healthy: boolean;
@@ -78,6 +82,7 @@ export async function readClusterStatus(
     const dependencyFailures = await loadDependencyFailures(database, pictures);
     const extensionTables = await readExtensionTables(database, log);
     const erasure = await loadErasureStatus({ ...ports, log, database });
+    const storage = await measureStorage(log, await findStoreFolders(config), ports.clock);
     signal.throwIfAborted();
     const nodes = members.map(toNodeStatus);
     const projections = statuses?.map(toReadModelStatus) ?? null;
@@ -89,6 +94,7 @@ export async function readClusterStatus(
         ...(await outboundWarnings(log)),
         ...(await missingExtensionWarnings(log, members)),
         ...findReplicaWarnings(logStatus),
+        ...findStorageWarnings(storage),
         ...(erasure?.warnings ?? []),
         ...findExtensionTableWarnings(extensionTables),
         ...dependencyFailures.map(describeFailure),
@@ -100,6 +106,7 @@ export async function readClusterStatus(
       projections: projections && [...projections, ...extensionTables.map(toReadModelStatus)],
       pictures,
       erasure,
+      storage,
       rateLimitExemptions: await loadRateLimitExemptions(database),
       dependencyFailures,
       webhook: await loadWebhookStatus(database, log, ports.clock),
@@ -107,4 +114,10 @@ export async function readClusterStatus(
   } finally {
     await stack.stop();
   }
+}
+
+/** Only `starling cluster` keeps the files of NATS and PostgreSQL in the data directory. */
+async function findStoreFolders({ dataDirectory, media }: Config): Promise<StoreFolders> {
+  const { directory } = (await findLocalCluster(dataDirectory)) ?? {};
+  return { log: directory, database: directory, media: mediaFolderOf(media) };
 }

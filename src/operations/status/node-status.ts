@@ -27,6 +27,9 @@ import type { WebhookStatus } from '../../network/reporting/webhooks/status.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { loadErasureStatus } from './erasure-status.ts';
 import type { ErasureStatus } from './erasure-status.ts';
+import { findStorageWarnings } from './storage-warnings.ts';
+import { measureStorage, storeFoldersOf } from '../../node/storage.ts';
+import type { Storage } from '../../node/storage.ts';
 
 /** The sampling interval for the command rate. */
 const statusSampleMs = 250;
@@ -61,6 +64,8 @@ export interface StatusReport {
   readonly webhook?: WebhookStatus | null;
   /** Null on EventStoreDB. Older nodes omit this field. */
   readonly erasure?: ErasureStatus | null;
+  /** The disks and the NATS stream that this process can measure. Older nodes omit this field. */
+  readonly storage?: readonly Storage[];
 }
 
 export interface LogStatus {
@@ -116,6 +121,7 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
   const mediaStatus = node.readSide ? await readMediaStatus(node.readSide.database, media, clock) : null;
   const dependencyFailures = await loadDependencyFailures(node.readSide?.database, mediaStatus);
   const erasure = await loadErasureStatus({ ...node, database: node.readSide?.database });
+  const storage = await measureStorage(node.log, storeFoldersOf(node), clock);
   const { problems: known = [] } = (await node.ready()).details;
   const problems = [
     ...known,
@@ -132,6 +138,7 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
       ...(await outboundWarnings(node.log)),
       ...(await missingExtensionWarnings(node.log, node.membership.members())),
       ...findReplicaWarnings(log),
+      ...findStorageWarnings(storage),
       ...(erasure?.warnings ?? []),
       ...findExtensionTableWarnings(extensionTables),
       ...dependencyFailures.map(describeFailure),
@@ -153,6 +160,7 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
     projections: [...projections, ...extensionTables.map(toReadModelStatus)],
     pictures: mediaStatus,
     erasure,
+    storage,
     rateLimitExemptions: await loadRateLimitExemptions(node.readSide?.database),
     dependencyFailures,
     webhook: await loadWebhookStatus(node.readSide?.database, node.log, clock),

@@ -3,8 +3,13 @@ import { join } from 'node:path';
 
 /** Returns the space available to this user on the folder's file system. */
 export async function freeBytes(folder: string): Promise<number> {
-  const { bavail, bsize } = await statfs(folder);
-  return bavail * bsize;
+  return (await diskUsage(folder)).freeBytes;
+}
+
+/** As in `df`, the blocks that are reserved for root count as neither used nor free. */
+export async function diskUsage(folder: string): Promise<{ readonly usedBytes: number; readonly freeBytes: number }> {
+  const { blocks, bfree, bavail, bsize } = await statfs(folder);
+  return { usedBytes: (blocks - bfree) * bsize, freeBytes: bavail * bsize };
 }
 
 /** Returns the total size of the files in a folder, recursively. Files that are deleted during the scan are ignored. */
