@@ -1,5 +1,6 @@
 import { fork } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
+import { stopSignals } from './workspace.ts';
 
 // RPC over Node's IPC channel between the benchmark and its child processes: the system under test, the load generator and the memory
 // probe.
@@ -49,7 +50,7 @@ export function startChild<Served extends Handlers>(
         if (!child.connected) return reject(new Error(`${script.pathname} has exited`));
         const id = nextId++;
         waiting.set(id, { resolve, reject });
-        child.send({ id, name, argument });
+        child.send({ id, name, argument }, (cause) => cause && reject(cause));
       }),
     stop: () => stopChild(child, ended),
   };
@@ -69,8 +70,8 @@ export function serveCalls(handlers: Handlers, stop: () => Promise<void> = () =>
     })();
   });
   process.once('disconnect', () => void stop().finally(() => process.exit()));
-  // Ctrl-C reaches the whole process group, but the parent controls shutdown.
-  process.on('SIGINT', () => {});
+  // A signal may reach the whole process group, but the parent controls shutdown.
+  for (const signal of stopSignals) process.on(signal, () => {});
 }
 
 export function reportProgress(text: string): void {

@@ -3,13 +3,14 @@ import type { JetStreamClient, NatsConnection } from 'nats';
 import type { Membership } from '../src/actors/cluster/members.ts';
 import type { CommandClient } from '../src/actors/command-client.ts';
 import type { EventLog } from '../src/events/event-log.ts';
-import type { PostId } from '../src/network/model/post-id.ts';
 import type { UserId } from '../src/events/ids.ts';
+import { eventTypes } from '../src/network/events.ts';
+import type { PostId } from '../src/network/model/post-id.ts';
 import type { Transport } from '../src/transport/transport.ts';
 import { built } from './built.ts';
 import { serveCalls } from './calls.ts';
+import type { Work } from './measure/sides.ts';
 import { percentilesOf } from './percentiles.ts';
-import { eventTypes } from '../src/network/events.ts';
 
 // Sends commands to a cluster as a gateway does. As a baseline, it performs the equivalent raw NATS operations from the same process.
 
@@ -22,6 +23,10 @@ interface Connected {
   readonly bareJetStream: JetStreamClient;
   readonly users: UserId[];
   readonly newPostId: () => PostId;
+}
+
+interface RoundTrips extends Work {
+  readonly medianMs: number;
 }
 
 let connected: Connected | undefined;
@@ -41,7 +46,9 @@ async function baselinePublish(subject: string, bytes: Uint8Array): Promise<void
   baselineSequences.set(subject, seq);
 }
 
-async function runConcurrently(count: number, limit: number, work: (index: number) => Promise<void>): Promise<number> {
+const workSince = (startedAt: number, operations: number): Work => ({ operations, seconds: (performance.now() - startedAt) / 1_000 });
+
+async function runConcurrently(count: number, limit: number, work: (index: number) => Promise<void>): Promise<Work> {
   let next = 0;
   const startedAt = performance.now();
   await Promise.all(
@@ -49,7 +56,7 @@ async function runConcurrently(count: number, limit: number, work: (index: numbe
       while (next < count) await work(next++);
     }),
   );
-  return (count * 1_000) / (performance.now() - startedAt);
+  return workSince(startedAt, count);
 }
 
 async function post(user: number): Promise<string> {
@@ -117,28 +124,28 @@ const handlers = {
     });
   },
 
-  /** Returns commands per second, with at most one in flight per user. */
-  commands: async ({ count, limit }: { count: number; limit: number }): Promise<number> =>
+  /** Sends commands, with at most one in flight per user. */
+  commands: async ({ count, limit }: { count: number; limit: number }): Promise<Work> =>
     runConcurrently(count, limit, async (index) => {
       const outcome = await post(index);
       if (outcome !== 'accepted') throw new Error(`a command was ${outcome}`);
     }),
 
-  /** Returns publishes per second, with expected sequences and commit-sized messages. */
-  async publishes({ count, limit, subjects }: { count: number; limit: number; subjects: number }): Promise<number> {
+  /** Publishes with expected sequences and commit-sized messages. */
+  async publishes({ count, limit, subjects }: { count: number; limit: number; subjects: number }): Promise<Work> {
     const bytes = new Uint8Array(await commitBytes());
     return runConcurrently(count, limit, (index) => baselinePublish(`baseline.${index % subjects}`, bytes));
   },
 
   /** The median latency of sequential commands, in milliseconds. */
-  async roundTrip({ count }: { count: number }): Promise<number> {
+  async roundTrip({ count }: { count: number }): Promise<RoundTrips> {
     return medianOf(count, async (index) => {
       if ((await post(index)) !== 'accepted') throw new Error('a command failed');
     });
   },
 
   /** The median latency of an echo request followed by a publish, in milliseconds. */
-  async bareRoundTrip({ count, subject }: { count: number; subject: string }): Promise<number> {
+  async bareRoundTrip({ count, subject }: { count: number; subject: string }): Promise<RoundTrips> {
     const bytes = new Uint8Array(await commitBytes());
     return medianOf(count, async (index) => {
       await connection().bare.request(subject, bytes, { timeout: 5_000 });
@@ -146,8 +153,8 @@ const handlers = {
     });
   },
 
-  /** Returns messages per second for a raw consumer that reads the whole log, with the log's batch size. */
-  async bareRead({ stream }: { stream: string }): Promise<number> {
+  /** Reads the whole log with a raw consumer and the log's batch size. */
+  async bareRead({ stream }: { stream: string }): Promise<Work> {
     const { bare, bareJetStream } = connection();
     const { messages } = (await (await bare.jetstreamManager()).streams.info(stream)).state;
     const startedAt = performance.now();
@@ -157,11 +164,11 @@ const handlers = {
       read += message.data.length > 0 ? 1 : 0;
       if (read >= messages) break;
     }
-    return (read * 1_000) / (performance.now() - startedAt);
+    return workSince(startedAt, read);
   },
 
-  /** Returns commits per second for a log subscription, including decoding and validation. */
-  async logRead(): Promise<number> {
+  /** Reads the whole log with a subscription, including decoding and validation. */
+  async logRead(): Promise<Work> {
     const { log } = connection();
     const { position } = (await log.tail())!;
     const finished = new AbortController();
@@ -171,7 +178,7 @@ const handlers = {
       read += batch.length;
       if (batch.at(-1)!.commit >= position.commit) finished.abort();
     }
-    return (read * 1_000) / (performance.now() - startedAt);
+    return workSince(startedAt, read);
   },
 
   /** Open loop: sends commands at a fixed rate, regardless of latency. */
@@ -212,14 +219,15 @@ async function commitBytes(): Promise<number> {
   return encodeCommit(last!, eventTypes).length;
 }
 
-async function medianOf(count: number, work: (index: number) => Promise<void>): Promise<number> {
+async function medianOf(count: number, work: (index: number) => Promise<void>): Promise<RoundTrips> {
+  const firstAt = performance.now();
   const durations: number[] = [];
   for (let index = 0; index < count; index++) {
     const startedAt = performance.now();
     await work(index);
     durations.push(performance.now() - startedAt);
   }
-  return percentilesOf(durations).p50;
+  return { ...workSince(firstAt, count), medianMs: percentilesOf(durations).p50 };
 }
 
 serveCalls(handlers, async () => {

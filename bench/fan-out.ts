@@ -1,35 +1,31 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { WebSocketServer } from 'ws';
 import { startSubscriptionSystem } from '../test/integration/live/subscription-system.ts';
 import { startTestPostgres } from '../test/support/postgres.ts';
 import { eventually } from '../test/support/wait-for.ts';
 import { startChild } from './calls.ts';
 import type { Child } from './calls.ts';
+import { cpuSecondsOf } from './cpu.ts';
 import type { ClientCalls } from './fan-out-clients.ts';
+import type { Server } from './measure/server.ts';
+import { measureSides, repeatFor } from './measure/sides.ts';
+import type { Measurement, Schedule, Side } from './measure/sides.ts';
+import { descendantsOf, readProcess } from './processes.ts';
 
-export interface FanOutRound {
-  /** The baseline: deliveries per second for a plain `ws` broadcast of a message of the same length. */
-  readonly baseline: number;
-  /** End-to-end deliveries per second when all subscribers use the same document. */
-  readonly same: number;
-  /** The same when every subscriber uses a different document. */
-  readonly different: number;
-}
+/** Starling and a plain `ws` broadcast, when the subscribers use the same document and when each uses a different one. */
+export type FanOut = Record<'same' | 'different', Record<'baseline' | 'subject', Measurement>>;
 
 export interface FanOutOptions {
   readonly subscribers: number;
-  readonly rounds: number;
-  /** Posts per round. Use 1 for a fair comparison: concurrent posts share writes, which the baseline's messages do not. */
-  readonly posts: number;
+  readonly schedule: Schedule;
   readonly progress?: (text: string) => void;
 }
 
 const fields = (author: string) => `subscription { homeTimeline { cursor node { id text createdAt ${author}: author { handle name } } } }`;
 
 /** Measures the delivery of one user's posts to all followers. Each follower has a socket in another process. */
-export async function measureFanOut(options: FanOutOptions): Promise<readonly FanOutRound[]> {
+export async function measureFanOut(options: FanOutOptions): Promise<FanOut> {
   const system = await startSubscriptionSystem(await startTestPostgres({ asInstalled: true }));
   const stops: (() => Promise<unknown>)[] = [() => system.stop()];
   try {
@@ -44,12 +40,8 @@ export async function measureFanOut(options: FanOutOptions): Promise<readonly Fa
     // The benchmark's clients do not respond to pings.
     const gateway = await system.startGateway(0, { pingMs: 3_600_000 });
 
-    const post = async (count: number) => {
-      for (let posted = 0; posted < count; posted += 1) {
-        await system.post('star', 'A post of a length that many posts have: not very long, not very short, some hundred characters.');
-        await nextTurn();
-      }
-    };
+    const post = () =>
+      system.post('star', 'A post of a length that many posts have: not very long, not very short, some hundred characters.');
     const subscribed = async (what: string, query: (index: number) => string) => {
       options.progress?.(`subscribing with ${what}`);
       const clients: Child<ClientCalls> = startChild(new URL('fan-out-clients.ts', import.meta.url));
@@ -59,18 +51,25 @@ export async function measureFanOut(options: FanOutOptions): Promise<readonly Fa
       return clients;
     };
 
-    // The two cases run in sequence, because a post goes to every open subscription.
-    const results: { [kind in keyof FanOutRound]: number[] } = { baseline: [], same: [], different: [] };
-    let messageBytes = 0;
-    let expected = 0;
-    const measure = async (clients: Child<ClientCalls>, kind: keyof FanOutRound, send: (count: number) => Promise<void>) => {
-      await clients.call('mark', undefined);
-      const startedAt = performance.now();
-      const received = clients.call('receive', options.posts);
-      await send(options.posts);
-      await received;
-      results[kind].push((options.subscribers * options.posts * 1_000) / (performance.now() - startedAt));
+    // The clients are children of this process too, and must not be counted.
+    const databasePid = descendantsOf(process.pid).find(({ name }) => name === 'postgres')?.pid;
+    const server: Server = {
+      cpuSeconds: () => readProcess(process.pid)!.cpuSeconds + (databasePid === undefined ? 0 : cpuSecondsOf(databasePid)),
     };
+    // One message is sent at a time, because concurrent posts would share writes, which the baseline's messages do not.
+    const deliveries = (clients: Child<ClientCalls>, send: () => unknown): Side => ({
+      server,
+      run: (forMs) =>
+        repeatFor(forMs, async () => {
+          await clients.call('mark', undefined);
+          await Promise.all([clients.call('receive', 1), send()]);
+          return options.subscribers;
+        }),
+    });
+
+    // The two cases run in sequence, because a post goes to every open subscription.
+    const results = {} as FanOut;
+    let expected = 0;
     for (const [kind, query] of [
       ['same', () => fields('a')],
       ['different', (index: number) => fields(`a${String(index).padStart(6, '0')}`)],
@@ -84,24 +83,17 @@ export async function measureFanOut(options: FanOutOptions): Promise<readonly Fa
       );
       const baseline = await startBaseline(options.subscribers, (stop) => stops.push(stop));
       const first = clients.call('first', undefined);
-      await post(1);
-      messageBytes = await first;
-      await baseline.warmUp(Math.round(messageBytes));
-      for (let round = 0; round <= options.rounds; round += 1) {
-        options.progress?.(`${kind} documents, round ${round}`);
-        await measure(baseline.clients, 'baseline', baseline.send);
-        await measure(clients, kind, post);
-        // The first round warms up.
-        if (round === 0) for (const list of [results.baseline, results[kind]]) list.pop();
-      }
+      await post();
+      await baseline.warmUp(Math.round(await first));
+      options.progress?.(`${kind} documents`);
+      results[kind] = await measureSides(options.schedule, {
+        baseline: deliveries(baseline.clients, baseline.send),
+        subject: deliveries(clients, post),
+      });
       await clients.call('close', undefined);
       await baseline.clients.call('close', undefined);
     }
-    return results.same.map((same, round) => ({
-      baseline: (results.baseline[round]! + results.baseline[round + options.rounds]!) / 2,
-      same,
-      different: results.different[round]!,
-    }));
+    return results;
   } finally {
     for (const stop of stops.toReversed()) await stop();
   }
@@ -120,11 +112,8 @@ async function startBaseline(subscribers: number, onStop: (stop: () => Promise<u
   onStop(() => clients.stop());
   await clients.call('open', { port: (server.address() as AddressInfo).port, path: '/', clients: subscribers });
   let message = Buffer.alloc(0);
-  const send = async (count: number) => {
-    for (let sent = 0; sent < count; sent += 1) {
-      for (const socket of sockets.clients) socket.send(message, { binary: false });
-      await nextTurn();
-    }
+  const send = () => {
+    for (const socket of sockets.clients) socket.send(message, { binary: false });
   };
   return {
     clients,
@@ -133,18 +122,8 @@ async function startBaseline(subscribers: number, onStop: (stop: () => Promise<u
       // The frame header takes four bytes.
       message = Buffer.alloc(bytes - 4, 'x');
       const first = clients.call('first', undefined);
-      await send(1);
+      send();
       await first;
     },
   };
-}
-
-if (process.argv[1] === import.meta.filename) {
-  const subscribers = Number(process.argv[2] ?? 3_469);
-  const rounds = await measureFanOut({ subscribers, rounds: 5, posts: 20, progress: (text) => process.stderr.write(`${text}\n`) });
-  for (const { baseline, same, different } of rounds) {
-    process.stdout.write(
-      `baseline ${Math.round(baseline)}/s, same ${Math.round(same)}/s (${(same / baseline).toFixed(2)}), different ${Math.round(different)}/s (${(different / baseline).toFixed(2)})\n`,
-    );
-  }
 }

@@ -28,7 +28,25 @@ const batchSize = 8_192;
  * Creates a data directory without read models, which `starling replay` builds fastest. The same seed yields the same data, except for the
  * password salt.
  */
-export async function generateNetwork(directory: string, userCount: number, seed = 1): Promise<{ readonly commits: number }> {
+export function generateNetwork(directory: string, userCount: number, seed = 1): Promise<{ readonly commits: number }> {
+  return writeHistory(directory, userCount, seed, generateEvents);
+}
+
+/** Yields pairs of user index and event, in log order. */
+export type History = (
+  ids: readonly UserId[],
+  passwordHash: string,
+  random: Random,
+  newId: () => PostId,
+) => Iterable<[number, DomainEvent]>;
+
+/** Creates a data directory whose log contains the history. */
+export async function writeHistory(
+  directory: string,
+  userCount: number,
+  seed: number,
+  history: History,
+): Promise<{ readonly commits: number }> {
   const random = seededRandom(seed);
   const source = { id: newLogId(random), namespace: newNamespace(random), dense: true };
   const ids = Array.from({ length: userCount }, (_, rank) => userIdOf(generatedHandle(rank), source.namespace));
@@ -40,7 +58,7 @@ export async function generateNetwork(directory: string, userCount: number, seed
   const log = await openCopyTarget({ engine: 'lmdb', directory }, source, { clock, random, logger: silentLogger });
   try {
     await log.begin();
-    for (const [user, event] of generateEvents(ids, passwordHash, random, () => newPostId(clock, random))) {
+    for (const [user, event] of history(ids, passwordHash, random, () => newPostId(clock, random))) {
       commit += 1;
       batch.push({
         commit,
@@ -62,7 +80,6 @@ export async function generateNetwork(directory: string, userCount: number, seed
   return { commits: commit };
 }
 
-/** Yields pairs of user index and event, in log order. */
 function* generateEvents(
   ids: readonly UserId[],
   passwordHash: string,

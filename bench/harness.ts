@@ -17,17 +17,26 @@ export interface Result {
   readonly floor?: Rate & { readonly what: string };
   readonly latencyMs?: Percentiles;
   readonly notes: readonly string[];
+  /** Reasons to distrust the figure. */
+  readonly warnings?: readonly string[];
 }
 
 export interface Rate {
   readonly median: number;
   readonly unit: string;
+  /** The CPU time of all server processes per operation, in microseconds. */
+  readonly cpuMicros?: number;
+  /** The same for each round of the warm-up. */
+  readonly warmUpCpuMicros?: readonly number[];
 }
 
 export interface Target {
   readonly kind: 'at least' | 'at most';
   readonly value: number;
 }
+
+export const atLeast = (value: number): Target => ({ kind: 'at least', value });
+export const atMost = (value: number): Target => ({ kind: 'at most', value });
 
 export interface Spread {
   readonly median: number;
@@ -61,7 +70,7 @@ export interface Round<Baseline = number, Subject = number> {
 
 /**
  * Alternates between the baseline and Starling, swapping their order every round, so that drift (heat, other tenants, a growing log)
- * affects both equally. The result is the median of the per-round ratios.
+ * affects both equally. This is for jobs that run once, such as a replay. Loads need the warm-up of `measureSides`.
  */
 export async function interleave<Baseline, Subject>(
   count: number,
@@ -81,10 +90,14 @@ export async function interleave<Baseline, Subject>(
   return rounds;
 }
 
-export function ratioResult(
-  about: { scenario: string; title: string; target?: Target; unit: string; baselineDescription: string; notes?: readonly string[] },
-  rounds: readonly Round[],
-): Result {
+export interface RatioDescription extends Pick<Result, 'scenario' | 'title' | 'target'> {
+  /** The unit of both sides. */
+  readonly unit: string;
+  readonly baselineDescription: string;
+  readonly notes?: readonly string[];
+}
+
+export function ratioResult(about: RatioDescription, rounds: readonly Round[]): Result {
   return {
     scenario: about.scenario,
     title: about.title,

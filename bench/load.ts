@@ -40,6 +40,8 @@ export interface LoadResult {
   readonly firstFailure?: string;
   readonly elapsedMs: number;
   readonly perSecond: number;
+  /** All requests and the time until the last response, including those that were in flight at the time limit. */
+  readonly total: { readonly operations: number; readonly seconds: number };
   /** Measured from the scheduled start of each request to the end of its response. Open loop only. */
   readonly latencyMs?: Percentiles;
 }
@@ -135,6 +137,7 @@ class LoadRun {
       ...(this.#firstFailure === undefined ? {} : { firstFailure: this.#firstFailure }),
       elapsedMs,
       perSecond: (this.#succeeded * 1_000) / elapsedMs,
+      total: { operations: this.#sent, seconds: (this.#lastResponseAt - startedAt) / 1_000 },
       ...(ratePerSecond === undefined ? {} : { latencyMs: percentiles(this.#histogram) }),
     };
   }

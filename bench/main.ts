@@ -1,5 +1,4 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chart } from './chart.ts';
@@ -11,12 +10,17 @@ import type { Options } from './options.ts';
 import { runScenario, defaultScenarios } from './scenarios.ts';
 import { fullSizes, quickSizes } from './sizes.ts';
 import { createTestbed } from './testbed.ts';
-import { createProgress, table } from './table.ts';
+import type { Testbed } from './testbed.ts';
+import { createProgress, describeResult, describeRun } from './table.ts';
 import { allResults } from './results-page.ts';
+import { openWorkspace } from './workspace.ts';
 
-const results = fileURLToPath(new URL('results', import.meta.url));
+const publishedFolder = fileURLToPath(new URL('results', import.meta.url));
+const progress = createProgress();
 
-process.exitCode = await main(process.argv.slice(2));
+const exitCode = await main(process.argv.slice(2));
+// A failed scenario may have left a server or a socket that would keep this process alive.
+process.stdout.write('', () => process.exit(exitCode));
 
 /** Returns the exit code: 0 if all scenarios ran (even if targets were missed), 1 if one failed, and 2 for invalid arguments. */
 async function main(argv: readonly string[]): Promise<number> {
@@ -31,67 +35,63 @@ async function main(argv: readonly string[]): Promise<number> {
     process.stdout.write(usage);
     return 0;
   }
-  const environment = machine();
-  const { found, failed, label } = await measure(options);
-  if (found.length > 0) process.stdout.write(`${table(found, environment, label)}\n`);
-  // A partial run must not overwrite the published results.
-  const isComplete = !options.quick && defaultScenarios.every((name) => options.scenarios.includes(name));
-  const folder = options.out ?? (isComplete ? results : undefined);
-  const run: Run = { machine: environment, data: label, results: found };
-  if (folder !== undefined && found.length > 0) await writeResults(folder, run);
-  return failed ? 1 : 0;
-}
-
-async function measure(options: Options): Promise<{ found: readonly Result[]; failed: boolean; label: string }> {
-  const sizes = options.quick ? quickSizes : fullSizes;
-  const folder = await mkdtemp(join(tmpdir(), 'starling-bench-'));
-  const progress = createProgress();
-  try {
-    const input = await findInput({
-      data: options.data,
-      generatedUsers: sizes.generatedUsers,
-      folder,
-      generate: options.quick && options.data === undefined,
-    });
-    const testbed = createTestbed({
-      sizes,
-      against: options.against,
-      busyDay: options.busyDay,
-      input,
-      folder,
-      texts: await readTexts(input, 1_000),
-      progress: (text) => progress.show(text),
-    });
-    const found: Result[] = [];
-    let failed = false;
-    // The children exit too, when their IPC channel closes.
-    const onInterrupt = () => process.exit(130);
-    process.once('SIGINT', onInterrupt);
-    try {
-      for (const name of options.scenarios) {
-        try {
-          found.push(...(await runScenario(name, testbed)));
-        } catch (cause) {
-          failed = true;
-          progress.clear();
-          process.stderr.write(`${name}: ${cause instanceof Error ? (cause.stack ?? cause.message) : String(cause)}\n`);
-        }
-      }
-    } finally {
-      process.off('SIGINT', onInterrupt);
-      await testbed.close();
-      progress.clear();
-    }
-    return { found, failed, label: input.label };
-  } finally {
-    await rm(folder, { recursive: true, force: true });
+  if (process.platform !== 'linux') {
+    process.stderr.write('The benchmark reads CPU times from /proc: run it on Linux, or in a Linux container.\n');
+    return 2;
   }
+  return (await runScenarios(options)) ? 0 : 1;
 }
 
-async function writeResults(folder: string, run: Run): Promise<void> {
-  await mkdir(folder, { recursive: true });
-  await writeFile(join(folder, 'results.json'), `${JSON.stringify(run, undefined, 2)}\n`);
-  await writeFile(join(folder, 'results.md'), allResults(run));
-  await writeFile(join(folder, 'results.svg'), chart(run.results, run.machine, run.data));
-  process.stdout.write(`\n${folder}: results.json, results.md, results.svg\n`);
+/** Returns whether all scenarios succeeded. */
+async function runScenarios(options: Options): Promise<boolean> {
+  const testbed = await openTestbed(options);
+  const results: Result[] = [];
+  const run: Run = { machine: machine(), data: testbed.input.label, results };
+  const failed: string[] = [];
+  print(describeRun(run.machine, run.data));
+  for (const name of options.scenarios) {
+    const startedAt = performance.now();
+    try {
+      for await (const result of await runScenario(name, testbed)) {
+        results.push(result);
+        if (options.out !== undefined) writeResults(options.out, run);
+        print(describeResult(result));
+      }
+      print(`${name} took ${Math.round((performance.now() - startedAt) / 1_000)} s\n`, process.stderr);
+    } catch (cause) {
+      failed.push(name);
+      print(`${name} failed: ${cause instanceof Error ? (cause.stack ?? cause.message) : String(cause)}\n`, process.stderr);
+      await testbed.reset();
+    }
+  }
+  // A run of selected scenarios must not overwrite the published results.
+  const isComplete = !options.quick && defaultScenarios.every((name) => options.scenarios.includes(name));
+  const folder = options.out ?? (isComplete ? publishedFolder : undefined);
+  if (folder !== undefined && results.length > 0) {
+    writeResults(folder, run);
+    print(`${folder}: results.json, results.md, results.svg`);
+  }
+  if (failed.length > 0) print(`Failed scenarios: ${failed.join(', ')}`, process.stderr);
+  return failed.length === 0;
+}
+
+async function openTestbed({ quick, data, against, busyDay }: Options): Promise<Testbed> {
+  const sizes = quick ? quickSizes : fullSizes;
+  const folder = openWorkspace();
+  const input = await findInput({ data, generatedUsers: sizes.generatedUsers, folder, generate: quick && data === undefined });
+  const texts = await readTexts(input, 1_000);
+  return createTestbed({ sizes, against, busyDay, input, folder, texts, progress: (text) => progress.show(text) });
+}
+
+function print(text: string, stream: NodeJS.WriteStream = process.stdout): void {
+  progress.clear();
+  stream.write(`${text}\n`);
+}
+
+/** Writes synchronously, so that an interruption cannot leave a truncated file. */
+function writeResults(folder: string, run: Run): void {
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, 'results.json'), `${JSON.stringify(run, undefined, 2)}\n`);
+  writeFileSync(join(folder, 'results.md'), allResults(run));
+  writeFileSync(join(folder, 'results.svg'), chart(run.results, run.machine, run.data));
 }

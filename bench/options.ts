@@ -27,7 +27,7 @@ Scenarios: ${scenarioNames.join(', ')}
 
   --data FOLDER   folder with follows.tsv.gz and posts.txt.gz (default STARLING_TEST_DATA, then ../shared/data, then generated data)
   --quick         run a short smoke test, whose figures are not meaningful
-  --out FOLDER    write the results here (default bench/results for a complete run, otherwise none)
+  --out FOLDER    save each result here as it arrives (by default, a complete run updates bench/results at its end)
   --help          show this help
 
 For compare:

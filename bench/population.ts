@@ -3,6 +3,7 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { once } from 'node:events';
 import { seededRandom } from '../src/platform/random.ts';
+import { generatedHandle, writeHistory } from './generated-network.ts';
 
 /** Means of the real data: 68,328 follows and 45,000 posts of 13,688 users. */
 export const followsPerUser = 5;
@@ -52,6 +53,24 @@ export async function writePopulation(folder: string, users: number, seed: numbe
   await writeLines(paths.follows, followLines(users, seed));
   await writeLines(paths.posts, generatePosts(users, seed));
   return paths;
+}
+
+/** Writes a population directly into the log of a new data directory, which is much faster than importing it. */
+export async function writePopulationLog(directory: string, users: number, seed: number): Promise<void> {
+  await writeHistory(directory, users, seed, function* (ids, passwordHash, random, newId) {
+    for (let user = 0; user < users; user++) {
+      const handle = generatedHandle(user);
+      yield [user, { type: 'UserRegistered', handle, name: handle, passwordHash }];
+    }
+    const followees: number[] = [];
+    for (const [follower, followee] of generateFollows(users, seed)) {
+      followees.push(followee);
+      yield [follower, { type: 'UserFollowed', followeeId: ids[followee]! }];
+    }
+    // As in an import, authors are weighted by their follower count.
+    for (const text of generatePosts(users, seed))
+      yield [followees[Math.floor(random.float() * followees.length)]!, { type: 'PostCreated', postId: newId(), text }];
+  });
 }
 
 function* followLines(users: number, seed: number): Generator<string> {

@@ -12,6 +12,7 @@ function markdown({ machine, data, results }: Run): string {
     const { p50, p90, p99, p999 } = latencyMs;
     return `- ${title.replace(/, p99$/, '')}: p50 ${figure(p50)} ms, p90 ${figure(p90)}, p99 ${figure(p99)}, p99.9 ${figure(p999)}.`;
   });
+  const warnings = results.flatMap((result) => (result.warnings ?? []).map((text) => `- ${result.title}: ${text}.`));
   return [
     `${machine.date.slice(0, 10)}, ${data}, ${machine.cores} cores (${machine.cpu}), ${machine.memoryGb} GB, Node ${machine.node}, commit ${machine.commit}:`,
     '',
@@ -19,5 +20,6 @@ function markdown({ machine, data, results }: Run): string {
     row(headings.map(() => '---')),
     ...results.map((result) => row(cells(result))),
     ...(latencies.length === 0 ? [] : ['', ...latencies]),
+    ...(warnings.length === 0 ? [] : ['', 'These results are less certain:', '', ...warnings]),
   ].join('\n');
 }

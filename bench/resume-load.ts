@@ -14,7 +14,6 @@ export interface ResumeResult {
   readonly resumes: number;
   readonly failed: number;
   readonly firstFailure?: string;
-  readonly perSecond: number;
 }
 
 const document =
@@ -44,7 +43,6 @@ export async function runResumes(plan: ResumePlan): Promise<ResumeResult> {
     resumes,
     failed: failures.length,
     ...(failures.length === 0 ? {} : { firstFailure: failures[0]! }),
-    perSecond: (resumes * 1_000) / plan.forMs,
   };
 }
 

@@ -15,16 +15,21 @@ import { measurePeers } from './scenarios/peers.ts';
 import { measureImages } from './scenarios/pictures.ts';
 import { measurePosts } from './scenarios/posts.ts';
 import { measureReplay } from './scenarios/replay.ts';
+import { measureRestore } from './scenarios/restore.ts';
 import { measureScaling } from './scenarios/scaling.ts';
 import { measureSearch } from './scenarios/search.ts';
 import { measureSocial } from './scenarios/social.ts';
 import type { Testbed } from './testbed.ts';
 import { measureAgainstCheckout, measureTracing } from './scenarios/overhead.ts';
 
+/** A scenario that measures several things in turn yields each result as soon as it has it. */
+type Results = AsyncIterable<Result> | Promise<readonly Result[]>;
+
 // In run order: scenarios that add posts come after those that need the original data.
 const scenarios = {
   import: measureImport,
   replay: measureReplay,
+  restore: measureRestore,
   events: measureEvents,
   home: measureHome,
   apps: measureApps,
@@ -44,7 +49,7 @@ const scenarios = {
   compare: measureAgainstCheckout,
   tracing: measureTracing,
   'busy-day': measureBusyDay,
-} satisfies Record<string, (testbed: Testbed) => Promise<readonly Result[]>>;
+} satisfies Record<string, (testbed: Testbed) => Results>;
 
 export type ScenarioName = keyof typeof scenarios;
 export const scenarioNames = Object.keys(scenarios) as readonly ScenarioName[];
@@ -53,4 +58,4 @@ export const scenarioNames = Object.keys(scenarios) as readonly ScenarioName[];
 const long = new Set<string>(['million', 'erasure', 'compare', 'tracing', 'busy-day']);
 export const defaultScenarios = scenarioNames.filter((name) => !long.has(name));
 
-export const runScenario = (name: ScenarioName, testbed: Testbed): Promise<readonly Result[]> => scenarios[name](testbed);
+export const runScenario = (name: ScenarioName, testbed: Testbed): Results => scenarios[name](testbed);

@@ -51,9 +51,9 @@ export async function startSeeded(testbed: Testbed, size: SeedSize) {
   try {
     const port = Number(await waitForOutput(/:(\d+)\/graphql/));
     const memoryStats = JSON.parse(await waitForOutput(/^(\{.*"givenMb".*\})$/m)) as MemoryStats;
-    const loaded = { seconds: (performance.now() - startedAt) / 1_000, cpuSeconds: await cpuSecondsOf(child.pid!) };
+    const loaded = { seconds: (performance.now() - startedAt) / 1_000, cpuSeconds: cpuSecondsOf(child.pid!) };
     const postgresPid = Number.parseInt(await readFile(join(seeded.files, 'postmaster.pid'), 'utf8'), 10);
-    return { ...seeded, port, memoryStats, loaded, pid: child.pid!, postgresPid, stop };
+    return { ...seeded, port, memoryStats, loaded, pid: child.pid!, postgresPid, stop, cpuSeconds: () => cpuSecondsOf(child.pid!) };
   } catch (cause) {
     await stop();
     throw cause;

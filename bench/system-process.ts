@@ -12,6 +12,7 @@ import type { CopyBaseline } from './copy-baseline.ts';
 import { deleteContent } from './erasure/deletions.ts';
 import { timeErasure } from './erasure/timed-erasure.ts';
 import { measureLogBaseline } from './log-baseline.ts';
+import type { Sample } from './measure/sides.ts';
 import { addReactions } from './social-load.ts';
 import type { UserSession } from './testbed.ts';
 import type { SocialSizes } from './social-load.ts';
@@ -91,18 +92,26 @@ const handlers = {
     const { log, readSide } = running().node;
     const tail = await log.tail();
     if (tail === undefined) return;
-    const reached = await readSide!.caughtUp.waitFor(['network', 'statistics'], tail.position, 10 * 60_000);
+    const reached = await readSide!.caughtUp.waitFor(
+      projections.map(({ name }) => name),
+      tail.position,
+      10 * 60_000,
+    );
     if (!reached) throw new Error('the projections did not catch up in ten minutes');
   },
 
   /** Vacuums now. Otherwise autovacuum would start within 15 seconds and affect only some rounds of the next measurement. */
   async vacuumed(): Promise<void> {
-    for (const table of ['network5.users', 'network5.follows', 'network5.posts', 'network5.likes', 'network5.reposts'])
-      await running().node.readSide!.database.query({ text: `vacuum (analyze) ${table}` });
+    const { database } = running().node.readSide!;
+    const tables = await database.query<{ name: string }>({
+      text: `select format('%I.%I', schemaname, tablename) as name from pg_tables where schemaname in (select unnest($1::text[]))`,
+      values: [projections.map(({ schema }) => schema)],
+    });
+    for (const { name } of tables) await database.query({ text: `vacuum (analyze) ${name}` });
   },
 
   /** Appends the log's exact bytes to a plain LMDB database. */
-  async logBaseline({ folder, inFlight }: { folder: string; inFlight: number }): Promise<{ perSecond: number }> {
+  async logBaseline({ folder, inFlight }: { folder: string; inFlight: number }): Promise<Sample> {
     const { encodeCommit } = await built('dist/events/codec.js');
     const { log } = running().node;
     const commits: Uint8Array[] = [];
@@ -111,19 +120,18 @@ const handlers = {
       for (const commit of batch) commits.push(encodeCommit(commit, eventTypes));
       if (commits.length >= (await commitCount())) reading.abort();
     }
-    return { perSecond: await measureLogBaseline({ folder, commits, inFlight }) };
+    return measureLogBaseline({ folder, commits, inFlight });
   },
 
-  /** Reads and decodes the whole log. Returns events per second. */
+  /** Reads and decodes the whole log. Returns the number of events. */
   async readLog(): Promise<number> {
     const last = await commitCount();
-    const startedAt = performance.now();
     let events = 0;
     for await (const batch of running().node.log.subscribe('start', new AbortController().signal)) {
       for (const commit of batch) events += commit.events.length;
       if (batch.at(-1)!.commit >= last) break;
     }
-    return (events * 1_000) / (performance.now() - startedAt);
+    return events;
   },
 
   async liveBytes(): Promise<number> {

@@ -1,5 +1,5 @@
 import { targetRatio } from './harness.ts';
-import type { Machine, Result, Spread } from './harness.ts';
+import type { Machine, Rate, Result, Spread } from './harness.ts';
 
 /** See https://no-color.org. */
 const useColor = process.stdout.isTTY === true && (process.env['NO_COLOR'] ?? '') === '';
@@ -18,7 +18,12 @@ export function figure(value: number): string {
 const measure = (spread: Spread, unit: string) => `${figure(spread.median)}${unit === 'x' ? '' : ` ${unit}`}`;
 const rangeOf = (spread: Spread) => (spread.rounds.length < 2 ? '' : `${figure(spread.min)}–${figure(spread.max)}`);
 
-export function verdict(result: Result): 'reached' | 'missed' | '' {
+function withCpu({ median, unit, cpuMicros }: Rate): string {
+  const cpu = cpuMicros === undefined || cpuMicros === median ? '' : ` (${figure(cpuMicros)} µs CPU)`;
+  return `${figure(median)} ${unit}${cpu}`;
+}
+
+function verdict(result: Result): 'reached' | 'missed' | '' {
   const ratio = targetRatio(result);
   if (ratio === undefined) return '';
   return ratio >= 1 ? 'reached' : 'missed';
@@ -30,8 +35,8 @@ export function cells(result: Result): string[] {
   const { target, subject, floor: baseline } = result;
   return [
     result.title,
-    subject === undefined ? '' : `${figure(subject.median)} ${subject.unit}`,
-    baseline === undefined ? '' : `${figure(baseline.median)} ${baseline.unit}`,
+    subject === undefined ? '' : withCpu(subject),
+    baseline === undefined ? '' : withCpu(baseline),
     measure(result.measured, result.unit),
     rangeOf(result.measured),
     target === undefined ? '' : `${target.kind === 'at least' ? '≥' : '≤'} ${figure(target.value)}`,
@@ -39,27 +44,20 @@ export function cells(result: Result): string[] {
   ];
 }
 
-/** The table for the terminal. */
-export function table(results: readonly Result[], machine: Machine, data: string): string {
-  const rows = results.map(cells);
-  const widths = headings.map((heading, column) => Math.max(heading.length, ...rows.map((row) => row[column]!.length)));
-  const line = (row: readonly string[]) =>
-    row.map((cell, column) => (column === 0 ? cell.padEnd(widths[column]!) : cell.padStart(widths[column]!)));
-  const lines = [dim(line(headings).join('  '))];
-  results.forEach((result, index) => {
-    const padded = line(rows[index]!);
-    const last = padded.length - 1;
-    padded[last] = verdict(result) === 'missed' ? red(padded[last]!) : green(padded[last]!);
-    lines.push(padded.join('  '));
-    if (result.latencyMs !== undefined) {
-      const { p50, p90, p99, p999, max } = result.latencyMs;
-      lines.push(
-        dim(`    latency ms: p50 ${figure(p50)}  p90 ${figure(p90)}  p99 ${figure(p99)}  p99.9 ${figure(p999)}  max ${figure(max)}`),
-      );
-    }
-    for (const note of result.notes) lines.push(dim(`    ${note}`));
-  });
-  return [...lines, '', dim(`${data}; ${machine.cores} cores (${machine.cpu}), Node ${machine.node}, ${machine.date}`)].join('\n');
+export const describeRun = (machine: Machine, data: string): string =>
+  dim(`${data}; ${machine.cores} cores (${machine.cpu}), Node ${machine.node}, ${machine.date}`);
+
+/** Formats one result for the terminal. */
+export function describeResult(result: Result): string {
+  const [title, subject, baseline, value, range, target] = cells(result);
+  const outcome = verdict(result) === 'missed' ? red('missed') : green('reached');
+  const lines = [`${title}: ${value}${range && ` (${range})`}${target && `, target ${target} ${outcome}`}`];
+  if (subject) lines.push(`measured ${subject}${baseline && `, baseline ${baseline}`}`);
+  if (result.latencyMs !== undefined) {
+    const { p50, p90, p99, p999, max } = result.latencyMs;
+    lines.push(dim(`latency ms: p50 ${figure(p50)}  p90 ${figure(p90)}  p99 ${figure(p99)}  p99.9 ${figure(p999)}  max ${figure(max)}`));
+  }
+  return [...lines, ...result.notes.map(dim), ...(result.warnings ?? []).map((text) => red(`warning: ${text}`))].join('\n    ');
 }
 
 /** Updates one line in place on a terminal, and otherwise prints a line per step. */

@@ -5,18 +5,24 @@ import { nodeOptions } from '../src/operations/cluster/node-options.ts';
 import type { ArrivalPlan } from './arrival-load.ts';
 import { startChild } from './calls.ts';
 import type { Child } from './calls.ts';
+import { cpuSecondsOf } from './cpu.ts';
 import type { Input } from './input.ts';
-import type { LoadPlan, LoadResult } from './load.ts';
 import type { LoadCalls } from './load-process.ts';
+import type { LoadPlan, LoadResult } from './load.ts';
+import { untilIdle } from './measure/server.ts';
+import type { HttpServer } from './measure/server.ts';
 import type { Options } from './options.ts';
 import type { ResumePlan, ResumeResult } from './resume-load.ts';
 import type { Sizes } from './sizes.ts';
 import type { SystemCalls } from './system-process.ts';
+import { trackProcesses } from './workspace.ts';
 
 /** The system under test: a complete node in a separate process, plus the baseline gateway. */
-export interface System extends Child<SystemCalls> {
-  readonly port: number;
+export interface System extends Child<SystemCalls>, Required<HttpServer> {
   readonly baselinePort: number;
+  readonly directory: string;
+  /** Waits for the background work that follows a bulk write: projections, vacuuming and loading timelines. */
+  settle(): Promise<void>;
   /** Replaces the process with a new one on the same data. */
   restart(): Promise<System>;
 }
@@ -52,7 +58,8 @@ export interface Testbed {
   resumes(plan: ResumePlan): Promise<ResumeResult>;
   /** Milliseconds. */
   arrival(plan: ArrivalPlan): Promise<number>;
-  close(): Promise<void>;
+  /** Stops all systems and loads, whose state is unknown after a failure. The next scenario imports the data again. */
+  reset(): Promise<void>;
 }
 
 export function createTestbed(options: {
@@ -65,7 +72,8 @@ export function createTestbed(options: {
   progress: (text: string) => void;
 }): Testbed {
   const { sizes, input, folder, texts, progress } = options;
-  const load: Child<LoadCalls> = startChild(new URL('load-process.ts', import.meta.url));
+  const startLoad = () => startChild<LoadCalls>(new URL('load-process.ts', import.meta.url));
+  let load = startLoad();
   const systems = new Set<System>();
   let current: System | undefined;
   let sessions: readonly UserSession[] | undefined;
@@ -85,10 +93,18 @@ export function createTestbed(options: {
       const child: Child<SystemCalls> = startChild(script, { nodeOptions, onProgress: progress });
       const system: System = {
         ...child,
+        directory,
         ...(await child.call('start', { directory, env }).catch(async (cause: unknown) => {
           await child.stop();
           throw cause;
         })),
+        cpuSeconds: () => cpuSecondsOf(child.pid),
+        caughtUp: () => child.call('caughtUp', undefined),
+        async settle() {
+          await system.caughtUp();
+          await child.call('vacuumed', undefined);
+          await untilIdle([system]);
+        },
         async restart() {
           systems.delete(system);
           await child.stop();
@@ -101,6 +117,7 @@ export function createTestbed(options: {
         },
       };
       systems.add(system);
+      trackProcesses();
       return system;
     },
     async setLoaded(system) {
@@ -114,7 +131,7 @@ export function createTestbed(options: {
       progress('importing the data');
       const system = await testbed.startSystem('loaded');
       await system.call('importFiles', { ...input, inFlight: sizes.commandsInFlight });
-      await system.call('caughtUp', undefined);
+      await system.settle();
       await testbed.setLoaded(system);
       return system;
     },
@@ -136,8 +153,10 @@ export function createTestbed(options: {
       return result;
     },
     arrival: (plan) => load.call('arrival', plan),
-    async close() {
-      await Promise.all([load.stop(), ...[...systems].map((system) => system.stop())]);
+    async reset() {
+      await Promise.allSettled([load.stop(), ...[...systems].map((system) => system.stop())]);
+      current = undefined;
+      load = startLoad();
     },
   };
   return testbed;

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { Distribution } from '../../src/operations/load/distribution.ts';
 import type { Second } from '../../src/operations/load/run-load.ts';
-import { startProgram } from './program.ts';
+import { startProgram } from '../program.ts';
 
 const scenario = fileURLToPath(new URL('people.ts', import.meta.url));
 

@@ -12,8 +12,8 @@ import { findEmbeddedPostgres } from '../../src/projections/postgres/embedded/se
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { cpuSecondsOf } from '../cpu.ts';
 import { generateNetwork } from '../generated-network.ts';
-import { startProgram } from './program.ts';
-import type { Program } from './program.ts';
+import { startNode, startProgram } from '../program.ts';
+import type { Program } from '../program.ts';
 
 const prepareMs = 6 * 3_600_000;
 
@@ -41,22 +41,12 @@ export async function copyNetwork(prepared: string, data: string): Promise<void>
   await promisify(execFile)('sync', ['-f', data]);
 }
 
-export async function startNode(data: string, file: string, more: readonly string[] = []): Promise<Program & { readonly url: string }> {
-  const node = startProgram(['start', '--data', data, '--port', '0', '--rates', 'off', ...more], file);
-  while (node.isRunning()) {
-    const url = /GraphQL +(http:\/\/\S+)\/graphql/.exec(node.output())?.[1];
-    if (url !== undefined) return { ...node, url };
-    await sleep(200);
-  }
-  throw new Error(`Starling did not start: ${node.output()}`);
-}
-
 /** Waits up to a minute for the node to go idle. A node reports ready long before it has loaded its timelines. */
 export async function untilIdle({ pid }: Program): Promise<void> {
   for (let seconds = 0; seconds < 60; seconds++) {
-    const before = await cpuSecondsOf(pid);
+    const before = cpuSecondsOf(pid);
     await sleep(1_000);
-    if ((await cpuSecondsOf(pid)) - before < 0.1) return;
+    if (cpuSecondsOf(pid) - before < 0.1) return;
   }
 }
 

@@ -14,11 +14,11 @@ export interface Cost {
 }
 
 export async function withCost<T>(work: () => Promise<T>): Promise<T & Cost> {
-  const cpuBefore = await cpuSecondsOf(process.pid);
+  const cpuBefore = cpuSecondsOf(process.pid);
   const startedAt = performance.now();
   const result = await work();
   const seconds = (performance.now() - startedAt) / 1_000;
-  return { ...result, seconds, cpuSeconds: (await cpuSecondsOf(process.pid)) - cpuBefore };
+  return { ...result, seconds, cpuSeconds: cpuSecondsOf(process.pid) - cpuBefore };
 }
 
 export interface Writers {

@@ -3,33 +3,29 @@ import { join } from 'node:path';
 import { nodeOptions } from '../../src/operations/cluster/node-options.ts';
 import { startChild } from '../calls.ts';
 import type { Child } from '../calls.ts';
+import { cpuSecondsOf } from '../cpu.ts';
+import type { HttpServer } from '../measure/server.ts';
 import type { UserSession, Testbed } from '../testbed.ts';
 import type { PeerCalls, PeerName } from './peer-process.ts';
-
-/** Starling or a peer. */
-export interface Server {
-  readonly pid: number;
-  readonly port: number;
-}
 
 /** Starts both peers with the loaded system's data and these users' sessions. */
 export async function startPeers(
   testbed: Testbed,
   sessions: readonly UserSession[],
-): Promise<{ sql: Server; redis: Server; stop(): Promise<void> }> {
+): Promise<{ sql: HttpServer; redis: HttpServer; stop(): Promise<void> }> {
   const database = await (await testbed.loaded()).call('findDatabase', undefined);
   const children: Child<PeerCalls>[] = [];
   const stop = async () => {
     await Promise.all(children.map((child) => child.stop()));
   };
-  const start = async (name: PeerName): Promise<Server> => {
+  const start = async (name: PeerName): Promise<HttpServer> => {
     testbed.progress(`peers: ${name} with the same data`);
     const directory = join(testbed.folder, name);
     await mkdir(directory, { recursive: true });
     const child: Child<PeerCalls> = startChild(new URL('peer-process.ts', import.meta.url), { nodeOptions });
     children.push(child);
     const { port } = await child.call('start', { name, directory, database, sessions });
-    return { pid: child.pid, port };
+    return { port, cpuSeconds: () => cpuSecondsOf(child.pid) };
   };
   try {
     return { redis: await start('redis'), sql: await start('plain-sql'), stop };

@@ -1,12 +1,16 @@
+import { eventually } from '../../test/support/wait-for.ts';
 import { startActorNode } from '../actor-node.ts';
 import type { ActorNode } from '../actor-node.ts';
 import { startChild } from '../calls.ts';
 import type { Child } from '../calls.ts';
 import type { ClusterClientCalls } from '../cluster-client.ts';
-import { interleave, ratioResult } from '../harness.ts';
+import { cpuSecondsOf } from '../cpu.ts';
+import { atMost } from '../harness.ts';
 import type { Result } from '../harness.ts';
+import { comparisonResult } from '../measure/results.ts';
+import { cpuMicrosOf, measureSides } from '../measure/sides.ts';
+import type { Side } from '../measure/sides.ts';
 import type { Testbed } from '../testbed.ts';
-import { eventually } from '../../test/support/wait-for.ts';
 
 interface System {
   readonly client: Child<ClusterClientCalls>;
@@ -22,7 +26,7 @@ export async function measureClusterCpu(
   servers: readonly string[],
   env: Readonly<Record<string, string>>,
 ): Promise<Result> {
-  const { users, commands, inFlight, rounds } = testbed.sizes.cluster;
+  const { users, commands, inFlight } = testbed.sizes.cluster;
   const systems: System[] = [];
   const start = async (count: number): Promise<System> => {
     const space = `cpu-${count}`;
@@ -33,34 +37,26 @@ export async function measureClusterCpu(
     await system.client.call('connect', { servers, space, replicas: Number(env['STARLING_LOG_REPLICAS']) });
     await waitForNodes(system.client, count);
     await system.client.call('register', { count: users });
-    // Give each node the same amount of JIT warm-up.
-    for (let round = 0; round < 3 * count; round++) await send(system);
     return system;
   };
-  const send = ({ client }: System) => client.call('commands', { count: commands, limit: inFlight });
-  const cpuOf = async (system: System): Promise<number> => {
-    const spent = () => Promise.all(system.nodes.map((node) => node.cpuSeconds()));
-    const before = await spent();
-    await send(system);
-    const after = await spent();
-    return (after.reduce((sum, seconds, index) => sum + seconds - before[index]!, 0) * 1e6) / commands;
+  const sideOf = ({ client, nodes }: System): Side => {
+    // Each node gets the same number of commands, so that all are optimized equally fast.
+    const run = () => client.call('commands', { count: commands * nodes.length, limit: inFlight });
+    return { server: { cpuSeconds: () => cpuSecondsOf(...nodes.map(({ pid }) => pid)) }, run };
   };
   try {
     testbed.progress('cluster: CPU of one and of two actor nodes');
     const [one, two] = await Promise.all([start(1), start(2)]);
-    return ratioResult(
+    return comparisonResult(
       {
         scenario: 'cluster',
         title: 'CPU per command with 2 actor nodes vs. 1',
-        target: { kind: 'at most', value: 1.15 },
+        target: atMost(1.15),
         unit: 'µs',
         baselineDescription: 'the same with 1 actor node',
       },
-      await interleave(
-        2 * rounds,
-        () => cpuOf(one),
-        () => cpuOf(two),
-      ),
+      await measureSides(testbed.sizes.schedule, { baseline: sideOf(one), subject: sideOf(two) }),
+      cpuMicrosOf,
     );
   } finally {
     for (const { client, nodes } of systems) {

@@ -6,7 +6,7 @@ import { postsPerSecond, timePost, withCost, withMemory, withWriters } from '../
 import type { Cost } from '../erasure/probes.ts';
 import type { TimedErasure } from '../erasure/timed-erasure.ts';
 import { verifyErasure } from '../erasure/verify.ts';
-import { interleave, ratioResult, spreadOf } from '../harness.ts';
+import { atMost, interleave, ratioResult, spreadOf } from '../harness.ts';
 import type { Result } from '../harness.ts';
 import type { Input } from '../input.ts';
 import { percentilesOf } from '../percentiles.ts';
@@ -32,12 +32,12 @@ interface Setup {
 }
 
 /** Measures `starling erase` on the embedded log and on three JetStream replicas. */
-export async function measureErasure(testbed: Testbed): Promise<readonly Result[]> {
+export async function* measureErasure(testbed: Testbed): AsyncGenerator<Result> {
   const { input, sizes } = testbed;
-  const rounds = Math.min(sizes.rounds, 3);
-  const embedded = await measureSetup(testbed, { label: 'erasure', input, rounds });
+  const rounds = sizes.jobRounds;
+  yield* await measureSetup(testbed, { label: 'erasure', input, rounds });
   const larger = await writePopulation(testbed.folder, 10 * sizes.generatedUsers, 1);
-  const large = await measureSetup(testbed, { label: 'erasure at 10 times the size', input: larger, rounds: 0 });
+  yield* await measureSetup(testbed, { label: 'erasure at 10 times the size', input: larger, rounds: 0 });
   const cluster = await startNatsCluster(3, { syncInterval });
   try {
     const env = {
@@ -47,7 +47,7 @@ export async function measureErasure(testbed: Testbed): Promise<readonly Result[
       STARLING_NATS_SYNC_INTERVAL: syncInterval,
     };
     const stores = cluster.servers.map(({ store }) => store);
-    return [...embedded, ...large, ...(await measureSetup(testbed, { label: 'erasure on JetStream', input, rounds, env, stores }))];
+    yield* await measureSetup(testbed, { label: 'erasure on JetStream', input, rounds, env, stores });
   } finally {
     await cluster.remove();
   }
@@ -58,8 +58,7 @@ async function measureSetup(testbed: Testbed, setup: Setup): Promise<readonly Re
   let system = await testbed.startSystem(scenario, setup.env);
   try {
     await system.call('importFiles', { ...setup.input, inFlight: testbed.sizes.commandsInFlight });
-    await system.call('caughtUp', undefined);
-    await system.call('vacuumed', undefined);
+    await system.settle();
     const costs = setup.rounds > 0 ? await compareWithReplay(system, folders, setup) : [];
     // A process that has already run a large job would reuse that job's memory.
     system = await system.restart();
@@ -76,7 +75,7 @@ async function compareWithReplay(system: System, folders: readonly string[], { l
     () => withCost(() => system.call('replay', undefined)),
     () => verifyErasure(system, folders, () => withCost(() => system.call('erase', undefined))),
   );
-  const about = { scenario, target: { kind: 'at most', value: 2 }, unit: 's', baselineDescription: 'a replay of all projections' } as const;
+  const about = { scenario, target: atMost(2), unit: 's', baselineDescription: 'a replay of all projections' } as const;
   const roundsOf = (key: keyof Cost) => measured.map(({ baseline, subject }) => ({ baseline: baseline[key], subject: subject[key] }));
   return [
     ratioResult({ ...about, title: `${label}, time`, notes: [describePhases(measured.at(-1)!.subject)] }, roundsOf('seconds')),
@@ -99,7 +98,7 @@ async function measureWhileServing(testbed: Testbed, system: System, folders: re
       title: `${label}, longest wait of a writer`,
       measured: spreadOf([latencyMs.max]),
       unit: 'ms',
-      target: { kind: 'at most', value: 2_000 },
+      target: atMost(2_000),
       latencyMs,
       notes: [`${postsPerSecond} posts/s for ${figure(run.seconds)} s; the switch took ${figure(run.pausedMs)} ms`, describePhases(run)],
     },

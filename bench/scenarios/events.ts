@@ -4,50 +4,45 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { FeedPage } from '../../client/src/events.ts';
 import { limits } from '../../src/config/limits.ts';
 import { generateNetwork } from '../generated-network.ts';
-import { interleave, ratioResult, spreadOf } from '../harness.ts';
+import { atLeast, spreadOf } from '../harness.ts';
 import type { Result } from '../harness.ts';
+import { comparisonResult } from '../measure/results.ts';
+import { measureSides, repeatFor } from '../measure/sides.ts';
+import type { Schedule, Side } from '../measure/sides.ts';
 import type { System, Testbed } from '../testbed.ts';
 
 const serverKey = 'benchmark-server-key-0123456789abcdef';
 const memorySamples = 10;
 
 /** Reads the event feed from the beginning, on a generated log and on one that is ten times as long. */
-export async function measureEvents(testbed: Testbed): Promise<readonly Result[]> {
-  const results: Result[] = [];
+export async function* measureEvents(testbed: Testbed): AsyncGenerator<Result> {
   for (const scale of [1, 10]) {
     testbed.progress(`events: a log of ${scale}x`);
     const name = `events-${scale}`;
     const { commits } = await generateNetwork(join(testbed.folder, name), testbed.sizes.feedUsers * scale);
     const system = await testbed.startSystem(name, { STARLING_SERVER_KEYS: serverKey });
     try {
-      await system.call('caughtUp', undefined);
-      await system.call('vacuumed', undefined);
-      results.push(await measureMemory(system, commits, scale));
-      if (scale === 10) results.unshift(await measureRate(system, commits, testbed.sizes.rounds));
+      await system.settle();
+      yield measureMemory(system, commits, scale);
+      if (scale === 1) yield measureRate(system, commits, testbed.sizes.schedule);
     } finally {
       await system.stop();
     }
   }
-  return results;
 }
 
-async function measureRate(system: System, total: number, rounds: number): Promise<Result> {
+async function measureRate(system: System, total: number, schedule: Schedule): Promise<Result> {
   const about = {
     scenario: 'events',
     title: 'event feed from the beginning',
-    target: { kind: 'at least', value: 0.5 },
+    target: atLeast(0.5),
     unit: 'events/s',
     baselineDescription: 'reading and decoding the same log inside the server',
     notes: [`${total.toLocaleString('en-US')} events; one HTTP client, which parses each page before it requests the next`],
   } as const;
-  return ratioResult(
-    about,
-    await interleave(
-      rounds,
-      () => system.call('readLog', undefined),
-      () => readFeed(system, total),
-    ),
-  );
+  const reading = (read: () => Promise<number>): Side => ({ server: system, run: (forMs) => repeatFor(forMs, read) });
+  const sides = { baseline: reading(() => system.call('readLog', undefined)), subject: reading(() => readFeed(system, total)) };
+  return comparisonResult(about, await measureSides(schedule, sides));
 }
 
 async function measureMemory(system: System, total: number, scale: number): Promise<Result> {
@@ -68,14 +63,13 @@ async function measureMemory(system: System, total: number, scale: number): Prom
 
 /** Waits until the gateway has loaded its timelines, whose memory would otherwise count as the feed's. */
 async function settledBytes(system: System, before = 0): Promise<number> {
-  await sleep(3_000);
+  await sleep(1_500);
   const bytes = await system.call('liveBytes', undefined);
   return Math.abs(bytes - before) < 512 * 1024 ? bytes : settledBytes(system, bytes);
 }
 
-/** Returns events per second. */
+/** Returns the number of events. */
 async function readFeed({ port }: System, total: number, onPage?: (count: number) => Promise<void>): Promise<number> {
-  const startedAt = performance.now();
   let page: FeedPage | undefined;
   let count = 0;
   do {
@@ -84,7 +78,7 @@ async function readFeed({ port }: System, total: number, onPage?: (count: number
     await onPage?.(count);
   } while (page.hasMore);
   if (count !== total) throw new Error(`the feed had ${count} events instead of ${total}`);
-  return (count * 1_000) / (performance.now() - startedAt);
+  return count;
 }
 
 function getPage(url: string): Promise<FeedPage> {

@@ -1,5 +1,8 @@
-import { ratioResult } from '../harness.ts';
+import { atLeast } from '../harness.ts';
 import type { Result, Round } from '../harness.ts';
+import { comparisonResult } from '../measure/results.ts';
+import { untilIdle } from '../measure/server.ts';
+import type { Sample } from '../measure/sides.ts';
 import type { Testbed } from '../testbed.ts';
 
 /**
@@ -7,28 +10,31 @@ import type { Testbed } from '../testbed.ts';
  * last one is reused by later scenarios.
  */
 export async function measureImport(testbed: Testbed): Promise<readonly Result[]> {
-  const { importRounds, commandsInFlight } = testbed.sizes;
-  const rounds: Round[] = [];
-  for (let round = 1; round <= importRounds; round++) {
-    testbed.progress(`import: round ${round} of ${importRounds}`);
+  const { jobRounds, commandsInFlight } = testbed.sizes;
+  const rounds: Round<Sample, Sample>[] = [];
+  for (let round = 1; round <= jobRounds; round++) {
+    testbed.progress(`import: round ${round} of ${jobRounds}`);
     const system = await testbed.startSystem(`import-${round}`);
+    await untilIdle([system]);
+    const before = system.cpuSeconds();
     const { commands, seconds } = await system.call('importFiles', { ...testbed.input, inFlight: commandsInFlight });
-    await system.call('caughtUp', undefined);
-    const { perSecond } = await system.call('logBaseline', { folder: testbed.folder, inFlight: commandsInFlight });
-    rounds.push({ subject: commands / seconds, baseline: perSecond });
-    if (round === importRounds) await testbed.setLoaded(system);
+    await system.caughtUp();
+    const subject = { operations: commands, seconds, cpuSeconds: system.cpuSeconds() - before };
+    await system.settle();
+    rounds.push({ subject, baseline: await system.call('logBaseline', { folder: testbed.folder, inFlight: commandsInFlight }) });
+    if (round === jobRounds) await testbed.setLoaded(system);
     else await system.stop();
   }
   return [
-    ratioResult(
+    comparisonResult(
       {
         scenario: 'import',
         title: `import, ${commandsInFlight} in flight`,
-        target: { kind: 'at least', value: 0.2 },
+        target: atLeast(0.2),
         unit: 'commands/s',
         baselineDescription: `LMDB appends of the same events, ${commandsInFlight} in flight, synced`,
       },
-      rounds,
+      { baseline: { samples: rounds.map(({ baseline }) => baseline) }, subject: { samples: rounds.map(({ subject }) => subject) } },
     ),
   ];
 }

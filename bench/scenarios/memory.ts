@@ -1,7 +1,7 @@
 import { startChild } from '../calls.ts';
 import type { Child } from '../calls.ts';
-import { spreadOf } from '../harness.ts';
 import type { FollowsSize } from '../generated-follows.ts';
+import { atMost, spreadOf } from '../harness.ts';
 import type { Result } from '../harness.ts';
 import type { IndexMemory, IndexMemoryCalls } from '../index-memory-process.ts';
 import type { MemoryCalls } from '../memory-process.ts';
@@ -11,8 +11,9 @@ const idleActorBytes = 2_048;
 const rememberedCommandBytes = 32;
 const manyPostsBytes = 250 * 1_024;
 
-export async function measureMemory(testbed: Testbed): Promise<readonly Result[]> {
-  return [...(await measureActors(testbed)), ...(await measureIndex(testbed))];
+export async function* measureMemory(testbed: Testbed): AsyncGenerator<Result> {
+  yield* await measureActors(testbed);
+  yield* await measureIndex(testbed);
 }
 
 /** Measures the heap that passivation frees, after a full collection. */
@@ -43,7 +44,7 @@ async function measureActors(testbed: Testbed): Promise<readonly Result[]> {
         title: `retained after passivating ${passivated.toLocaleString('en-US')} actors`,
         measured: spreadOf([found.leftAfterPassivation * 100]),
         unit: '% of the heap',
-        target: { kind: 'at most', value: 1 },
+        target: atMost(1),
         notes: [],
       },
     ];
@@ -80,7 +81,7 @@ async function measureIndex(testbed: Testbed): Promise<readonly Result[]> {
   return [
     {
       ...size(`${users.toLocaleString('en-US')} users, ${followsPerUser} follows on average`, all.bytes / 1e9, 'GB'),
-      target: { kind: 'at most', value: 2 },
+      target: atMost(2),
       notes: [`loaded in ${all.seconds.toFixed(0)} s; excluding posts`],
     },
     { ...size('per user', perUser, 'B'), notes: [] },

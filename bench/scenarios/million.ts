@@ -1,11 +1,14 @@
 import { readFile } from 'node:fs/promises';
 import { cpuSecondsOf } from '../cpu.ts';
 import { expected, homeTimeline, siteHome } from '../documents.ts';
-import { interleave, ratioResult, spreadOf } from '../harness.ts';
+import { atMost, spreadOf } from '../harness.ts';
 import type { Result } from '../harness.ts';
-import type { Testbed } from '../testbed.ts';
+import { httpSide } from '../measure/http-side.ts';
+import { comparisonResult } from '../measure/results.ts';
+import { cpuMicrosOf, measureSides } from '../measure/sides.ts';
 import { startSeeded } from '../seeded-system.ts';
 import type { SeededSystem } from '../seeded-system.ts';
+import type { Testbed } from '../testbed.ts';
 
 const scenario = 'million';
 
@@ -26,48 +29,37 @@ const repetitions = 20;
 const counted = (count: number) => count.toLocaleString('en-US');
 
 /** Measures pages, memory and searches with a million users, inserted directly by SQL. */
-export async function measureMillion(testbed: Testbed): Promise<readonly Result[]> {
+export async function* measureMillion(testbed: Testbed): AsyncGenerator<Result> {
   const size = testbed.sizes.million;
   const many = await startSeeded(testbed, size);
   let ten: SeededSystem | undefined;
   try {
     ten = await startSeeded(testbed, { ...size, people: 10, posts: 100, readers: 10 });
-    const results = [
-      await comparePages(testbed, 'a home page', homeTimeline, ten, many),
-      await comparePages(testbed, 'the website’s home page', siteHome, ten, many),
-      ...(await measureMemory(testbed, many)),
-    ];
-    for (const search of searches) results.push(await measureSearch(testbed, many, search));
-    return results;
+    yield comparePages(testbed, 'a home page', homeTimeline, ten, many);
+    yield comparePages(testbed, 'the website’s home page', siteHome, ten, many);
+    yield* await measureMemory(testbed, many);
+    for (const search of searches) yield measureSearch(testbed, many, search);
   } finally {
     await Promise.all([many.stop(), ten?.stop()]);
   }
 }
 
 async function comparePages(testbed: Testbed, what: string, body: string, ten: SeededSystem, many: SeededSystem): Promise<Result> {
-  const { million, rounds, connections } = testbed.sizes;
+  const { million, longSchedule } = testbed.sizes;
   testbed.progress(`CPU of ${what}`);
-  const microseconds = async ({ pid, port, tokens }: SeededSystem) => {
-    const before = await cpuSecondsOf(pid);
-    const plan = { port, connections, tokens, bodies: [body], expect: '"hasNextPage":true' };
-    const { succeeded } = await testbed.load({ ...plan, requestsMax: million.pagesPerRound, forMs: 60_000 });
-    return (((await cpuSecondsOf(pid)) - before) * 1e6) / succeeded;
-  };
-  for (const warmedUp of [ten, many]) await microseconds(warmedUp);
-  return ratioResult(
+  const pages = (system: SeededSystem) =>
+    httpSide(testbed, system, { tokens: system.tokens, bodies: [body], expect: '"hasNextPage":true' });
+  return comparisonResult(
     {
       scenario,
       title: `CPU of ${what}, ${counted(million.people)} users vs. 10`,
-      target: { kind: 'at most', value: 1.5 },
+      target: atMost(1.5),
       unit: 'µs',
       baselineDescription: 'ten users who follow each other',
       notes: [`including PostgreSQL; ${counted(million.readers)} readers who each follow ${million.followed}; no writes`],
     },
-    await interleave(
-      rounds,
-      () => microseconds(ten),
-      () => microseconds(many),
-    ),
+    await measureSides(longSchedule, { baseline: pages(ten), subject: pages(many) }),
+    cpuMicrosOf,
   );
 }
 
@@ -98,15 +90,15 @@ async function measureSearch(testbed: Testbed, system: SeededSystem, [type, text
   const { port, tokens, postgresPid } = system;
   testbed.progress(`search for ${what}`);
   const bodies = [JSON.stringify({ query: `{ search(text: "${text}", type: ${type}, first: 20) { edges { cursor } } }` })];
-  const before = await cpuSecondsOf(postgresPid);
+  const before = cpuSecondsOf(postgresPid);
   const plan = { port, connections: 1, tokens, bodies, expect: expected.searchPosts };
   const { succeeded } = await testbed.load({ ...plan, requestsMax: repetitions, forMs: 60_000 });
   return {
     scenario,
     title: `search for ${what}`,
-    measured: spreadOf([(((await cpuSecondsOf(postgresPid)) - before) * 1_000) / succeeded]),
+    measured: spreadOf([((cpuSecondsOf(postgresPid) - before) * 1_000) / succeeded]),
     unit: 'ms',
-    target: { kind: 'at most', value: 50 },
+    target: atMost(50),
     notes: [`PostgreSQL CPU, mean of the first ${succeeded} searches`],
   };
 }

@@ -1,33 +1,36 @@
 import { randomUUID } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { cpuSecondsOf } from '../cpu.ts';
 import { createPost, expected, homeTimeline } from '../documents.ts';
-import { interleave, ratioResult } from '../harness.ts';
+import { atLeast, atMost } from '../harness.ts';
 import type { Result, Target } from '../harness.ts';
+import { httpSide } from '../measure/http-side.ts';
+import type { Requests } from '../measure/http-side.ts';
+import { comparisonResult } from '../measure/results.ts';
+import type { HttpServer } from '../measure/server.ts';
+import { cpuMicrosOf, measureSides } from '../measure/sides.ts';
+import type { Measurement, Side } from '../measure/sides.ts';
 import { startPeers } from '../peers/start.ts';
-import type { Server } from '../peers/start.ts';
 import type { UserSession, Testbed } from '../testbed.ts';
 
 const scenario = 'peers';
-const atLeast = (value: number): Target => ({ kind: 'at least', value });
-const atMost = (value: number): Target => ({ kind: 'at most', value });
+
+type Servers = Readonly<Record<'starling' | 'sql' | 'redis', HttpServer>>;
 
 /** Compares Starling with two conventional designs on the same data: a PostgreSQL join and Redis lists. */
-export async function measurePeers(testbed: Testbed): Promise<readonly Result[]> {
+export async function* measurePeers(testbed: Testbed): AsyncGenerator<Result> {
   const sessions = await testbed.sessions();
   const readers = await addReaders(testbed, sessions);
   const starling = await testbed.loaded();
   const { sql, redis, stop } = await startPeers(testbed, [...sessions, ...readers.few, ...readers.many]);
   try {
-    return [
-      ...(await comparePages(testbed, starling, sql, redis)),
-      await compareReaders(testbed, 'CPU per page', starling, readers, atMost(1.5)),
-      await compareReaders(testbed, 'Redis fan-out: CPU per page', redis, readers),
-      await compareReaders(testbed, 'plain SQL: CPU per page', sql, readers),
-      await compareArrival(testbed, starling, sql),
-      ...(await comparePosts(testbed, starling, sql, redis)),
-    ];
+    const servers = { starling, sql, redis };
+    yield* await comparePages(testbed, servers);
+    yield compareReaders(testbed, 'CPU per page', starling, readers, atMost(1.5));
+    yield compareReaders(testbed, 'Redis fan-out: CPU per page', redis, readers);
+    yield compareReaders(testbed, 'plain SQL: CPU per page', sql, readers);
+    yield compareArrival(testbed, servers);
+    yield* await comparePosts(testbed, servers);
   } finally {
     await stop();
   }
@@ -57,55 +60,47 @@ async function addReaders(testbed: Testbed, sessions: readonly UserSession[]): P
   const follows = join(testbed.folder, 'readers.csv');
   await writeFile(follows, lines.join('\n'));
   await system.call('importFiles', { follows, inFlight: commandsInFlight });
-  await system.call('caughtUp', undefined);
-  await system.call('vacuumed', undefined);
+  await system.settle();
   return {
     few: await system.call('openSessions', { handles: handles.few }),
     many: await system.call('openSessions', { handles: handles.many }),
   };
 }
 
-async function comparePages(testbed: Testbed, starling: Server, sql: Server, redis: Server): Promise<readonly Result[]> {
-  const { rounds, roundMs, warmUpMsMax, connections } = testbed.sizes;
-  const plan = { connections, tokens: await testbed.tokens(), bodies: [homeTimeline], expect: expected.homeTimeline };
-  let from = 0;
-  const pages =
-    ({ port }: Server) =>
-    async () => {
-      const { succeeded, perSecond } = await testbed.load({ ...plan, port, forMs: roundMs, from });
-      from += succeeded;
-      return perSecond;
-    };
-  testbed.progress('peers: warm-up');
-  for (const { port } of [starling, sql, redis]) await testbed.load({ ...plan, port, forMs: warmUpMsMax, requestsMax: plan.tokens.length });
+/** Sends the same requests to all three. Starling runs between the peers, so that its rounds are adjacent to those of both. */
+async function measureAll(
+  testbed: Testbed,
+  servers: Servers,
+  requests: Omit<Requests, 'tokens'>,
+): Promise<Record<keyof Servers, Measurement>> {
+  const tokens = await testbed.tokens();
+  const on = (server: HttpServer) => httpSide(testbed, server, { ...requests, tokens });
+  return measureSides(testbed.sizes.longSchedule, { sql: on(servers.sql), starling: on(servers.starling), redis: on(servers.redis) });
+}
+
+async function comparePages(testbed: Testbed, servers: Servers): Promise<readonly Result[]> {
   testbed.progress('peers: home timelines');
+  const { starling, sql, redis } = await measureAll(testbed, servers, { bodies: [homeTimeline], expect: expected.homeTimeline });
   const about = { scenario, unit: 'pages/s' };
   return [
-    ratioResult(
-      { ...about, title: 'home timeline pages vs. Redis fan-out', target: atLeast(1.6), baselineDescription: 'lists of post ids in Redis' },
-      await interleave(rounds, pages(redis), pages(starling)),
+    comparisonResult(
+      { ...about, title: 'home timeline pages vs. Redis fan-out', target: atLeast(2), baselineDescription: 'lists of post ids in Redis' },
+      { baseline: redis, subject: starling },
     ),
-    ratioResult(
+    comparisonResult(
       { ...about, title: 'home timeline pages vs. plain SQL', baselineDescription: 'a join in PostgreSQL' },
-      await interleave(rounds, pages(sql), pages(starling)),
+      { baseline: sql, subject: starling },
     ),
   ];
 }
 
-/** Measures the CPU of all processes of a system, including its database. */
-async function compareReaders(testbed: Testbed, what: string, { pid, port }: Server, readers: Readers, target?: Target): Promise<Result> {
-  const { rounds, connections, peers } = testbed.sizes;
-  const cpuOf = (sessions: readonly UserSession[]) => async () => {
-    const before = await cpuSecondsOf(pid);
-    const tokens = sessions.map(({ token }) => token);
-    const plan = { port, connections, tokens, bodies: [homeTimeline], expect: expected.homeTimeline, forMs: peers.cpuMs };
-    const { succeeded } = await testbed.load(plan);
-    return ((await cpuSecondsOf(pid)) - before) * (1e6 / succeeded);
-  };
+async function compareReaders(testbed: Testbed, what: string, server: HttpServer, readers: Readers, target?: Target): Promise<Result> {
+  const { schedule, peers } = testbed.sizes;
+  const pages = (sessions: readonly UserSession[]) =>
+    httpSide(testbed, server, { tokens: sessions.map(({ token }) => token), bodies: [homeTimeline], expect: expected.homeTimeline });
   testbed.progress(`peers: ${what} with few and many follows`);
-  await cpuOf(readers.many)();
   const [few, many] = [peers.few, peers.many].map((count) => count.toLocaleString('en-US'));
-  return ratioResult(
+  return comparisonResult(
     {
       scenario,
       title: `${what}, following ${many} vs. ${few}`,
@@ -113,68 +108,50 @@ async function compareReaders(testbed: Testbed, what: string, { pid, port }: Ser
       unit: 'µs',
       baselineDescription: `a user who follows ${few}`,
     },
-    await interleave(rounds, cpuOf(readers.few), cpuOf(readers.many)),
+    await measureSides(schedule, { baseline: pages(readers.few), subject: pages(readers.many) }),
+    cpuMicrosOf,
   );
 }
 
-async function compareArrival(testbed: Testbed, starling: Server, sql: Server): Promise<Result> {
-  const { rounds, connections } = testbed.sizes;
+async function compareArrival(testbed: Testbed, { starling, sql }: Servers): Promise<Result> {
+  const { schedule, connections } = testbed.sizes;
   const { author, followers } = await (await testbed.loaded()).call('mostFollowed', undefined);
   const tokens = new Map((await testbed.sessions()).map(({ handle, token }) => [handle, token]));
-  const arrival =
-    ({ port }: Server) =>
-    () =>
-      testbed.arrival({
-        port,
-        connections,
-        author: tokens.get(author)!,
-        followers: followers.map((handle) => tokens.get(handle)!),
-        text: `News for everybody: ${randomUUID()}`,
-      });
+  const plan = { connections, author: tokens.get(author)!, followers: followers.map((handle) => tokens.get(handle)!) };
+  const arrival = (server: HttpServer): Side => ({
+    server,
+    async run() {
+      const ms = await testbed.arrival({ ...plan, port: server.port, text: `News for everybody: ${randomUUID()}` });
+      return { operations: followers.length, seconds: ms / 1_000 };
+    },
+  });
   testbed.progress('peers: a post to all followers');
-  return ratioResult(
+  return comparisonResult(
     {
       scenario,
       title: `time until all ${followers.length.toLocaleString('en-US')} followers have read a post vs. plain SQL`,
       target: atMost(1),
       unit: 'ms',
       baselineDescription: 'a join in PostgreSQL',
+      notes: ['the CPU time is per follower'],
     },
-    await interleave(rounds, arrival(sql), arrival(starling)),
+    await measureSides(schedule, { baseline: arrival(sql), subject: arrival(starling) }),
+    ({ seconds }) => seconds * 1_000,
   );
 }
 
-async function comparePosts(testbed: Testbed, starling: Server, sql: Server, redis: Server): Promise<readonly Result[]> {
-  const { rounds, roundMs, connections } = testbed.sizes;
-  const tokens = await testbed.tokens();
-  const bodies = testbed.texts.map(createPost);
-  let from = 0;
-  const posts =
-    ({ port }: Server) =>
-    async () => {
-      const { succeeded, perSecond } = await testbed.load({
-        port,
-        connections,
-        tokens,
-        bodies,
-        expect: expected.mutation,
-        forMs: roundMs,
-        from,
-      });
-      from += succeeded;
-      return perSecond;
-    };
+async function comparePosts(testbed: Testbed, servers: Servers): Promise<readonly Result[]> {
   testbed.progress('peers: posts');
-  for (const server of [starling, sql, redis]) await posts(server)();
+  const { starling, sql, redis } = await measureAll(testbed, servers, { bodies: testbed.texts.map(createPost), expect: expected.mutation });
   const about = { scenario, unit: 'posts/s' };
   return [
-    ratioResult(
+    comparisonResult(
       { ...about, title: 'durable posts vs. plain SQL', target: atLeast(1), baselineDescription: 'an INSERT' },
-      await interleave(rounds, posts(sql), posts(starling)),
+      { baseline: sql, subject: starling },
     ),
-    ratioResult(
+    comparisonResult(
       { ...about, title: 'durable posts vs. Redis fan-out', baselineDescription: 'pushes to the lists of all followers, synced' },
-      await interleave(rounds, posts(redis), posts(starling)),
+      { baseline: redis, subject: starling },
     ),
   ];
 }

@@ -1,12 +1,16 @@
 import { readFile, readdir, stat } from 'node:fs/promises';
-import sharp from 'sharp';
 import { download, formOf, postImages, upload } from '../../test/support/images.ts';
 import { cpuSecondsOf } from '../cpu.ts';
 import { expected, homeTimeline } from '../documents.ts';
-import { interleave, ratioResult, spreadOf } from '../harness.ts';
+import { atLeast, atMost, spreadOf } from '../harness.ts';
 import type { Result } from '../harness.ts';
+import { httpSide } from '../measure/http-side.ts';
+import { comparisonResult } from '../measure/results.ts';
+import { cpuMicrosOf, measureSides } from '../measure/sides.ts';
+import type { Work } from '../measure/sides.ts';
 import type { Sizes } from '../sizes.ts';
 import type { Testbed } from '../testbed.ts';
+import sharp from 'sharp';
 
 const scenario = 'pictures';
 const assets = new URL('../../dist/web/assets/', import.meta.url);
@@ -16,7 +20,7 @@ const kB = (bytes: number) => `${Math.round(bytes / 1_000).toLocaleString('en-US
 type Send = () => Promise<{ readonly id: string; readonly token: string }>;
 
 /** Measures the cost of processing a photo, the effect of uploads on reads, and the cost of serving an image. */
-export async function measureImages(testbed: Testbed): Promise<readonly Result[]> {
+export async function* measureImages(testbed: Testbed): AsyncGenerator<Result> {
   const url = `http://127.0.0.1:${(await testbed.loaded()).port}`;
   const tokens = await testbed.tokens();
   const photo = await generatePhoto(testbed.sizes.photo);
@@ -31,20 +35,21 @@ export async function measureImages(testbed: Testbed): Promise<readonly Result[]
   // This also starts the decoder.
   const { id, token } = await send();
   const { post } = await postImages(url, token, [{ id }]);
-  const [serving, pages] = [await measureServing(testbed, post.media[0].previewUrl), await measurePages(testbed, send)];
+  yield measureServing(testbed, post.media[0].previewUrl);
+  yield measurePages(testbed, send);
   // Measured last, after PostgreSQL has finished its background work from the import.
-  return [...(await measurePhoto(testbed, send, photo.length)), pages, serving];
+  yield* await measurePhoto(testbed, send, photo.length);
 }
 
 async function measurePhoto(testbed: Testbed, send: Send, bytes: number): Promise<Result[]> {
   testbed.progress('pictures: one photo at a time');
   const { pid } = await testbed.loaded();
-  const { rounds, photo } = testbed.sizes;
+  const { schedule, photo } = testbed.sizes;
   const seconds: number[] = [];
-  while (seconds.length < rounds) {
-    const before = await cpuSecondsOf(pid);
+  while (seconds.length < schedule.rounds) {
+    const before = cpuSecondsOf(pid);
     await send();
-    seconds.push((await cpuSecondsOf(pid)) - before);
+    seconds.push(cpuSecondsOf(pid) - before);
   }
   const result = (what: string, values: number[], value: number, unit: string, note: string): Result => ({
     scenario,
@@ -62,58 +67,48 @@ async function measurePhoto(testbed: Testbed, send: Send, bytes: number): Promis
 
 async function measurePages(testbed: Testbed, send: Send): Promise<Result> {
   testbed.progress('pictures: home timelines during uploads');
-  const { rounds, roundMs, warmUpMsMax, connections } = testbed.sizes;
-  const [{ port }, tokens] = [await testbed.loaded(), await testbed.tokens()];
-  const plan = { port, connections, tokens, bodies: [homeTimeline], expect: expected.homeTimeline };
-  await testbed.load({ ...plan, forMs: warmUpMsMax, requestsMax: tokens.length });
-  const pages = async () => (await testbed.load({ ...plan, forMs: roundMs })).perSecond;
-  async function duringUploads(): Promise<number> {
+  const [server, tokens] = [await testbed.loaded(), await testbed.tokens()];
+  const pages = httpSide(testbed, server, { tokens, bodies: [homeTimeline], expect: expected.homeTimeline });
+  async function duringUploads(forMs: number): Promise<Work> {
     const finished = new AbortController();
     const keepSending = async () => {
       while (!finished.signal.aborted) await send();
     };
     // Two uploaders keep the decoder's queue from running empty.
-    const [perSecond] = await Promise.all([pages().finally(() => finished.abort()), keepSending(), keepSending()]);
-    return perSecond;
+    const [work] = await Promise.all([pages.run(forMs).finally(() => finished.abort()), keepSending(), keepSending()]);
+    return work;
   }
-  return ratioResult(
+  return comparisonResult(
     {
       scenario,
       title: 'home timeline pages during uploads',
-      target: { kind: 'at least', value: 0.7 },
+      target: atLeast(0.7),
       unit: 'pages/s',
       baselineDescription: 'the same without uploads',
+      notes: ['the CPU time includes the uploads'],
     },
-    await interleave(rounds, pages, duringUploads),
+    await measureSides(testbed.sizes.schedule, { baseline: pages, subject: { server, run: duringUploads } }),
   );
 }
 
 async function measureServing(testbed: Testbed, previewUrl: string): Promise<Result> {
   testbed.progress('pictures: serving');
-  const { rounds, roundMs, connections } = testbed.sizes;
-  const { port, pid } = await testbed.loaded();
+  const system = await testbed.loaded();
   const { length } = (await download(previewUrl)).bytes;
   const asset = await assetNearest(length);
-  const cost =
-    (path: string, forMs = roundMs) =>
-    async () => {
-      const before = await cpuSecondsOf(pid);
-      const { succeeded } = await testbed.load({ port, connections, path, tokens: [], bodies: [], expect: '', forMs });
-      // Each connection had one more request in flight at the end.
-      return (((await cpuSecondsOf(pid)) - before) * 1e6) / (succeeded + connections);
-    };
-  const [assetPath, imagePath] = [`/assets/${asset.name}`, new URL(previewUrl).pathname];
-  for (const path of [assetPath, imagePath]) await cost(path, roundMs / 4)();
-  return ratioResult(
+  const downloads = (path: string) => httpSide(testbed, system, { path, tokens: [], bodies: [], expect: '' });
+  const sides = { baseline: downloads(`/assets/${asset.name}`), subject: downloads(new URL(previewUrl).pathname) };
+  return comparisonResult(
     {
       scenario,
       title: 'serving an image, CPU',
-      target: { kind: 'at most', value: 2 },
+      target: atMost(2),
       unit: 'µs',
       baselineDescription: 'a static asset of similar size',
       notes: [`one preview of ${kB(length)}, which the gateway keeps in memory, and a file of ${kB(asset.bytes)}; with PostgreSQL`],
     },
-    await interleave(rounds, cost(assetPath), cost(imagePath)),
+    await measureSides(testbed.sizes.schedule, sides),
+    cpuMicrosOf,
   );
 }
 

@@ -1,20 +1,20 @@
+import { join } from 'node:path';
 import { createPost, expected, follow, homeTimeline, unfollow, userTimeline } from '../documents.ts';
-import { median, spreadOf } from '../harness.ts';
+import { atMost } from '../harness.ts';
 import type { Result } from '../harness.ts';
-import { figure } from '../table.ts';
-import { writePopulation } from '../population.ts';
+import { httpSide } from '../measure/http-side.ts';
+import { comparisonResult } from '../measure/results.ts';
+import { measureSides, rateOf } from '../measure/sides.ts';
+import type { Side } from '../measure/sides.ts';
+import { writePopulationLog } from '../population.ts';
 import type { Testbed, System } from '../testbed.ts';
 
 interface SizedSystem {
-  readonly users: number;
   readonly system: System;
   readonly sessions: readonly { readonly handle: string; readonly token: string }[];
   /** The clients that resume subscriptions, with their cursors. */
   readonly resuming: readonly { readonly token: string; readonly after: string }[];
 }
-
-/** Returns operations per second. */
-type Operation = (sized: SizedSystem, round: number) => Promise<number>;
 
 const resumedEntries = 4;
 /** The number of users sampled when choosing clients for the resume test. */
@@ -25,91 +25,65 @@ const seed = 3;
  * Compares the cost of operations in small and large networks with the same mean degree. The systems run concurrently and are measured
  * alternately, so that conditions are equal. Reads come first, because new posts would lengthen pages more in a small network.
  */
-export async function measureScaling(testbed: Testbed): Promise<readonly Result[]> {
-  const { users, rounds, roundMs, connections } = testbed.sizes.scaling;
-  const { warmUpMsMax } = testbed.sizes;
-  const systems: SizedSystem[] = [];
+export async function* measureScaling(testbed: Testbed): AsyncGenerator<Result> {
+  const { users } = testbed.sizes.scaling;
+  const [small, large] = [await populate(testbed, users.small), await populate(testbed, users.large)];
   try {
-    for (const count of users) systems.push(await populate(testbed, count));
-    const homePage = { bodies: [homeTimeline], expect: expected.homeTimeline };
-    // Warm up the session cache. Otherwise only the large network would look up sessions in PostgreSQL during the measurement.
-    for (const { system, sessions } of systems) {
-      testbed.progress(`warm-up at ${sessions.length} users`);
-      const warmUp = { tokens: sessions.map(({ token }) => token), forMs: warmUpMsMax, requestsMax: sessions.length };
-      await testbed.load({ port: system.port, connections, ...homePage, ...warmUp });
+    const [onSmall, onLarge] = [loadsOn(testbed, small), loadsOn(testbed, large)];
+    for (const [name, subject] of Object.entries(onLarge)) {
+      const title = `cost in a large vs. small network: ${name}`;
+      testbed.progress(title);
+      yield comparisonResult(
+        {
+          scenario: 'scaling',
+          title,
+          unit: 'µs',
+          target: atMost(1.5),
+          baselineDescription: `the same with ${users.small} users`,
+          notes: [`generated power-law networks of ${users.large.toLocaleString('en-US')} and ${users.small} users`],
+        },
+        await measureSides(testbed.sizes.schedule, { baseline: onSmall[name]!, subject }),
+        (sample) => 1e6 / rateOf(sample),
+      );
     }
-    const load = (of: (sized: SizedSystem) => { bodies: readonly string[]; expect: string }): Operation => {
-      return async (sized, round) => {
-        const tokens = sized.sessions.map((session) => session.token);
-        const from = Math.floor((round * tokens.length) / (rounds + 1));
-        const result = await testbed.load({ port: sized.system.port, connections, tokens, ...of(sized), forMs: roundMs, from });
-        return result.perSecond;
-      };
-    };
-    const operations: readonly [string, Operation][] = [
-      ['home timeline', load(() => homePage)],
-      [
-        'user timeline',
-        load(({ sessions }) => ({ bodies: sessions.map(({ handle }) => userTimeline(handle)), expect: expected.userTimeline })),
-      ],
-      [
-        'subscription resume',
-        async (sized) =>
-          (await testbed.resumes({ port: sized.system.port, clients: sized.resuming, entries: resumedEntries, forMs: roundMs })).perSecond,
-      ],
-      ['follow', load(({ sessions }) => ({ bodies: followThenUnfollow(sessions.map(({ handle }) => handle)), expect: expected.mutation }))],
-      ['post', load(() => ({ bodies: testbed.texts.map(createPost), expect: expected.mutation }))],
-    ];
-    const results: Result[] = [];
-    for (const [name, operation] of operations) {
-      testbed.progress(`cost at ${users.join(', ')} users: ${name}`);
-      results.push(await growth(name, operation, systems, rounds));
-    }
-    return results;
   } finally {
-    await Promise.all(systems.map(({ system }) => system.stop()));
+    await Promise.all([small.system.stop(), large.system.stop()]);
   }
 }
 
-async function growth(name: string, operation: Operation, systems: readonly SizedSystem[], rounds: number): Promise<Result> {
-  for (const sized of systems) await operation(sized, 0);
-  const costs: number[][] = systems.map(() => []);
-  for (let round = 1; round <= rounds; round++) {
-    const order = systems.map((_, index) => index);
-    if (round % 2 === 0) order.reverse();
-    for (const index of order) costs[index]!.push(1_000_000 / (await operation(systems[index]!, round)));
-  }
-  const ratios = costs[0]!.map((smallest, round) => costs.at(-1)![round]! / smallest);
-  const perSize = systems.map(({ users }, index) => `${figure(median(costs[index]!))} µs at ${users.toLocaleString('en-US')}`);
+function loadsOn(testbed: Testbed, { system, sessions, resuming }: SizedSystem): Record<string, Side> {
+  const { connections } = testbed.sizes.scaling;
+  const [tokens, handles] = [sessions.map(({ token }) => token), sessions.map(({ handle }) => handle)];
+  const load = (bodies: readonly string[], expect: string) => httpSide(testbed, system, { connections, tokens, bodies, expect });
   return {
-    scenario: 'scaling',
-    title: `cost in a large vs. small network: ${name}`,
-    measured: spreadOf(ratios),
-    unit: 'x',
-    target: { kind: 'at most', value: 1.5 },
-    subject: { median: median(costs.at(-1)!), unit: 'µs' },
-    floor: { median: median(costs[0]!), unit: 'µs', what: `the same with ${systems[0]!.users} users` },
-    notes: [`generated power-law networks; per operation ${perSize.join(', ')} users`],
+    'home timeline': load([homeTimeline], expected.homeTimeline),
+    'user timeline': load(handles.map(userTimeline), expected.userTimeline),
+    'subscription resume': {
+      server: system,
+      async run(forMs) {
+        const { resumes } = await testbed.resumes({ port: system.port, clients: resuming, entries: resumedEntries, forMs });
+        return { operations: resumes, seconds: forMs / 1_000 };
+      },
+    },
+    follow: load(followThenUnfollow(handles), expected.mutation),
+    post: load(testbed.texts.map(createPost), expected.mutation),
   };
 }
 
 async function populate(testbed: Testbed, users: number): Promise<SizedSystem> {
-  const count = users.toLocaleString('en-US');
-  testbed.progress(`importing ${count} users`);
-  const { scaling, commandsInFlight } = testbed.sizes;
-  const files = await writePopulation(testbed.folder, users, seed);
-  const system = await testbed.startSystem(`users-${users}`);
-  await system.call('importFiles', { ...files, inFlight: commandsInFlight });
-  testbed.progress(`projecting ${count} users`);
-  await system.call('caughtUp', undefined);
-  await system.call('vacuumed', undefined);
+  testbed.progress(`generating and projecting ${users.toLocaleString('en-US')} users`);
+  const { scaling } = testbed.sizes;
+  const name = `users-${users}`;
+  await writePopulationLog(join(testbed.folder, name), users, seed);
+  const system = await testbed.startSystem(name);
+  await system.settle();
   const sessions = await system.call('openSessions', { usersMax: scaling.sessionsMax });
   const resuming = await findResuming(
     system.port,
     sessions.map((session) => session.token),
     scaling.connections,
   );
-  return { users, system, sessions, resuming };
+  return { system, sessions, resuming };
 }
 
 /**

@@ -1,6 +1,10 @@
 import { searchPosts, expected } from '../documents.ts';
-import { spreadOf } from '../harness.ts';
+import { atMost, spreadOf } from '../harness.ts';
 import type { Result } from '../harness.ts';
+import { httpSide } from '../measure/http-side.ts';
+import { measureOpenLoop } from '../measure/open-loop.ts';
+import { warningsAbout } from '../measure/results.ts';
+import { measureSides } from '../measure/sides.ts';
 import type { Testbed } from '../testbed.ts';
 
 /** A low, realistic rate, because this scenario measures latency. */
@@ -8,25 +12,30 @@ const searchesPerSecond = 20;
 
 /** Searches for one and two words taken from the posts, so that common words are searched more often. */
 export async function measureSearch(testbed: Testbed): Promise<readonly Result[]> {
-  const { port } = await testbed.loaded();
-  const { latencyMs, connections } = testbed.sizes;
+  const system = await testbed.loaded();
   const searches = testbed.texts.flatMap((text) => {
     const [one, two] = text.match(/\p{L}+/gu) ?? [];
     return [one ?? text, `${one} ${two}`];
   });
   testbed.progress('searches for posts');
-  const plan = { port, connections, tokens: await testbed.tokens(), bodies: searches.map(searchPosts), expect: expected.searchPosts };
-  const { latencyMs: latency, succeeded } = await testbed.load({ ...plan, forMs: latencyMs, ratePerSecond: searchesPerSecond });
+  const requests = { tokens: await testbed.tokens(), bodies: searches.map(searchPosts), expect: expected.searchPosts };
+  // There is no priming, because the measurement reaches only the first few users.
+  const side = httpSide(testbed, system, { ...requests, connections: 2 });
+  const { warmed } = await measureSides(
+    { ...testbed.sizes.schedule, rounds: 0 },
+    { warmed: { server: system, run: (forMs) => side.run(forMs) } },
+  );
+  const open = await measureOpenLoop(testbed, system, requests, searchesPerSecond);
   return [
     {
       scenario: 'search',
       title: 'search for posts, p50',
-      measured: spreadOf([latency!.p50]),
+      measured: spreadOf([open.latencyMs.p50]),
       unit: 'ms',
-      target: { kind: 'at most', value: 20 },
-      subject: { median: searchesPerSecond, unit: 'offered/s' },
-      latencyMs: latency!,
-      notes: [`open loop, ${succeeded} requests of one and two words in turn`],
+      target: atMost(20),
+      ...open,
+      notes: ['open loop, one and two words in turn'],
+      warnings: warningsAbout(warmed),
     },
   ];
 }

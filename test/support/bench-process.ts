@@ -12,9 +12,10 @@ import { shortLived } from './short-lived.ts';
 const run = promisify(execFile);
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
+export const benchCommand: readonly string[] = [...shortLived, '--import', 'tsx', join(root, 'bench/main.ts')];
+
 /** `npm run bench` with these arguments, without the build. */
-export const bench = (...args: string[]) =>
-  run(process.execPath, [...shortLived, '--import', 'tsx', 'bench/main.ts', ...args], { cwd: root, env: neutralEnvironment() });
+export const bench = (...args: string[]) => run(process.execPath, [...benchCommand, ...args], { cwd: root, env: neutralEnvironment() });
 
 /** Runs scenarios in quick mode, and checks that each reports results on the terminal and in the output files. */
 export async function expectFigures(...scenarios: readonly string[]): Promise<void> {
@@ -26,7 +27,7 @@ export async function expectFigures(...scenarios: readonly string[]): Promise<vo
   expect([...new Set(results.map((result) => result.scenario))]).toEqual(scenarios);
   for (const { title, measured } of results) {
     // Memory retained after eviction, added memory and the number of failed commands may be zero. All other measurements must be positive.
-    const canBeZero = title.startsWith('retained after') || title.startsWith('commands that failed') || title.endsWith('added memory');
+    const canBeZero = title.startsWith('retained after') || title.startsWith('commands that failed') || title.includes('added memory');
     expect(measured.median, title).toBeGreaterThanOrEqual(canBeZero ? 0 : Number.MIN_VALUE);
     expect(Number.isFinite(measured.median), title).toBe(true);
     expect(stdout).toContain(title);

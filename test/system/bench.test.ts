@@ -15,6 +15,7 @@ test.runIf(soakMinutes > 0)(
     expectFigures(
       'import',
       'replay',
+      'restore',
       'events',
       'home',
       'apps',
@@ -32,5 +33,5 @@ test.runIf(soakMinutes > 0)(
 
 test('rejects an unknown scenario and lists the valid names', async () => {
   const failed = await bench('hoem').catch((cause: unknown) => cause as { code: number; stderr: string });
-  expect(failed).toMatchObject({ code: 2, stderr: expect.stringContaining('choose from import, replay, events') });
+  expect(failed).toMatchObject({ code: 2, stderr: expect.stringContaining('choose from import, replay, restore') });
 });

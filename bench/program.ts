@@ -1,12 +1,13 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync, readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { nodeOptions } from '../../src/operations/cluster/node-options.ts';
-import { settlesWithin, systemClock } from '../../src/platform/clock.ts';
-import { neutralEnvironment } from '../../test/support/starling-process.ts';
+import { nodeOptions } from '../src/operations/cluster/node-options.ts';
+import { settlesWithin, systemClock } from '../src/platform/clock.ts';
+import { neutralEnvironment } from '../test/support/starling-process.ts';
 
-const starling = fileURLToPath(new URL('../../bin/starling.js', import.meta.url));
+const starling = fileURLToPath(new URL('../bin/starling.js', import.meta.url));
 const stopMs = 20_000;
 
 export type Program = ReturnType<typeof startProgram>;
@@ -24,18 +25,13 @@ export function startProgram(args: readonly string[], file: string, env: Readonl
     detached: isLoad,
   });
   closeSync(out);
-  const interrupt = () => void child.kill('SIGINT');
-  process.once('exit', interrupt);
   let peakMb = 0;
   const sampling = setInterval(() => (peakMb = Math.max(peakMb, peakMbOf(String(child.pid)))), 500);
-  const ended = once(child, 'exit').finally(() => {
-    clearInterval(sampling);
-    process.off('exit', interrupt);
-  });
+  const ended = once(child, 'exit').finally(() => clearInterval(sampling));
   const output = () => readFileSync(file, 'utf8');
 
   async function stop(): Promise<void> {
-    interrupt();
+    child.kill('SIGINT');
     if (!(await settlesWithin(stopMs, ended, systemClock))) child.kill('SIGKILL');
     await ended;
   }
@@ -55,6 +51,17 @@ export function startProgram(args: readonly string[], file: string, env: Readonl
       if (child.exitCode !== 0) throw new Error(`exited with ${child.exitCode ?? child.signalCode}: ${output().slice(-300).trim()}`);
     },
   };
+}
+
+/** Runs `starling start` until it prints its address. */
+export async function startNode(data: string, file: string, more: readonly string[] = []): Promise<Program & { readonly url: string }> {
+  const node = startProgram(['start', '--data', data, '--port', '0', '--rates', 'off', ...more], file);
+  while (node.isRunning()) {
+    const url = /GraphQL +(http:\/\/\S+)\/graphql/.exec(node.output())?.[1];
+    if (url !== undefined) return { ...node, url };
+    await sleep(50);
+  }
+  throw new Error(`Starling did not start: ${node.output()}`);
 }
 
 /** The peak memory of a process and its descendants, excluding PostgreSQL. */

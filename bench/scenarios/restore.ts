@@ -1,0 +1,71 @@
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { eventually } from '../../test/support/wait-for.ts';
+import { cpuSecondsOf } from '../cpu.ts';
+import { atMost, interleave, median, ratioResult } from '../harness.ts';
+import type { Result, Round } from '../harness.ts';
+import { readProcess } from '../processes.ts';
+import { startNode, startProgram } from '../program.ts';
+import { figure } from '../table.ts';
+import type { Testbed } from '../testbed.ts';
+
+const stepWithinMs = 10 * 60_000;
+
+interface Cost {
+  readonly seconds: number;
+  readonly cpuSeconds: number;
+}
+
+/** Compares `starling restore` and the first start from backups with and without a snapshot of the read models. */
+export async function measureRestore(testbed: Testbed): Promise<readonly Result[]> {
+  const system = await testbed.loaded();
+  testbed.progress('restore: creating backups');
+  const [withSnapshot, logOnly] = [join(testbed.folder, 'snapshot.tar.gz'), join(testbed.folder, 'log-only.tar.gz')];
+  await runCommand(testbed, 'backup', withSnapshot, '--data', system.directory);
+  await runCommand(testbed, 'backup', logOnly, '--data', system.directory, '--without-read-models');
+  testbed.progress('restore: with and without a snapshot');
+  const rounds = await interleave(
+    testbed.sizes.jobRounds,
+    () => restore(testbed, logOnly),
+    () => restore(testbed, withSnapshot),
+  );
+  const commits = await system.call('eventCount', undefined);
+  const secondsOf = (side: keyof Round) => figure(median(rounds.map((round) => round[side].seconds)));
+  return [
+    ratioResult(
+      {
+        scenario: 'restore',
+        title: 'restore and first start with a snapshot vs. without, CPU',
+        target: atMost(0.3),
+        unit: 's',
+        baselineDescription: 'the same from a backup without read models',
+        notes: [`${commits.toLocaleString('en-US')} commits; ready after ${secondsOf('subject')} s vs. ${secondsOf('baseline')} s`],
+      },
+      rounds.map(({ baseline, subject }) => ({ baseline: baseline.cpuSeconds, subject: subject.cpuSeconds })),
+    ),
+  ];
+}
+
+async function restore(testbed: Testbed, backup: string): Promise<Cost> {
+  const directory = join(testbed.folder, 'restored');
+  const startedAt = performance.now();
+  const unpacking = await runCommand(testbed, 'restore', backup, '--data', directory);
+  const node = await startNode(directory, `${directory}.log`, ['--cores', '1']);
+  try {
+    const isReady = async () => (await fetch(`${node.url}/readyz`)).ok;
+    await eventually(() => !node.isRunning() || isReady(), 'the restored node is ready', stepWithinMs, 100);
+    if (!node.isRunning()) throw new Error(`the restored node exited: ${node.output()}`);
+    return { seconds: (performance.now() - startedAt) / 1_000, cpuSeconds: unpacking + cpuSecondsOf(node.pid) };
+  } finally {
+    await node.stop();
+    await rm(directory, { recursive: true });
+  }
+}
+
+/** Returns the command's CPU time in seconds. */
+async function runCommand({ folder }: Testbed, ...args: readonly string[]): Promise<number> {
+  const read = () => readProcess(process.pid)!.exitedChildrenCpuSeconds;
+  const before = read();
+  await startProgram(args, join(folder, 'command.log')).succeeds(stepWithinMs);
+  return read() - before;
+}
