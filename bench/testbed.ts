@@ -15,7 +15,7 @@ import type { Options } from './options.ts';
 import type { ResumePlan, ResumeResult } from './resume-load.ts';
 import type { Sizes } from './sizes.ts';
 import type { SystemCalls } from './system-process.ts';
-import { trackProcesses } from './workspace.ts';
+import { stopOrphans, trackProcesses } from './workspace.ts';
 
 /** The system under test: a complete node in a separate process, plus the baseline gateway. */
 export interface System extends Child<SystemCalls>, Required<HttpServer> {
@@ -113,6 +113,7 @@ export function createTestbed(options: {
         async stop() {
           systems.delete(system);
           await child.stop();
+          stopOrphans();
           await rm(directory, { recursive: true, force: true });
         },
       };

@@ -24,7 +24,7 @@ export function openWorkspace(): string {
   process.env['TMPDIR'] = folder;
   setInterval(trackProcesses, trackEveryMs).unref();
   process.prependListener('exit', () => {
-    stopProcesses();
+    stopProcesses(trackProcesses);
     rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   });
   return folder;
@@ -38,12 +38,21 @@ export function trackProcesses(): readonly ProcessInfo[] {
   return all.filter(({ identity, isZombie }) => started.has(identity) && !isZombie);
 }
 
+/** Stops the servers whose parent has crashed. */
+export function stopOrphans(): void {
+  stopProcesses(() => {
+    const running = trackProcesses();
+    const descendants = descendantsOf(process.pid, running);
+    return running.filter((each) => !descendants.includes(each));
+  });
+}
+
 /** The data is about to be deleted, so no server needs a graceful shutdown. */
-function stopProcesses(): void {
+function stopProcesses(list: () => readonly ProcessInfo[]): void {
   const deadline = performance.now() + stopWithinMs;
   // Suspend the supervisors first, so that none starts a server between the listing and its own end.
-  for (const { pid, name } of trackProcesses()) if (name !== 'postgres') send(pid, 'SIGSTOP');
-  for (let running = trackProcesses(); running.length > 0; running = trackProcesses()) {
+  for (const { pid, name } of list()) if (name !== 'postgres') send(pid, 'SIGSTOP');
+  for (let running = list(); running.length > 0; running = list()) {
     const isLate = performance.now() > deadline;
     // SIGQUIT is PostgreSQL's immediate shutdown. SIGKILL would leak its shared memory.
     for (const { pid, name } of running) {
