@@ -179,6 +179,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     expect(cluster.projections).toMatchObject([
       { name: 'network', position: expect.any(String), rebuilding: false, stoppedBy: null },
       { name: 'statistics', position: expect.any(String), rebuilding: false, stoppedBy: null },
+      { name: 'search', position: expect.any(String), rebuilding: false, stoppedBy: null },
     ]);
     const status = await runStarling(['status', '--data', join(running.cluster.directory, 'gateway-1')]);
     expect(status, status.output).toMatchObject({

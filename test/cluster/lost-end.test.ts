@@ -48,11 +48,11 @@ test('rejects commands and is not ready while the newest part of the log is miss
   await nats.restart();
   await eventually(async () => (await write()) === undefined, 'posts are accepted', 30_000);
   expect(await write()).toBeUndefined();
-  // The statistics projection lags more than the network projection. Both must be past the end of the older log.
+  // The other projections lag more than the network projection. All must be past the end of the older log.
   const lags = async () => (await gql(node.url, '{ cluster { projections { lagEvents } } }')).cluster.projections;
   await eventually(
     async () => (await lags()).every((each: { lagEvents: number }) => each.lagEvents === 0),
-    'both projections have caught up',
+    'all projections have caught up',
   );
   await nats.stop();
   await save('newer');
@@ -72,7 +72,11 @@ test('rejects commands and is not ready while the newest part of the log is miss
   const haveStopped = async () =>
     (await gql(node.url, status)).cluster.projections.every((each: { stoppedBy: string | null }) => each.stoppedBy !== null);
   await eventually(haveStopped, 'the read models have stopped', 10_000);
-  expect((await gql(node.url, status)).cluster.projections).toEqual([{ stoppedBy: stopped }, { stoppedBy: stopped }]);
+  expect((await gql(node.url, status)).cluster.projections).toEqual([
+    { stoppedBy: stopped },
+    { stoppedBy: stopped },
+    { stoppedBy: stopped },
+  ]);
 
   await nats.stop();
   await restore('newer');

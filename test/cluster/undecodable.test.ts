@@ -45,6 +45,7 @@ test(
       expect(await eventually(() => stoppedProjections(url), 'the projections have stopped', 20_000)).toEqual([
         { name: 'network', lagEvents, stoppedBy },
         { name: 'statistics', lagEvents, stoppedBy },
+        { name: 'search', lagEvents, stoppedBy },
       ]);
       const status = await runStarling(['status', '--data', data]);
       expect(status).toMatchObject({ exitCode: 1, output: expect.stringMatching(/network +STOPPED: commit \d+: event 0 has a type/) });

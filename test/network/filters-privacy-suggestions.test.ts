@@ -302,6 +302,6 @@ test('mutes and privacy settings are deleted with their account, and a replay bu
     await mutate('changePrivacy', 'strangersApart: true');
   }
   expect(await system.runJob({ job: 'replay', arguments: {} }, quiet)).toMatchObject({
-    projections: [{ outcome: 'equal' }, { outcome: 'equal' }],
+    projections: [{ outcome: 'equal' }, { outcome: 'equal' }, { outcome: 'equal' }],
   });
 });

@@ -22,7 +22,7 @@ test(
     const { log, readSide } = system.node;
     expect(await verifyWithModel(log, readSide!.database)).toEqual([]);
     const replayed = await system.runJob({ job: 'replay', arguments: {} }, quiet);
-    expect(replayed).toMatchObject({ projections: [{ outcome: 'equal' }, { outcome: 'equal' }] });
+    expect(replayed).toMatchObject({ projections: [{ outcome: 'equal' }, { outcome: 'equal' }, { outcome: 'equal' }] });
   },
   operations * 400 + 60_000,
 );

@@ -10,6 +10,7 @@ import { advanceCheckpoint, rethrowFenceError, findCheckpoint, takeReplayLock } 
 import { waitUntilClean } from '../runner/until-clean.ts';
 import { DatabaseUnavailable, withoutTimeouts } from '../postgres/database.ts';
 import type { Database, Queryable } from '../postgres/database.ts';
+import { limitConnections } from '../postgres/limit-connections.ts';
 import { migrate } from '../migrate.ts';
 import { unpackCommitNumber, packEventPosition } from '../../events/position.ts';
 import { isRequired } from '../projection.ts';
@@ -102,7 +103,10 @@ export function replay(options: ReplayOptions): Promise<ReplayReport> {
 export async function rebuild(options: ReplayOptions, assertLockHeld: () => Promise<void>): Promise<ReplayReport> {
   const { projections, log, database, clock, logger, throttle = fullSpeed } = options;
   const signal = options.signal ?? new AbortController().signal;
-  const background = options.background ? withoutTimeouts(options.background.database) : database;
+  // Of a shared pool, one connection holds the replay lock, and two remain for requests.
+  const background = options.background
+    ? withoutTimeouts(options.background.database)
+    : limitConnections(database, Math.max(1, database.poolSize - 3));
   await Promise.all(projections.map((projection) => createShadow(background, projection, log)));
   const waiting = { database: background, clock, signal, onWait: () => options.onProgress?.(waitingProgress) };
   // A forced replay swaps in any case, so it need not wait to compare.
@@ -202,8 +206,8 @@ export function rollback(
     for (const projection of projections) {
       const schema = `${projection.schema}_old` as const;
       const old = await findCheckpoint(database, schema);
-      // An optional projection may have been added since the last replay.
-      if (old === undefined && projection.isOptional && projections.length > 1) continue;
+      // The last replay may have predated this projection, or named only the others.
+      if (old === undefined && (projection.isOptional || projection.isAuxiliary) && projections.length > 1) continue;
       if (old === undefined) throw new Error(`${projection.name}: there are no rows from before a replay to roll back to`);
       if (old.version !== projection.version) {
         throw new Error(

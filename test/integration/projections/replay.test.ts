@@ -3,7 +3,6 @@ import { systemClock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
-import { databasePoolSize } from '../../../src/projections/postgres/pg-database.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { replay, rollback } from '../../../src/projections/replay/replay.ts';
 import type { ReplayOptions } from '../../../src/projections/replay/replay.ts';
@@ -189,11 +188,12 @@ describe('replay', () => {
     };
     const watched: Database = {
       ...database,
+      poolSize: 6,
       query: (statement) => counted(database.query(statement)),
       transaction: (settings, work) => counted(database.transaction(settings, work)),
     };
     await rebuild(writer.log, watched);
-    expect(openMax).toBeLessThanOrEqual(databasePoolSize - 3);
+    expect(openMax).toBeLessThanOrEqual(watched.poolSize - 2);
   });
 
   it('discards rows that are ahead of the log only when forced', async () => {
