@@ -17,6 +17,7 @@ import type { Metrics } from '../platform/metrics.ts';
 import { createMetrics } from '../platform/metrics.ts';
 import type { DatabaseTarget } from '../config/addresses/database.ts';
 import type { Database } from '../projections/postgres/database.ts';
+import { snapshotFolder } from '../projections/snapshot/format.ts';
 import type { Random } from '../platform/random.ts';
 import { systemRandom } from '../platform/random.ts';
 import type { Role } from '../config/settings.ts';
@@ -212,6 +213,7 @@ export async function startNode(application: Application, config: Config, option
       ...(options.beforeServing && { beforeServing: options.beforeServing }),
       stateMigrations: application.stateMigrations ?? [],
       databaseConnections: workers?.plan.connections.main ?? databaseConnections,
+      snapshotDirectory: directory.inside(snapshotFolder),
       onApplied,
       isPartitioned: () => membership.isPartitioned(),
       isClusterUpToDate,

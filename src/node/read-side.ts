@@ -86,6 +86,8 @@ export interface ReadSidePorts {
   readonly transport: Transport;
   readonly space: string;
   readonly throttle?: Throttle;
+  /** The folder in which a restore leaves the snapshots of read models. */
+  readonly snapshotDirectory?: string;
   /** Called with the number of events in each applied batch. */
   readonly onApplied: (events: number) => void;
   /** Returns whether this node is partitioned from the cluster. */

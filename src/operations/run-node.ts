@@ -5,6 +5,8 @@ import type { Logger } from '../platform/logger.ts';
 import { outboundWarnings } from '../network/instance/outbound/gate.ts';
 import { detectStateLoss } from '../network/state-loss.ts';
 import type { Node } from '../node/node.ts';
+import { snapshotFolder } from '../projections/snapshot/format.ts';
+import { removeUnusedSnapshots } from './backup/saved-read-models.ts';
 import { loadSavedSessions } from './backup/saved-sessions.ts';
 import { checkWebhookTypes } from './check-webhook-types.ts';
 import { loadCopiedTables } from './log-copy/copied-tables.ts';
@@ -55,6 +57,8 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
     },
   });
   try {
+    if (roles.includes('gateway') && node.readSide)
+      await removeUnusedSnapshots(directory.inside(snapshotFolder), node.readSide.projections, logger);
     const runJob = createJobs(node);
     const control = await serveControl(directory.controlSocket, runJob, { logger });
     stack.push('control socket', () => control.close());

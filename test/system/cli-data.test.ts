@@ -204,8 +204,8 @@ describe('backup and restore', () => {
     const restored = join(folder, 'restored');
     const bytes = await readFile(file);
     for (const [name, damaged] of [
-      ['cut', bytes.subarray(0, bytes.length - 3_000)],
-      ['altered', Buffer.from(bytes).fill(0x41, bytes.length - 2_000, bytes.length - 1_900)],
+      ['cut', bytes.subarray(0, 3_000)],
+      ['altered', Buffer.from(bytes).fill(0x41, 2_000, 2_100)],
       ['no-backup', Buffer.from('hello')],
     ] as const) {
       await writeFile(join(folder, name), damaged);

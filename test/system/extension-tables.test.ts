@@ -66,8 +66,9 @@ test('tables are built from history on four cores, and survive a replay, a resto
   expect(await readTotal((await start(data, extension)).url, later)).toBe(135);
 
   await succeed(['restore', join(folder, 'backup.tar.gz'), '--data', join(folder, 'restored')]);
-  const { url } = await start(join(folder, 'restored'), extension);
+  const { url, output } = await start(join(folder, 'restored'), extension);
   expect(await readTotal(url, (await register(url, 'grace')).position)).toBe(35);
+  await expect.poll(output).toMatch(/"projection":"extension","source":"snapshot"/);
 });
 
 test(

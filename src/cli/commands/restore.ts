@@ -10,22 +10,35 @@ export const spec: CommandSpec = {
   name: 'restore',
   summary: 'Restore a backup into a new or empty data directory. Existing data is never overwritten.',
   positionals: [{ name: 'FILE', description: 'a file created by "starling backup"' }],
+  options: { 'without-read-models': { description: 'ignore the snapshot of the read models, and rebuild them from the event log' } },
   settings: ['data', 'logLevel'],
   environment: ['media'],
   settingDescriptions: { media: 'the media store to restore the images to (default: media in the data directory)' },
   notes: [
     'The restored system sends email, Web Push notifications and webhooks as soon as it starts. To test a backup, or to restore it only up to a certain time, use "starling recover".',
-    'If a restore is interrupted, run it again. The next start rebuilds the read models from the event log, and /readyz returns 503 until they have caught up.',
+    'If a restore is interrupted, run it again. The next start loads the snapshot of the read models, or rebuilds them from the event log if it is missing, damaged or from another version. /readyz returns 503 until they have caught up.',
     "The restored event log gets a new id. Starling rejects positions and cursors from before the restore, because they could refer to events that were lost. It also rejects a DATABASE_URL that contains the old log's read models: use a different database, or drop the schemas that the error message lists.",
   ],
 };
 
 export async function run(args: Arguments, { terminal, clock }: CommandContext): Promise<number> {
-  const { manifest, dataDirectory, media } = await restoreBackup(resolve(args.positionals[0]!), readConfig(args.flags), clock);
+  const options = { withoutReadModels: args.switches.has('without-read-models') };
+  const { manifest, dataDirectory, media, snapshots } = await restoreBackup(
+    resolve(args.positionals[0]!),
+    readConfig(args.flags),
+    clock,
+    options,
+  );
   terminal.print(
     `Restored ${counted(manifest.commits, 'commit')} and ${counted(manifest.sessions, 'session')} from the backup of ${manifest.createdAt} to ${dataDirectory}.`,
   );
   if (manifest.pictures) terminal.print(`Restored ${counted(manifest.pictures, 'image')} to ${nameOfStore(media)}.`);
+  if (snapshots.usable.size > 0)
+    terminal.print(`The first start loads the snapshots of these read models: ${[...snapshots.usable.keys()].join(', ')}.`);
+  for (const { name, reason } of snapshots.skipped)
+    terminal.notice(
+      `Warning: ignored the snapshot of the read model "${name}" (${reason}). The first start rebuilds it from the event log.`,
+    );
   terminal.notice(
     `Warning: everything after ${manifest.createdAt} is undone, including deletions, erasures, suspensions, blocks and password changes. Repeat those before you open the site.`,
   );

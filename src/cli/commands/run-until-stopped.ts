@@ -34,19 +34,25 @@ export async function runUntilStopped(
   if (plan !== undefined) terminal.notice(plan);
   const running = await runNode(config, config.roles, logger);
   const crash = watchCrashes(terminal);
+  const stopping = AbortSignal.any([interrupts.signal, crash.signal]);
   // Exit so that a supervisor can restart the process. Otherwise the node would reject every command from now on.
   void running.node.logFailed.then((error) => crash.report(`the event log has failed: ${error.message}`));
   void running.node.workerFailed?.then((error) =>
     crash.report(`${error.message}. All acknowledged writes are on disk. Start Starling again.`),
   );
   try {
+    // Without a terminal, the log shows the progress, and the banner gives a supervisor the URL to probe meanwhile.
+    if (terminal.motion) {
+      const { showInitialLoad } = await import('../output/initial-load.ts');
+      await showInitialLoad(running.node, terminal, stopping);
+    }
     const demo =
-      wantsDemo && !interrupts.signal.aborted
+      wantsDemo && !stopping.aborted
         ? await (await import('../../operations/demo/demo.ts')).startDemo(running.node, { signal: interrupts.signal, logger })
         : undefined;
     const extraLines = [...(demo?.welcome ?? []), ...(await missingOperators(running.node, config))];
-    if (!interrupts.signal.aborted) printBanner(terminal, running.node, config, (clock.monotonicMs() - startedAt) / 1000, extraLines);
-    await Promise.race([aborted(interrupts.signal), crash.happened]);
+    if (!stopping.aborted) printBanner(terminal, running.node, config, (clock.monotonicMs() - startedAt) / 1000, extraLines);
+    await aborted(stopping);
     terminal.notice('Stopping Starling …');
     await demo?.stop();
   } finally {
@@ -92,7 +98,7 @@ async function missingOperators({ log, url }: Node, { operators }: Config): Prom
 }
 
 interface CrashWatch {
-  readonly happened: Promise<void>;
+  readonly signal: AbortSignal;
   /** Prints the message and starts a graceful shutdown with exit code 1. */
   report(message: string): void;
   exitCode(): number;
@@ -102,19 +108,18 @@ interface CrashWatch {
 /** Reports uncaught errors, which are always bugs. */
 function watchCrashes(terminal: Terminal): CrashWatch {
   let exitCode = 0;
-  let crashed: () => void = () => undefined;
-  const happened = new Promise<void>((resolve) => (crashed = resolve));
+  const crashed = new AbortController();
   const report = (message: string): void => {
     exitCode = 1;
     terminal.notice(`${terminal.red('starling:')} ${message}`);
-    crashed();
+    crashed.abort();
   };
   const onError = (error: unknown): void =>
     report(`internal error: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
   process.on('uncaughtException', onError);
   process.on('unhandledRejection', onError);
   return {
-    happened,
+    signal: crashed.signal,
     report,
     exitCode: () => exitCode,
     dispose: () => {

@@ -54,6 +54,10 @@ export const operationsLimits = {
   readyLagCommitsMax: 5_000,
   /** How long a lagging read model can stall before the node is no longer ready. This leaves time to restart the projection node. */
   readyStillMs: 30_000,
+  /** An empty read model is built with the bulk loader if the event log has at least this many commits. */
+  bulkLoadCommitsMin: 10_000,
+  /** How often a snapshot or the bulk loader is tried during outages, before a read model is built in a slower way. */
+  initialLoadAttemptsMax: 3,
 
   // ---- Command line
   /** Default number of concurrent commands in an import. */

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { createCommandClient } from '../../actors/command-client.ts';
 import { systemClock as clock } from '../../platform/clock.ts';
 import type { Config } from '../../config/config.ts';
@@ -11,6 +12,7 @@ import type { Metrics, MetricValues } from '../../platform/metrics.ts';
 import type { DatabaseTarget } from '../../config/addresses/database.ts';
 import type { ProjectionName } from '../../projections/projection.ts';
 import type { ProjectionStatus } from '../../projections/runner/statuses.ts';
+import { snapshotFolder } from '../../projections/snapshot/format.ts';
 import { systemRandom as random } from '../../platform/random.ts';
 import { measureTransport } from '../../transport/measured-transport.ts';
 import type { Application } from '../application.ts';
@@ -122,6 +124,7 @@ async function openPorts(
       throttle,
       roles: [role],
       databaseConnections: connections,
+      snapshotDirectory: join(config.dataDirectory, snapshotFolder),
       onApplied: (events) => meters.count('eventsProjected', events),
       isPartitioned: () => false,
       isClusterUpToDate: () => true,

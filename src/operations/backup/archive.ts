@@ -3,10 +3,10 @@ import { link, open, rename, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { constants, createGzip, gunzipSync } from 'node:zlib';
-import { extract, Header } from 'tar';
+import { Header } from 'tar';
 import type { PauseIfDue } from '../../platform/throttle.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
-import { damagedBackupError, manifestName } from './manifest.ts';
+import { manifestName } from './manifest.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 
 const maxReadSize = 1024 * 1024;
@@ -24,16 +24,18 @@ interface PackOptions {
   readonly pauseIfDue?: PauseIfDue;
 }
 
-/** The first files of an archive. `isAll` means that no more follow, so the end-of-archive marker is written. */
+/** Consecutive files of an archive. `isAll` means that no more follow, so the end-of-archive marker is written. */
 export interface Files {
   readonly folder: string;
   readonly names: readonly string[];
   readonly isAll: boolean;
+  /** True if the archive has already been started. */
+  readonly isAppended?: boolean;
 }
 
 /**
- * Packs the files, followed by `more`, into a `.tar.gz` that only its owner can read. The archive is synced and then created atomically.
- * `packInBackground` runs `packFiles` in another process.
+ * Packs the files, followed by `more` and `optional`, into a `.tar.gz` that only its owner can read. The archive is synced and then created
+ * atomically. `packInBackground` runs `packFiles` in another process.
  * @throws {JobFailed} if `target` exists and `replace` is false.
  */
 export async function pack(
@@ -43,16 +45,24 @@ export async function pack(
   options: PackOptions & {
     replace: boolean;
     more?: AsyncIterable<Entry> | undefined;
+    optional?: readonly string[];
     packInBackground?: ((files: Files) => Promise<void>) | undefined;
   },
 ): Promise<void> {
-  const { more, packInBackground = (files) => packFiles(files, options) } = options;
+  const { more, optional = [], packInBackground = (files) => packFiles(files, options) } = options;
   const tempPath = tempArchivePath(folder);
   try {
-    await packInBackground({ folder, names, isAll: more === undefined });
+    await packInBackground({ folder, names, isAll: more === undefined && optional.length === 0 });
     // Images are already compressed, so they go into a second, uncompressed gzip member (RFC 1952, section 2.2).
     if (more)
-      await writeGzipMember(generateTarBlocks(folder, more, true), tempPath, { flags: 'a', level: constants.Z_NO_COMPRESSION }, options);
+      await writeGzipMember(
+        generateTarBlocks(folder, more, optional.length === 0),
+        tempPath,
+        { flags: 'a', level: constants.Z_NO_COMPRESSION },
+        options,
+      );
+    // These come last, in their own member, so that damage to them cannot affect the other files.
+    if (optional.length > 0) await packInBackground({ folder, names: optional, isAll: true, isAppended: true });
     await syncPath(tempPath);
     if (options.replace) await rename(tempPath, target);
     else await link(tempPath, target).catch(refuseToReplace(target));
@@ -62,12 +72,12 @@ export async function pack(
   }
 }
 
-export async function packFiles({ folder, names, isAll }: Files, options: PackOptions): Promise<void> {
+export async function packFiles({ folder, names, isAll, isAppended }: Files, options: PackOptions): Promise<void> {
   const entries = await Promise.all(names.map((name) => createFileEntry(folder, name)));
   await writeGzipMember(
     generateTarBlocks(folder, entries, isAll),
     tempArchivePath(folder),
-    { flags: 'wx', level: constants.Z_DEFAULT_COMPRESSION },
+    { flags: isAppended ? 'a' : 'wx', level: constants.Z_DEFAULT_COMPRESSION },
     options,
   );
 }
@@ -109,35 +119,6 @@ async function* generateTarBlocks(folder: string, entries: Iterable<Entry> | Asy
     if (bytes % blockBytes > 0) yield Buffer.alloc(blockBytes - (bytes % blockBytes));
   }
   if (isEnd) yield Buffer.alloc(2 * blockBytes);
-}
-
-/**
- * Unpacks into an empty folder. The archive may contain only regular files with known names.
- * @throws {JobFailed}
- */
-export async function unpack(file: string, folder: string, isKnown: (name: string) => boolean): Promise<void> {
-  let unknown: string | undefined;
-  try {
-    await extract({
-      file,
-      cwd: folder,
-      strict: true,
-      noChmod: true,
-      maxReadSize,
-      filter: (path, entry) => {
-        const known = isKnown(path) && 'type' in entry && entry.type === 'File';
-        if (!known) unknown ??= path;
-        return known;
-      },
-    });
-  } catch (cause) {
-    const { code, message } = cause as NodeJS.ErrnoException;
-    if (code === 'ENOENT') throw new JobFailed('NO_SUCH_FILE', `${file}: no such file`, { cause });
-    if (code === 'EACCES') throw new JobFailed('NO_PERMISSION', `${file}: permission denied`, { cause });
-    if (code === 'ENOSPC') throw new JobFailed('DISK_FULL', `the disk is full at ${folder}: free some space and restore again`, { cause });
-    throw damagedBackupError(`it cannot be unpacked (${message})`, cause);
-  }
-  if (unknown !== undefined) throw damagedBackupError(`it contains an unexpected entry, ${JSON.stringify(unknown)}`);
 }
 
 export function refuseToReplace(target: string): (cause: unknown) => never {

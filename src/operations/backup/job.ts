@@ -17,6 +17,7 @@ import { createManifest, formatFor, manifestName } from './manifest.ts';
 import { withStagingFolder } from './partial.ts';
 import { requireSpace } from './require-space.ts';
 import { readMediaStatus } from '../../network/reporting/dashboard/media-status.ts';
+import { saveReadModels, snapshotEntries } from './saved-read-models.ts';
 import { saveSessions, savedSessionsName } from './saved-sessions.ts';
 import { backUpInBackground } from '../jobs/background.ts';
 import { pathArg, booleanArg, defineJob, requireReadSide } from '../jobs/job.ts';
@@ -28,12 +29,13 @@ import { imageEntries, saveUploads } from './saved-images.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { withoutErasure } from '../jobs/log-file-lock.ts';
 
-const parameters = { file: pathArg, force: booleanArg, withoutMedia: booleanArg };
+const parameters = { file: pathArg, force: booleanArg, withoutMedia: booleanArg, withoutReadModels: booleanArg };
 
 /**
- * Backs up the sessions, the log and the images of a running node. Sessions are saved first, so that the log contains the user of each one.
+ * Backs up a running node. Sessions and read models are saved before the log, so that it contains everything that they refer to.
  */
-export const backupJob = defineJob('backup', parameters, async (node, { file, force: replace, withoutMedia }, context) => {
+export const backupJob = defineJob('backup', parameters, async (node, { file, force: replace, ...omitted }, context) => {
+  const { withoutMedia, withoutReadModels } = omitted;
   const log = requireEmbeddedLog(node);
   if (replace) await assertReplaceable(file);
   else if (await exists(file)) refuseToReplace(file)({ code: 'EEXIST' });
@@ -47,8 +49,8 @@ export const backupJob = defineJob('backup', parameters, async (node, { file, fo
     node.throttle.isThrottling() ? syncWhileWriting(writing, () => syncPath(path), node.clock) : writing;
   const backUp = async (folder: string) => {
     step('saving sessions');
-    const { database } = requireReadSide(node);
-    await requireSpace(file, node.directory.path, {
+    const { database, projections } = requireReadSide(node);
+    const spareBytes = await requireSpace(file, node.directory.path, {
       logBytes: (await stat(join(node.directory.inside(logFolder), logFileName))).size,
       imageBytes: withoutMedia ? 0 : ((await readMediaStatus(database, undefined, node.clock)).stored?.bytes ?? 0),
     });
@@ -56,6 +58,10 @@ export const backupJob = defineJob('backup', parameters, async (node, { file, fo
     await applyRetention({ ...node, database });
     const sessionsFile = await open(join(folder, savedSessionsName), 'wx', 0o600);
     const { sessions, others } = await saveSessions(database, sessionsFile).finally(() => sessionsFile.close());
+    if (!withoutReadModels) step('saving read models');
+    const ports = { database, log, signal: context.signal, pauseIfDue, spareBytes, write };
+    const { saved: readModels, skipped } = await saveReadModels(folder, withoutReadModels ? [] : projections, ports);
+    const optional = readModels.flatMap(snapshotEntries);
     step('copying the log');
     const background = await backUpInBackground(node, context.signal);
     await write(join(folder, logFileName), log.backup(join(folder, logFileName), background?.copy));
@@ -68,13 +74,14 @@ export const backupJob = defineJob('backup', parameters, async (node, { file, fo
     const { unreadable, ...logInfo } = await (background?.describeCopy ?? describeCopy)(folder, context.signal, pauseIfDue);
     const manifest = await (background?.createManifest ?? createManifest)(
       {
-        format: formatFor(others, rows + pictures, siteKey !== undefined),
+        format: formatFor(others, rows + pictures, siteKey !== undefined, readModels.length),
         createdAt: new Date(node.clock.now()).toISOString(),
         ...logInfo,
         sessions,
         ...(pictures > 0 && { pictures }),
+        ...(readModels.length > 0 && { readModels }),
       },
-      saved.map((name) => join(folder, name)),
+      [...saved, ...optional].map((name) => join(folder, name)),
       pauseIfDue,
     );
     await writeFile(join(folder, manifestName), `${JSON.stringify(manifest, null, 2)}\n`);
@@ -82,11 +89,13 @@ export const backupJob = defineJob('backup', parameters, async (node, { file, fo
     const names = [manifestName, ...saved];
     await write(
       tempArchivePath(folder),
-      pack(folder, names, file, { replace, signal: context.signal, more, pauseIfDue, packInBackground: background?.packFiles }),
+      pack(folder, names, file, { replace, signal: context.signal, more, optional, pauseIfDue, packInBackground: background?.packFiles }),
     );
     // The backup is already complete, so errors are ignored: the copy is then removed with its folder.
-    if (node.throttle.isThrottling()) await truncateGradually(join(folder, logFileName), node.clock, context.signal).catch(() => undefined);
-    return { ...manifest, lacking, unreadable };
+    if (node.throttle.isThrottling())
+      for (const name of [logFileName, ...optional])
+        await truncateGradually(join(folder, name), node.clock, context.signal).catch(() => undefined);
+    return { ...manifest, lacking, unreadable, ...(skipped.length > 0 && { skipped }) };
   };
   return withoutErasure(node, context, () => withStagingFolder(file, backUp)).catch((cause: unknown) => {
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;

@@ -1,19 +1,19 @@
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
 import { siteKeyFile } from '../../platform/disk/site-key-file.ts';
 import type { PauseIfDue } from '../../platform/throttle.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 
 export const manifestName = 'manifest.json';
 
-/** Format 2 added other tables to the sessions file, format 3 added images, and format 4 added the site key. */
+/** Format 2 added other tables to the sessions file, format 3 added images, and format 4 added the site key and the read models. */
 const backupFormat = 4;
 
 /** Returns the oldest format that can hold the contents, so that older versions can restore the backup if possible. */
-export function formatFor(stateTableRows: number, images: number, hasSiteKey: boolean): number {
-  if (hasSiteKey) return 4;
+export function formatFor(stateTableRows: number, images: number, hasSiteKey: boolean, readModels = 0): number {
+  if (hasSiteKey || readModels > 0) return 4;
   if (images > 0) return 3;
   return stateTableRows > 0 ? 2 : 1;
 }
@@ -30,9 +30,12 @@ export interface Manifest {
   readonly sessions: number;
   /** The number of images, omitted if zero. Their checksums are in a separate file at the end of the archive. */
   readonly pictures?: number;
+  /** The read models that have a snapshot, omitted if there are none. */
+  readonly readModels?: readonly string[];
   readonly files: readonly { readonly name: string; readonly bytes: number; readonly sha256: string }[];
 }
 
+/** Files are named relative to the folder of the first one. */
 export async function createManifest(
   metadata: Omit<Manifest, 'files'>,
   files: readonly string[],
@@ -40,12 +43,14 @@ export async function createManifest(
 ): Promise<Manifest> {
   return {
     ...metadata,
-    files: await Promise.all(files.map(async (file) => ({ name: basename(file), ...(await digest(file, pauseIfDue)) }))),
+    files: await Promise.all(
+      files.map(async (file) => ({ name: relative(dirname(files[0]!), file).replaceAll(sep, '/'), ...(await digest(file, pauseIfDue)) })),
+    ),
   };
 }
 
 /**
- * Reads the manifest of an unpacked backup and checks every file against it.
+ * Reads the manifest of an unpacked backup and checks the essential files against it.
  * @throws {JobFailed}
  */
 export async function verifyManifest(folder: string, expected: readonly string[]): Promise<Manifest> {
@@ -66,13 +71,22 @@ export async function verifyManifest(folder: string, expected: readonly string[]
   const { createdAt, logId, commits, sessions, files } = manifest;
   const isComplete = [createdAt, logId].every((value) => typeof value === 'string') && [commits, sessions].every(Number.isSafeInteger);
   if (!isComplete || !Array.isArray(files)) throw damagedBackupError('its manifest cannot be read');
-  for (const name of manifest.format >= 4 ? [...expected, siteKeyFile] : expected) {
-    const listed = files.find((file) => file?.name === name);
-    if (listed === undefined) throw damagedBackupError(`${name} is missing`);
-    const found = await digest(join(folder, name)).catch(() => undefined);
-    if (found?.sha256 !== listed.sha256) throw damagedBackupError(`${name} does not match its checksum`);
-  }
+  // A site that has never run a gateway has read models, but no site key.
+  const hasSiteKey = manifest.readModels === undefined ? manifest.format >= 4 : files.some((file) => file?.name === siteKeyFile);
+  const problem = await findFileProblem(folder, manifest, hasSiteKey ? [...expected, siteKeyFile] : expected);
+  if (problem !== undefined) throw damagedBackupError(problem);
   return manifest;
+}
+
+/** Describes the first of the files that does not match the manifest. */
+export async function findFileProblem(folder: string, { files }: Manifest, names: readonly string[]): Promise<string | undefined> {
+  for (const name of names) {
+    const listed = files.find((file) => file?.name === name);
+    if (listed === undefined) return `${name} is missing`;
+    const found = await digest(join(folder, name)).catch(() => undefined);
+    if (found?.sha256 !== listed.sha256) return `${name} does not match its checksum`;
+  }
+  return undefined;
 }
 
 export function damagedBackupError(reason: string, cause?: unknown): JobFailed {

@@ -5,22 +5,23 @@ import { limits } from '../../config/limits.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { megabytes } from '../../text/megabytes.ts';
 
-/** The log is copied next to the backup and then compressed into it. This assumes that it compresses to half its size. */
-const logFactor = 1.5;
+/** A file is copied next to the backup and then compressed into it. This assumes that it compresses to half its size. */
+export const packingFactor = 1.5;
 
 /**
- * Refuses a backup that would not fit, or that would leave the running system without space.
+ * Refuses a backup that would not fit, or that would leave the running system without space. Returns the number of bytes to spare.
  * @throws {JobFailed} with the sizes.
  */
 export async function requireSpace(
   file: string,
   dataDirectory: string,
   { logBytes, imageBytes }: { readonly logBytes: number; readonly imageBytes: number },
-): Promise<void> {
+): Promise<number> {
   const [free, target, data] = await Promise.all([freeBytes(dirname(file)), stat(dirname(file)), stat(dataDirectory)]);
   const reserve = target.dev === data.dev ? limits.backupFreeBytesMin : 0;
-  if (logFactor * logBytes + imageBytes + reserve <= free) return;
-  const needs = `about ${megabytes(logFactor * logBytes)} for the log and ${megabytes(imageBytes)} for images`;
+  const spare = free - packingFactor * logBytes - imageBytes - reserve;
+  if (spare >= 0) return spare;
+  const needs = `about ${megabytes(packingFactor * logBytes)} for the log and ${megabytes(imageBytes)} for images`;
   const leaves = reserve > 0 ? `, and must leave ${megabytes(reserve)} for the data directory on the same disk` : '';
   throw new JobFailed(
     'BACKUP_FILE',

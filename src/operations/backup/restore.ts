@@ -7,7 +7,10 @@ import type { Logger } from '../../platform/logger.ts';
 import { systemRandom } from '../../platform/random.ts';
 import { readSiteKey, siteKeyFile, writeSiteKey } from '../../platform/disk/site-key-file.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
-import { unpack } from './archive.ts';
+import { snapshotFolder } from '../../projections/snapshot/format.ts';
+import { unpack } from './unpack.ts';
+import { assignReadModels, checkReadModels, isSnapshotEntry } from './saved-read-models.ts';
+import type { CheckedSnapshots } from './saved-read-models.ts';
 import { type Manifest, damagedBackupError, manifestName, verifyManifest } from './manifest.ts';
 import { savedSessionsName } from './saved-sessions.ts';
 import { eventTypes } from '../../network/events.ts';
@@ -26,6 +29,7 @@ export interface Restored {
   readonly manifest: Manifest;
   readonly dataDirectory: string;
   readonly media: StoreAddress;
+  readonly snapshots: CheckedSnapshots;
 }
 
 /**
@@ -33,7 +37,7 @@ export interface Restored {
  * @throws {JobFailed}
  * @throws {DataDirectoryError}
  */
-export async function restoreBackup(file: string, config: Config, clock: Clock): Promise<Restored> {
+export async function restoreBackup(file: string, config: Config, clock: Clock, { withoutReadModels = false } = {}): Promise<Restored> {
   const directory = await openDataDirectory(config.dataDirectory, { forRestore: true });
   let isUnpacked = false;
   try {
@@ -44,20 +48,22 @@ export async function restoreBackup(file: string, config: Config, clock: Clock):
     await clearRestore(directory);
     await mkdir(folder, { mode: 0o700 });
     let manifest: Manifest;
+    let snapshots: CheckedSnapshots;
     try {
       await unpack(
         file,
         folder,
         (name) => [manifestName, logFileName, savedSessionsName, siteKeyFile].includes(name) || isImageEntry(name),
+        { isOptional: isSnapshotEntry, skipOptional: withoutReadModels },
       );
       manifest = await verifyManifest(folder, [logFileName, savedSessionsName]);
       if (manifest.pictures) await verifyImages(folder);
       const logger = createLogger(config.logLevel);
-      await verifyLog(folder, manifest, logger);
-      await renewLogId({ eventTypes, directory: folder, random: systemRandom, logger });
+      snapshots = await verifyLogAndSnapshots(folder, withoutReadModels ? { ...manifest, readModels: [] } : manifest, logger);
+      const logId = await renewLogId({ eventTypes, directory: folder, random: systemRandom, logger });
+      await assignReadModels(folder, snapshots, logId);
     } catch (error) {
-      // Extraction may still be creating files, so the first attempt can find the folder not empty.
-      await rm(folder, { recursive: true, force: true, maxRetries: 5 });
+      await rm(folder, { recursive: true, force: true });
       throw error;
     }
     await Promise.all([logFileName, savedSessionsName].map((name) => syncPath(join(folder, name))));
@@ -76,10 +82,11 @@ export async function restoreBackup(file: string, config: Config, clock: Clock):
     await mkdir(log, { mode: 0o700 });
     await rename(join(folder, savedSessionsName), directory.inside(savedSessionsName));
     await rename(join(folder, logFileName), join(log, logFileName));
+    if (snapshots.usable.size > 0) await rename(join(folder, snapshotFolder), directory.inside(snapshotFolder));
     await syncPath(log);
     await rm(folder, { recursive: true, force: true });
     await syncPath(directory.path);
-    return { manifest, dataDirectory: directory.path, media };
+    return { manifest, dataDirectory: directory.path, media, snapshots };
   } finally {
     await (isUnpacked ? directory.release() : directory.discard());
   }
@@ -88,14 +95,15 @@ export async function restoreBackup(file: string, config: Config, clock: Clock):
 /** Removes what an interrupted restore or recovery has written. The marker goes last, so that no node can start on the remains. */
 export async function clearRestore(directory: DataDirectory): Promise<void> {
   const files = [siteKeyFile, copiedTablesName].flatMap((name) => [name, `${name}.new`]);
-  for (const name of [logFolder, 'media', savedSessionsName, ...files, recoveredMarker, unfinishedRestore])
+  for (const name of [logFolder, 'media', snapshotFolder, savedSessionsName, ...files, recoveredMarker, unfinishedRestore])
     await rm(directory.inside(name), { recursive: true, force: true, maxRetries: 5 });
 }
 
-async function verifyLog(folder: string, manifest: Manifest, logger: Logger): Promise<void> {
+async function verifyLogAndSnapshots(folder: string, manifest: Manifest, logger: Logger): Promise<CheckedSnapshots> {
   const log = await openLmdbLog({ eventTypes, directory: folder, readOnly: true, random: systemRandom, logger });
   try {
     if (log.id !== manifest.logId || log.commitCount !== manifest.commits) throw damagedBackupError('the log does not match the manifest');
+    return await checkReadModels(folder, manifest, log);
   } finally {
     await log.close();
   }

@@ -1,6 +1,8 @@
+import { rm } from 'node:fs/promises';
 import type { Node } from '../../node/node.ts';
 import { withoutTimeouts } from '../../projections/postgres/database.ts';
 import { withReplayLock } from '../../projections/replay/replay.ts';
+import { snapshotFolder } from '../../projections/snapshot/format.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { requireReadSide } from '../jobs/job.ts';
 import { withoutBackups } from '../jobs/log-file-lock.ts';
@@ -68,6 +70,8 @@ async function runSteps(
   await editions.removeOthers(job.signal);
   await assertNoObstacle(node);
   await waitForReadModels(node, job);
+  // A snapshot that a restore has left, and that no runner has loaded, belongs to the old edition.
+  await rm(node.directory.inside(snapshotFolder), { recursive: true, force: true });
   const plan = await createPlan(node, scope, job);
   const { events, pausedMs } = await replaceLog({ node, plan, scope, job, assertLockHeld });
   job.report({ phase: 'deleting the old log', done: 0, total: 0, unit: 'files' });

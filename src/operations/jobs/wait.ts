@@ -2,7 +2,7 @@ import type { Position } from '../../events/position.ts';
 import { networkProjection } from '../../network/tables.ts';
 import type { Node } from '../../node/node.ts';
 import { withoutOptional } from '../../node/read-side.ts';
-import { readProjectionStatus } from '../../projections/runner/statuses.ts';
+import { describeLoad, readProjectionStatus } from '../../projections/runner/statuses.ts';
 import { requireReadSide } from './job.ts';
 import { JobFailed } from './job-failed.ts';
 import type { JobContext } from './context.ts';
@@ -19,19 +19,20 @@ export async function waitUntilReadable(
   position?: Position,
   projection: Projection = networkProjection,
 ): Promise<void> {
-  const { database, caughtUp } = requireReadSide(node);
+  const { database, caughtUp, running } = requireReadSide(node);
   const until = position ?? (await node.log.tail())?.position;
   if (until === undefined) return;
   let unleasedPolls = 0;
   while (!(await caughtUp.waitFor([projection.name], until, pollMs))) {
     signal.throwIfAborted();
-    const status = await readProjectionStatus(database, node.log, projection);
+    const status = await (running.find(({ name }) => name === projection.name)?.status() ??
+      readProjectionStatus(database, node.log, projection));
     if (status.stoppedBy !== null)
       throw new JobFailed('PROJECTION_STOPPED', `the read model "${projection.name}" has stopped: ${status.stoppedBy}`);
     unleasedPolls = status.heldBy === null ? unleasedPolls + 1 : 0;
     if (unleasedPolls === unleasedPollsMax)
       throw new JobFailed('PROJECTION_MISSING', 'no node is updating the read models: start one with the projections role');
-    report({ phase: 'read models', done: status.position?.commit ?? 0, total: until.commit, unit: 'commits' });
+    report(describeLoad([status]) ?? { phase: 'read models', done: status.position?.commit ?? 0, total: until.commit, unit: 'commits' });
   }
 }
 
@@ -46,7 +47,7 @@ export async function waitUntilProjected(node: Node, context: JobContext): Promi
     const stopped = statuses.find((status) => status.stoppedBy !== null);
     if (stopped) throw new JobFailed('PROJECTION_STOPPED', `the read model "${stopped.name}" has stopped: ${stopped.stoppedBy}`);
     const done = Math.min(...statuses.map((status) => status.position?.commit ?? 0));
-    context.report({ phase: 'read models', done, total, unit: 'commits' });
+    context.report(describeLoad(statuses) ?? { phase: 'read models', done, total, unit: 'commits' });
     if (done >= total) return;
     context.signal.throwIfAborted();
     await caughtUp?.waitFor(

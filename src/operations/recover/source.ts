@@ -44,7 +44,10 @@ async function unpackBackup(file: string, scratch: string | undefined, { config,
   const folder = await openTemporaryDirectory(scratch);
   stack.push('unpacked backup', () => folder.release());
   const directory = folder.inside('backup');
-  const { manifest } = await restoreBackup(file, { ...config, dataDirectory: directory, media: undefined }, ports.clock);
+  // The snapshots contain the events that the recovery leaves out.
+  const { manifest } = await restoreBackup(file, { ...config, dataDirectory: directory, media: undefined }, ports.clock, {
+    withoutReadModels: true,
+  });
   // STARLING_MEDIA supplies the images of a backup that was made without them.
   const media = manifest.pictures ? undefined : givenSettings(config).media;
   const location: SystemLocation = { log: { engine: 'lmdb', directory }, media, databaseUrl: undefined, siteKey: undefined };

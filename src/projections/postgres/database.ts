@@ -19,6 +19,14 @@ export interface Queryable {
   query<Row extends object>(statement: Statement): Promise<Row[]>;
   /** Available with the `deferring` option. Buffers statements until the next query or the commit, which fails if any of them fails. */
   readonly defer?: ((statements: readonly Write[]) => void) | undefined;
+  /** Available in transactions without the `deferring` option. */
+  readonly copy?: (() => Copy) | undefined;
+}
+
+/** Runs `COPY … FROM STDIN` and `COPY … TO STDOUT` in constant memory, without a timeout. */
+export interface Copy {
+  from(text: string, chunks: AsyncIterable<Buffer>): Promise<void>;
+  to(text: string, write: (chunk: Buffer) => Promise<void>): Promise<void>;
 }
 
 /** Runs statements in order, stopping at the first failure. Defers them if `db` supports it. */

@@ -8,6 +8,7 @@ import type { Database, Queryable, Statement, TransactionOptions, Write } from '
 import { explainDatabaseUrlError, isReadTimeout, toDatabaseError } from './failures.ts';
 import { openConnections } from './pg-connections.ts';
 import type { Connections } from './pg-connections.ts';
+import { createCopy } from './pg-copy.ts';
 import { createListener } from './pg-listener.ts';
 import { chooseServer, readTarget } from './pg-server.ts';
 
@@ -306,6 +307,7 @@ function inTransaction<T>(
       const result = await work({
         query: (statement) => sendDeferred().then(() => run(client, statement, limitMs)),
         defer: settings.deferring ? (statements) => void deferred.push(...statements) : undefined,
+        copy: settings.deferring ? undefined : () => createCopy(client),
       });
       deferred.push({ text: 'commit' });
       await sendDeferred();

@@ -55,14 +55,13 @@ export async function createShadow(database: Database, projection: Projection, l
     await assertOwnsSchemas(db, projection.schema);
     await deleteOrphanedCheckpoint(db, projection.schema);
     await dropSchema(db, schema);
-    await createSchema(
-      db,
-      projection,
-      schema,
-      log.id,
-      projection.tables.map((table) => (table.indexedAfterLoad ? table.create : tableSql(table))),
-    );
+    await createSchema(db, projection, schema, log.id, shadowTablesSql(projection));
   });
+}
+
+/** Omits the indexes that `finishShadow` builds. */
+export function shadowTablesSql({ tables }: Projection): string[] {
+  return tables.map((table) => (table.indexedAfterLoad ? table.create : tableSql(table)));
 }
 
 /**
@@ -143,7 +142,7 @@ export function startLoad(projection: Projection, schema: SchemaName): Loader {
  */
 export async function finishShadow(
   database: Database,
-  { projection, held }: Shadow,
+  { projection, held }: Pick<Shadow, 'projection' | 'held'>,
   afterLoad: readonly string[],
   throttle: Throttle,
 ): Promise<void> {

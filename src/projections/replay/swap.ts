@@ -19,6 +19,9 @@ const swapLockAttemptsMax = 100;
 /** The number of catch-up passes before the live checkpoint is locked. Each pass leaves less to apply. */
 const catchUpPasses = 3;
 
+/** The advisory lock that a swap holds exclusively. */
+const swapLock = 7_254_113_020;
+
 interface Incoming {
   readonly kind: 'shadow' | 'old';
   /** True if its rows were compared with the live rows and found equal. */
@@ -45,6 +48,7 @@ export async function swapIn(
   const name = projection.schema;
   const incoming = `${name}_${kind}` as const;
   await database.transaction({}, async (db) => {
+    await waitForLock(db, `pg_advisory_xact_lock(${swapLock})`);
     await notifySwap(db);
     await lockSchemas(db);
     await prepare(db, projection, kind);
@@ -69,6 +73,15 @@ export async function swapIn(
       values: [name, live?.epoch ?? 0, live?.generation ?? 0, isSame ? 0 : 1],
     });
   });
+}
+
+/** Makes swaps wait until the transaction ends. A swap would otherwise fail if the transaction reads the live tables for long. */
+export function postponeSwaps(db: Queryable): Promise<void> {
+  return waitForLock(db, `pg_advisory_xact_lock_shared(${swapLock})`);
+}
+
+async function waitForLock(db: Queryable, call: string): Promise<void> {
+  await db.query({ text: `set local lock_timeout = 0; select ${call}; set local lock_timeout = ${databaseLockMs}` });
 }
 
 /** Does the potentially slow steps that block neither readers nor the runner. */
@@ -100,7 +113,7 @@ async function rename(db: Queryable, from: SchemaName, to: SchemaName): Promise<
  * Waits for running queries and blocks new ones during the swap, so that no page combines old rows with the new checkpoint.
  * Queries lock their tables in arbitrary order, so this backs off before PostgreSQL would detect a deadlock.
  */
-async function lockTables(db: Queryable, clock: Clock, projection: Projection, schema: SchemaName): Promise<void> {
+export async function lockTables(db: Queryable, clock: Clock, projection: Projection, schema: SchemaName): Promise<void> {
   // `verify` locks the first table to postpone a swap.
   const tables = projection.isOptional ? projection.tables.slice(0, 1) : projection.tables;
   const text = await lockSql(db, { tables }, schema, 'access exclusive');

@@ -13,6 +13,7 @@ import type { Checkpoint } from './checkpoints.ts';
 import type { Lease } from './lease.ts';
 import { measureLag, readProjectionStatus } from './statuses.ts';
 import type { ProjectionStatus } from './statuses.ts';
+import { InitialLoad } from '../initial-load/initial-load.ts';
 import { eventCount } from './apply.ts';
 import type { BatchTracing } from './batch-tracing.ts';
 
@@ -27,6 +28,8 @@ export interface ProjectionOptions {
   readonly metrics: Metrics;
   readonly tracing?: BatchTracing | undefined;
   readonly caughtUp?: CaughtUp;
+  /** The folder in which a restore leaves the snapshots of read models. */
+  readonly snapshotDirectory?: string | undefined;
   /** Throttles cleanup steps. */
   readonly throttle?: Throttle;
   /** Called with the number of events in each batch, for this node's throughput reports. */
@@ -41,6 +44,7 @@ export interface ProjectionOptions {
 export interface Runner extends ProjectionOptions {
   readonly shutdown: AbortController;
   readonly rate: ReturnType<typeof createRate>;
+  readonly initialLoad: InitialLoad;
   lease: Lease | undefined;
   /** The checkpoint at the time this node claimed it, or undefined if it has no claim. */
   claimed: Checkpoint | undefined;
@@ -57,9 +61,11 @@ export interface Runner extends ProjectionOptions {
 }
 
 export function createRunner(options: ProjectionOptions): Runner {
+  const logger = options.logger.child({ projection: options.projection.name });
   return {
     ...options,
-    logger: options.logger.child({ projection: options.projection.name }),
+    logger,
+    initialLoad: new InitialLoad({ ...options, logger }),
     shutdown: new AbortController(),
     rate: createRate(options.clock),
     lease: undefined,
@@ -97,7 +103,7 @@ export async function readStatus(runner: Runner): Promise<ProjectionStatus> {
   const published = await readProjectionStatus(database, log, projection);
   const waitsFor = published.lagEvents === 0 ? null : runner.waitsFor;
   if (runner.lease === undefined) return { ...published, waitsFor };
-  return { ...published, eventsPerSecond: rate.perSecond(), stoppedBy, waitsFor, heldBy: nodeId };
+  return { ...published, eventsPerSecond: rate.perSecond(), stoppedBy, waitsFor, heldBy: nodeId, loading: runner.initialLoad.progress };
 }
 
 /**

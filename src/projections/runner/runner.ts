@@ -132,7 +132,14 @@ async function claimCheckpoint(runner: Runner): Promise<State> {
     return stepDown;
   }
   setPosition(runner, runner.claimed.place);
-  return follow;
+  return loadIfEmpty;
+}
+
+/** The end of state 2: fills an empty read model from a snapshot or with the bulk loader. */
+async function loadIfEmpty({ initialLoad, claimed, shutdown, lease, resyncing }: Runner): Promise<State> {
+  const interrupted = AbortSignal.any([shutdown.signal, lease!.lost, resyncing.signal]);
+  if (!(await initialLoad.run(claimed!, interrupted))) return follow;
+  return lease!.lost.aborted ? stepDown : claimCheckpoint;
 }
 
 /** State 3, following: applies commits from the log for as long as this node holds the lease. */

@@ -19,7 +19,7 @@ export interface ProjectionStatus {
   readonly lagEvents: number;
   /** Averaged over the last few seconds. */
   readonly eventsPerSecond: number;
-  /** True while a replay is rebuilding the projection. */
+  /** True while a replay or an initial load is rebuilding the projection. */
   readonly rebuilding: boolean;
   /** The error that stopped the projection, or null. */
   readonly stoppedBy: string | null;
@@ -27,6 +27,22 @@ export interface ProjectionStatus {
   readonly waitsFor: string | null;
   /** The node that holds the lease, or null. */
   readonly heldBy: string | null;
+  /** Set while this node is loading the empty read model from a snapshot or with the bulk loader. */
+  readonly loading?: LoadProgress | undefined;
+}
+
+export interface LoadProgress {
+  readonly phase: 'creating tables' | 'loading the snapshot' | 'loading the event log' | 'building indexes';
+  readonly done: number;
+  /** 0 if the phase cannot be measured. */
+  readonly total: number;
+  readonly unit: string;
+}
+
+/** Returns the progress of the first read model that is being loaded, with its name in the phase. */
+export function describeLoad(statuses: readonly ProjectionStatus[]): (Omit<LoadProgress, 'phase'> & { phase: string }) | undefined {
+  const { name, loading } = statuses.find((status) => status.loading) ?? {};
+  return loading && { ...loading, phase: `read model "${name}": ${loading.phase}` };
 }
 
 /** Returns an empty status while the database or the log is unavailable. */
@@ -102,11 +118,12 @@ async function readRows(database: Database, projections: readonly Pick<Projectio
 }
 
 /**
- * An SQL condition that is true while any process is replaying the schema. It checks the lock too, because a killed replay leaves its
- * shadow.
+ * An SQL condition that is true while any process is filling the schema's shadow. A killed process leaves its shadow, so this also checks
+ * a replay's lock, or that the shadow of an initial load has the current epoch.
  */
 const rebuildingSql = (schema: string): string =>
-  `(exists (select from starling.checkpoints where projection = ${schema} || '_shadow') and ${isReplayLockedSql})`;
+  `exists (select from starling.checkpoints shadow where shadow.projection = ${schema} || '_shadow'
+     and (nullif(shadow.epoch, 0) = checkpoints.epoch or ${isReplayLockedSql}))`;
 
 /** Returns the lag in events. Nearly every commit has one event, so with consecutive commit numbers their difference is close enough. */
 export async function measureLag(log: EventLog, position: Position | null, tail: Position | undefined): Promise<number> {

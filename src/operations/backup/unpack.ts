@@ -1,0 +1,86 @@
+import { createReadStream } from 'node:fs';
+import { UnpackSync } from 'tar';
+import { JobFailed } from '../jobs/job-failed.ts';
+import { damagedBackupError } from './manifest.ts';
+
+const chunkBytes = 1024 * 1024;
+const carefulChunkBytes = 64;
+
+interface OptionalEntries {
+  /** Matches the entries at the end of the archive that a restore can do without. */
+  readonly isOptional?: (name: string) => boolean;
+  readonly skipOptional?: boolean;
+}
+
+interface Outcome {
+  unknown?: string;
+  failure?: NodeJS.ErrnoException;
+  hasReachedOptional: boolean;
+  /** The start of the chunk that failed. */
+  offset: number;
+}
+
+/**
+ * Unpacks into an empty folder. The archive may contain only regular files with known names. Optional files may end up incomplete or
+ * missing, so the caller must check them.
+ * @throws {JobFailed}
+ */
+export async function unpack(
+  file: string,
+  folder: string,
+  isKnown: (name: string) => boolean,
+  optional: OptionalEntries = {},
+): Promise<void> {
+  let outcome = await extract(file, folder, { isKnown, ...optional });
+  // zlib discards the output of a chunk that fails, which may include intact files before the damage.
+  if (outcome.failure?.code?.startsWith('Z_') && !outcome.hasReachedOptional)
+    outcome = await extract(file, folder, { isKnown, ...optional }, outcome.offset);
+  if (outcome.failure && !outcome.hasReachedOptional) throw explain(outcome.failure, file, folder);
+  if (outcome.unknown !== undefined) throw damagedBackupError(`it contains an unexpected entry, ${JSON.stringify(outcome.unknown)}`);
+}
+
+/** Writes synchronously, so that every file before a failure is complete. */
+async function extract(
+  file: string,
+  folder: string,
+  { isKnown, isOptional, skipOptional }: OptionalEntries & { readonly isKnown: (name: string) => boolean },
+  carefulFrom = Infinity,
+): Promise<Outcome> {
+  const outcome: Outcome = { hasReachedOptional: false, offset: 0 };
+  const fail = (cause: unknown): void => void (outcome.failure ??= cause as Error);
+  const tar = new UnpackSync({
+    cwd: folder,
+    strict: true,
+    filter(path, entry) {
+      if (outcome.failure) return false;
+      const isFile = 'type' in entry && entry.type === 'File';
+      if (isFile && isOptional?.(path)) {
+        outcome.hasReachedOptional = true;
+        return !skipOptional;
+      }
+      if (isFile && isKnown(path)) return true;
+      outcome.unknown ??= path;
+      return false;
+    },
+  }).on('error', fail);
+  try {
+    for await (const chunk of createReadStream(file, { highWaterMark: chunkBytes }) as AsyncIterable<Buffer>) {
+      const step = outcome.offset >= carefulFrom ? carefulChunkBytes : chunkBytes;
+      for (let start = 0; start < chunk.length && !outcome.failure; start += step) tar.write(chunk.subarray(start, start + step));
+      if (outcome.failure) return outcome;
+      outcome.offset += chunk.length;
+    }
+    tar.end();
+  } catch (cause) {
+    fail(cause);
+  }
+  return outcome;
+}
+
+function explain(cause: NodeJS.ErrnoException, file: string, folder: string): JobFailed {
+  const { code, message } = cause;
+  if (code === 'ENOENT') return new JobFailed('NO_SUCH_FILE', `${file}: no such file`, { cause });
+  if (code === 'EACCES') return new JobFailed('NO_PERMISSION', `${file}: permission denied`, { cause });
+  if (code === 'ENOSPC') return new JobFailed('DISK_FULL', `the disk is full at ${folder}: free some space and restore again`, { cause });
+  return damagedBackupError(`it cannot be unpacked (${message})`, cause);
+}
