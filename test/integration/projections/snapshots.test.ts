@@ -19,7 +19,7 @@ import { tempDir } from '../../support/temp-dir.ts';
 import { writeHistory } from './history.ts';
 import { readCatalog, startRunner, untilWaitingForLock } from './initial-load-setup.ts';
 import { usePostgres } from './setup.ts';
-import { createWriter } from './writer.ts';
+import { createWriter, startTime } from './writer.ts';
 
 const postgres = usePostgres();
 const { signal } = new AbortController();
@@ -27,6 +27,8 @@ const { schema } = networkProjection;
 
 async function startSource(projection = networkProjection) {
   const { writer } = await writeHistory(1);
+  await writer.startRun(1, startTime);
+  await writer.post(0, 9_999);
   const source = await startRunner(postgres, writer.log, { projection });
   await source.finish();
   const snapshotDirectory = await tempDir('snapshot');
