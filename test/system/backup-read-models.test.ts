@@ -73,7 +73,10 @@ test('a restore applies only the events after the snapshot, even after kill -9 a
   expect(await succeed('restore', file, '--data', data)).toContain(projections.map(({ name }) => name).join(', '));
   await killWhileLoading(data);
   const { url } = await startUntilReady(data, '--cores', '4');
-  expect(await (await fetch(`${url}/metrics`)).text()).toMatch(/events_total\{projection="network"\} 100\n/);
+  const [, applied] = /projected_events_total\{projection="network"\} (\d+)/.exec(await (await fetch(`${url}/metrics`)).text()) ?? [];
+  // Each start also records its run in the log.
+  expect(Number(applied)).toBeGreaterThanOrEqual(100);
+  expect(Number(applied)).toBeLessThan(110);
   await succeed('verify', '--data', data);
   expect(await readdir(data)).not.toContain('read-models');
 });
@@ -85,7 +88,7 @@ test('without a snapshot, the first start uses the bulk loader, even after kill 
   await killWhileLoading(data);
   const { output } = await startUntilReady(data, '--cores', '4');
   expect(output()).toContain('"projection":"network","source":"log"');
-  await succeed('verify', '--data', data);
+  expect(await succeed('replay', 'network', '--data', data)).toContain('the rows are equal');
 });
 
 /** The offset of the last gzip member, which holds the snapshots. */

@@ -1,28 +1,30 @@
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { Database, Queryable } from '../postgres/database.ts';
+import { limitConnections } from '../postgres/limit-connections.ts';
 import type { SchemaWriter } from '../runner/apply.ts';
 import { FenceLost } from '../runner/checkpoints.ts';
 
 /** Longer than for a runner's batches, because a timeout loses the whole load. */
 const idleInTransactionMs = 30_000;
 
+/** All loads on a pool together leave one connection free, for renewing leases. */
+const sharedPools = new WeakMap<Database, Database>();
+
 /**
  * Returns a database for long work on the writer's schema. Its transactions have no timeout, fail once the writer has lost the schema, and
- * end as soon as `signal` aborts. They run one at a time, which leaves a connection for renewing the lease.
+ * end as soon as `signal` aborts.
  */
 export function fenceDatabase(database: Database, writer: SchemaWriter, signal: AbortSignal): Database {
-  let previous: Promise<unknown> = Promise.resolve();
-  const transaction: Database['transaction'] = (options, work) => {
-    const result = previous.then(() =>
-      database.transaction({ ...options, noTimeout: true, deferring: false }, async (db) => {
-        await db.query({ text: `set local idle_in_transaction_session_timeout = ${idleInTransactionMs}` });
-        await assertClaim(db, writer);
-        return interruptibly(database, db, signal, work);
-      }),
-    );
-    previous = result.catch(() => undefined);
-    return result;
-  };
+  const pool = sharedPools.get(database) ?? limitConnections(database, Math.max(1, database.poolSize - 1));
+  sharedPools.set(database, pool);
+  // Each transaction locks the checkpoint, so a second one could only wait.
+  const serial = limitConnections(pool, 1);
+  const transaction: Database['transaction'] = (options, work) =>
+    serial.transaction({ ...options, noTimeout: true, deferring: false }, async (db) => {
+      await db.query({ text: `set local idle_in_transaction_session_timeout = ${idleInTransactionMs}` });
+      await assertClaim(db, writer);
+      return interruptibly(database, db, signal, work);
+    });
   return { ...database, transaction, query: (statement) => transaction({}, (db) => db.query(statement)) };
 }
 

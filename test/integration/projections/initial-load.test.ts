@@ -4,7 +4,10 @@ import { userStreamOf } from '../../../src/events/ids.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { systemClock as clock } from '../../../src/platform/clock.ts';
 import { silentLogger as logger } from '../../../src/platform/logger.ts';
-import type { Database } from '../../../src/projections/postgres/database.ts';
+import { runAll } from '../../../src/projections/postgres/database.ts';
+import type { Database, Queryable } from '../../../src/projections/postgres/database.ts';
+import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
+import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
 import type { Projection } from '../../../src/projections/projection.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
 import { writeHistory } from './history.ts';
@@ -64,6 +67,29 @@ describe('the bulk load of an empty read model', () => {
     await expectComplete(runners[0]!);
     expect(runners.map(({ seen }) => seen.applied)).toEqual([0, 0, 0]);
     expect(await database.query({ text: 'select is_building from starling.checkpoints' })).toEqual([{ is_building: true }]);
+  });
+
+  it('leaves a connection for leases when every projection loads at once', async () => {
+    const { database, target } = await postgres.createDatabaseAt();
+    const pool = await openDatabase(target, { logger, poolSize: 2 });
+    postgres.cleanUp(() => pool.close());
+    await database.transaction({}, async (db) => {
+      await db.query({ text: 'set local idle_in_transaction_session_timeout = 0; select pg_advisory_xact_lock(1)' });
+      const loader = {
+        add() {},
+        take: () => (loading: Queryable) => runAll(loading, [{ text: 'select pg_advisory_xact_lock(1)' }]),
+        afterLoad: () => [],
+      };
+      for (const name of ['first', 'second']) {
+        const projection = { ...statisticsProjection, name, schema: name, startLoad: () => loader };
+        const { status } = await startRunner(postgres, log, { database: pool, projection });
+        await expect.poll(status, { timeout: 30_000 }).toMatchObject({ loading: { phase: 'loading the event log' } });
+      }
+      await untilWaitingForLock(database);
+      const readLeases = () => database.query({ text: 'select min(expires_at) from starling.leases' });
+      const before = await readLeases();
+      await expect.poll(readLeases, { timeout: 8_000 }).not.toEqual(before);
+    });
   });
 
   it('is not used for a short log', async () => {
