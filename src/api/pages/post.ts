@@ -1,3 +1,4 @@
+import { limits } from '../../config/limits.ts';
 import { translatorOf } from '../../i18n/catalogue.ts';
 import type { Language } from '../../i18n/text.ts';
 import { attachmentsOf, displayTextOf, postUrl, visibilityOf } from '../../network/content/posts/presentation.ts';
@@ -17,7 +18,10 @@ const repliesMax = 100;
 export async function postPage(context: Context, language: Language, url: string): Promise<PageContent | null> {
   const post = await getPostByUrl(context, { url });
   if (post === null) return null;
-  const [ancestors, replies] = await Promise.all([listAncestors(context, post), listShownReplies(context, post)]);
+  const [ancestors, replies] = await Promise.all([
+    listAncestors(context, post, limits.contextAncestorsMax),
+    listShownReplies(context, post),
+  ]);
   const [above, chosen, below] = await Promise.all([ancestors, [post], replies].map((posts) => renderArticles(context, language, posts)));
   const t = translatorOf(language);
   const media = attachmentsOf(post);

@@ -54,6 +54,15 @@ export const contentLimits = {
    * Recent replies that are searched to determine whether the viewer takes part in a thread. This bounds the cost for very long threads.
    */
   participationRepliesMax: 500,
+  /**
+   * Steps through a reply tree to fill one page. A reply takes at most two, even if it is skipped or the viewer cannot see it. The page ends
+   * early at this limit.
+   */
+  threadWalkStepsMax: 40_000,
+  /** Ancestors of a post on its public page, and in a Mastodon app for a logged-in user. Opening the earliest one shows more. */
+  contextAncestorsMax: 500,
+  /** Descendants of a post in a Mastodon app for a logged-in user. That API cannot paginate them, and other requests wait while they are rendered. */
+  contextDescendantsMax: 1_000,
   /** Graphemes in a display name. */
   nameGraphemesMax: 50,
   /** Size of a display name in UTF-8. */

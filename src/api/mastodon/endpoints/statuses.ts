@@ -26,8 +26,8 @@ import { undoRepost } from '../../../network/content/reactions/service.ts';
 import { getLine, listAncestors, listDescendants } from '../../../network/content/threads/service/read.ts';
 import { attachmentsForRedraft } from './media.ts';
 
-/** Mastodon's limits on ancestors and descendants. Apps do not paginate threads. */
-const threadMax = { loggedIn: [4_096, 4_096], loggedOut: [40, 60] } as const;
+/** The most ancestors and descendants. Mastodon has the same limits for logged-out users, and allows 4,096 of each otherwise. */
+const threadMax = { loggedIn: [limits.contextAncestorsMax, limits.contextDescendantsMax], loggedOut: [40, 60] } as const;
 
 export const statusRoutes = [
   publicRoute('GET statuses/:id', 'read:statuses', async ({ params, context }) =>

@@ -11,9 +11,7 @@ import { passesFeedRules, isMeantFor, canViewPost } from '../../visibility/sql.t
 import { live } from '../../model/live-schema.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { threadOf } from './rules.ts';
-
-/** The most posts that are read from one thread, breadth first. The rest of a larger thread is omitted. */
-const threadPostsMax = 20_000;
+import { readVisibleDescendantIds } from './descendants.ts';
 
 const isShown = `${passesFeedRules('$1::uuid')} and ${isMeantFor('$1::uuid')}`;
 
@@ -36,7 +34,8 @@ export async function readAncestors(
       select posts.id from above join ${live}.posts on posts.id = above.id where ${isShown} order by number desc`,
     values: [viewer, post, count],
   });
-  return findPosts(db, logId, viewer, found);
+  const ids = found.map(({ id }) => id);
+  return findPosts(db, logId, viewer, ids);
 }
 
 /** Returns the descendants of a post, depth first and oldest first. Replies below a deleted or hidden post are omitted. */
@@ -48,22 +47,8 @@ export async function readDescendants(
   skip: number,
   count: number,
 ): Promise<readonly PostRow[]> {
-  // In depth-first order, only the first `skip + count` replies to any one post can be in the page.
-  const replies = (parent: string) => `
-    select replies.post_id, replies.parent_id, replies.place from ${live}.replies join ${live}.posts on posts.id = replies.post_id
-    where replies.parent_id = ${parent} and ${isShown} order by replies.place limit $3`;
-  const found = await db.query<Link>({
-    name: 'thread',
-    text: `
-      with recursive ${hiddenFrom('$1::uuid')},
-      below (id, parent_id, place) as (
-        (${replies('$2')})
-        union all
-        select answers.* from below cross join lateral (${replies('below.id')}) answers)
-      select id, parent_id from (select * from below limit ${threadPostsMax}) found order by place`,
-    values: [viewer, post, skip + count],
-  });
-  return findPosts(db, logId, viewer, depthFirst(found, post, skip + count).slice(skip));
+  const ids = await readVisibleDescendantIds(db, { viewer, post, count: skip + count });
+  return findPosts(db, logId, viewer, ids.slice(skip));
 }
 
 /** Returns the ids of up to `count` ancestors, including deleted ones, ending with the parent. */
@@ -81,29 +66,6 @@ export async function readAncestorIds(db: Queryable, post: PostId, count: number
   return found.map(({ id }) => id);
 }
 
-/**
- * Returns the ids of all descendants, including deleted ones, depth first. A followers-only reply that the viewer may not see is omitted,
- * unless one of its own descendants is included.
- */
-export async function readDescendantIds(db: Queryable, viewer: UserId | null, post: PostId): Promise<PostId[]> {
-  const replies = (parent: string) => `
-    select post_id, parent_id, place, closed from ${live}.thread_links where parent_id = ${parent} and post_id <> $1 order by place`;
-  const found = await db.query<Link & { readonly shown: boolean }>({
-    name: 'ids-below',
-    text: `
-      with recursive below (id, parent_id, place, closed) as (
-        (${replies('$1')})
-        union all
-        select answers.* from below cross join lateral (${replies('below.id')}) answers)
-      select id, parent_id, not closed or exists (select from ${live}.posts where posts.id = found.id and ${canViewPost('$2::uuid')} offset 0) as shown
-      from (select * from below limit ${threadPostsMax}) found order by place`,
-    values: [post, viewer],
-  });
-  const included = new Set<PostId>();
-  for (const { id, parent_id: parent, shown } of found.toReversed()) if (shown || included.has(id)) included.add(id).add(parent);
-  return depthFirst(found, post, threadPostsMax).flatMap(({ id }) => (included.has(id) ? id : []));
-}
-
 /** Includes deleted replies. */
 export async function findFollowersOnlyReplies(db: Queryable, posts: readonly PostId[]): Promise<PostId[]> {
   const text = `select post_id as id from ${live}.thread_links where post_id = any($1::uuid[]) and closed`;
@@ -116,29 +78,12 @@ export async function findThreadIds(db: Queryable, posts: readonly PostId[]): Pr
   return (await db.query<{ id: PostId }>({ name: 'thread-ids', text, values: [plainArray(posts)] })).map(({ id }) => id);
 }
 
-interface Link {
-  readonly id: PostId;
-  readonly parent_id: PostId;
-}
-
-function depthFirst(links: readonly Link[], start: PostId, count: number): { readonly id: PostId }[] {
-  const repliesTo = new Map(links.map(({ parent_id: parent }): [PostId, PostId[]] => [parent, []]));
-  for (const { id, parent_id: parent } of links) repliesTo.get(parent)!.push(id);
-  const found: { readonly id: PostId }[] = [];
-  const stack = (repliesTo.get(start) ?? []).toReversed();
-  for (let id = stack.pop(); id !== undefined && found.length < count; id = stack.pop()) {
-    found.push({ id });
-    stack.push(...(repliesTo.get(id) ?? []).toReversed());
-  }
-  return found;
-}
-
-async function findPosts(db: Queryable, logId: LogId, viewer: UserId | null, found: readonly { readonly id: PostId }[]) {
-  if (found.length === 0) return [];
+async function findPosts(db: Queryable, logId: LogId, viewer: UserId | null, ids: readonly PostId[]) {
+  if (ids.length === 0) return [];
   const posts = await readPosts(
     db,
     logId,
-    found.map(({ id }) => ({ id, viewer })),
+    ids.map((id) => ({ id, viewer })),
   );
   // A post may have been deleted since its id was read.
   return posts.filter((post) => post !== null);

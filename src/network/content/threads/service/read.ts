@@ -10,12 +10,14 @@ import { postEdge } from '../../../model/edges.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { findPost } from '../../../model/lookups.ts';
 import { createPageLoader } from '../../../model/page-loader.ts';
+import { parsePostId } from '../../../model/post-id.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { loadAddressees, findOtherParticipants } from '../addressees.ts';
+import { readDescendantIds } from '../descendants.ts';
 import { loadParticipation } from '../participation.ts';
-import { readAncestors, readAncestorIds, readDescendantIds, readReplies, readDescendants } from '../queries.ts';
+import { readAncestors, readAncestorIds, readReplies, readDescendants } from '../queries.ts';
 import { loadLine } from '../lines.ts';
 import { loadThreadState } from '../state.ts';
 import type { ThreadLine } from '../lines.ts';
@@ -66,10 +68,11 @@ export async function listDescendantLines(
   { first, after }: { readonly first: number; readonly after?: string | null },
 ): Promise<ThreadLine[]> {
   if (first < 1 || first > linesMax) throw badUserInput(`"first" must be from 1 to ${linesMax}, not ${first}.`);
-  const ids = await readDescendantIds(context.services.database, context.viewerId, id);
-  const start = ids.findIndex((each) => each === after) + 1;
-  if (typeof after === 'string' && start === 0) throw apiError('CURSOR_INVALID', '"after" must be the id of a reply below this post.');
-  return Promise.all(ids.slice(start, start + first).map((each) => loadLine(each, context)));
+  const cursor = typeof after === 'string' ? parsePostId(after) : null;
+  const range = { viewer: context.viewerId, post: id, count: first };
+  const ids = cursor === undefined ? undefined : await readDescendantIds(context.services.database, range, cursor);
+  if (ids === undefined) throw apiError('CURSOR_INVALID', '"after" must be the id of a reply below this post.');
+  return Promise.all(ids.map((each) => loadLine(each, context)));
 }
 
 export function getLine(context: Context, postId: PostId): Promise<ThreadLine> {
