@@ -4,6 +4,8 @@ import type { Table } from './table.ts';
 export interface Count {
   readonly table: string;
   readonly by: string;
+  /** An SQL condition on the rows that count. */
+  readonly where: string;
   readonly target: string;
   readonly column: string;
 }
@@ -12,7 +14,7 @@ export function collectCounts(tables: readonly Table[]): Count[] {
   return tables.flatMap(({ name, countedIn = {} }) =>
     Object.entries(countedIn).map(([counted, by]) => {
       const [target, column] = counted.split('.') as [string, string];
-      return { table: name, by, target, column };
+      return { table: name, target, column, ...(typeof by === 'string' ? { by, where: 'true' } : by) };
     }),
   );
 }
@@ -20,7 +22,8 @@ export function collectCounts(tables: readonly Table[]): Count[] {
 /** Adjusts counters by the rows that `change` actually inserts (+) or deletes (-), so that reapplying an event does not count it twice. */
 export function countingSql(change: string, counts: readonly Count[], sign: '+' | '-'): string {
   if (counts.length === 0) return change;
-  const columns = [...new Set(counts.map(({ table, by }) => `${table}.${by}`))].join(', ');
+  const hasCondition = counts.some(({ where }) => where !== 'true');
+  const columns = [...new Set(counts.map(({ table, by }) => `${table}.${hasCondition ? '*' : by}`))].join(', ');
   const updates = byTarget(counts).map(([target, targetCounts]) => {
     const set = targetCounts.map(({ column }) => `${column} = ${target}.${column} ${sign} counts.${column}`);
     return `count_in_${target} as (update schema.${target} set ${set.join(', ')} from (${sumSql(targetCounts, () => 'changed')}) counts where ${target}.id = counts.id)`;
@@ -45,7 +48,7 @@ function byTarget(counts: readonly Count[]): [target: string, counts: readonly C
 function sumSql(counts: readonly Count[], from: (count: Count) => string): string {
   const each = counts.map((count) => {
     const amounts = counts.map(({ column }) => `${column === count.column ? 'count(*)' : '0'} as ${column}`);
-    return `select ${count.by} as id, ${amounts.join(', ')} from ${from(count)} group by 1`;
+    return `select ${count.by} as id, ${amounts.join(', ')} from ${from(count)} where ${count.where} group by 1`;
   });
   const sums = counts.map(({ column }) => `sum(${column}) as ${column}`);
   return `select id, ${sums.join(', ')} from (${each.join(' union all ')}) each_count group by 1`;

@@ -86,7 +86,7 @@ export function addSql(table: Table, columns: readonly string[], counts: readonl
   const counted = Object.keys(table.columns).filter((column) => table.columns[column] === 'count');
   const amounts = counted.map((column) => {
     const count = counts.find(({ target, column: other }) => target === table.name && other === column);
-    return count === undefined ? '0' : `(select count(*) from schema.${count.table} where ${count.by} = new.id)`;
+    return count === undefined ? '0' : `(select count(*) from schema.${count.table} where ${count.by} = new.id and (${count.where}))`;
   });
   const batch = unnestSql(table, columns);
   const rows = table.completedBy

@@ -48,16 +48,19 @@ export interface Table<Columns extends ColumnTypes = ColumnTypes, Whole = Row, P
   readonly upserts?: readonly (keyof Columns & string)[];
   /**
    * Maintains counters in other tables. With `{ 'users.game_count': 'player_id' }`, each row increments `game_count` of the user whose id
-   * is in `player_id`. That column must be the first column of an index.
+   * is in `player_id`. That column must be the first column of an index. With `{ by: 'player_id', where: 'won' }`, only the rows that
+   * match the SQL condition count. The columns in that condition must never change.
    * A table cannot count its own rows this way, because a statement does not see the rows that it inserts.
    */
-  readonly countedIn?: Readonly<Record<`${string}.${string}`, keyof Columns & string>>;
+  readonly countedIn?: Readonly<Record<`${string}.${string}`, CountedBy<keyof Columns & string>>>;
   /**
    * Set this for a large table whose events never insert a duplicate key. A replay then inserts without conflict checks, and builds the
    * keys and indexes at the end, which halves its time.
    */
   readonly appendedByReplay?: boolean;
 }
+
+type CountedBy<Column> = Column | { readonly by: Column; readonly where: string };
 
 export type ColumnTypes = Readonly<Record<string, string>>;
 type Value = string | number | boolean | null;

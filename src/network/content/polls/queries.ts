@@ -3,26 +3,35 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
+import { optionColumns } from './totals.ts';
 import { selectRewordings } from './versions.ts';
 
-/** The votes in a poll. `choices` and `own` (the viewer's vote) are bit masks with one bit for each option. */
+/** The votes in a poll. */
 export interface Tally {
   /** Whether `PollEnded` has been recorded. */
   readonly ended: boolean;
-  readonly ballots: readonly { readonly choices: number; readonly count: number }[] | null;
+  readonly voterCount: number;
+  /** By option. */
+  readonly voteCounts: readonly number[];
+  /** The viewer's vote, with one bit for each option. */
   readonly own: number | null;
   /** Whether a vote precedes the last change of the question or options. Null if they never changed. */
   readonly hasEarlierVotes: boolean | null;
 }
 
-/** An SQL expression that returns a `Tally`, or null for a post without a poll. */
+/**
+ * An SQL expression that returns a `Tally`, or null for a post without a poll. The ordering by user selects the primary key. Otherwise, if
+ * most polls are small, the planner may look for the viewer among all the votes of a poll.
+ */
 export const tallySql = (post: string, viewer: string): string => `(
   select json_build_object('ended', polls.ended is not null,
-    'ballots', (select json_agg(alike) from (select choices, count(*) from ${live}.votes where post_id = polls.post_id group by choices) alike),
-    'hasEarlierVotes', (select exists (select from ${live}.votes where post_id = polls.post_id and votes.place < reworded.place)
+    'voterCount', voter_count, 'voteCounts', array[${optionColumns.join(', ')}],
+    'hasEarlierVotes', (
+      select coalesce((select place from ${live}.votes where post_id = polls.post_id order by place limit 1) < reworded.place, false)
       from (${selectRewordings(live, 'polls.post_id')} order by place desc limit 1) reworded),
-    'own', (select choices from ${live}.votes where post_id = polls.post_id and user_id = ${viewer}))
-  from ${live}.polls where polls.post_id = ${post})`;
+    'own', (select choices from (
+      select * from ${live}.votes where post_id = polls.post_id and user_id >= ${viewer} order by user_id limit 1) near where user_id = ${viewer}))
+  from ${live}.polls join ${live}.poll_totals on poll_totals.id = polls.post_id where polls.post_id = ${post})`;
 
 export async function findTallies(db: Queryable, viewer: UserId | null, posts: readonly PostId[]): Promise<(Tally | null)[]> {
   const found = await db.query<{ tally: Tally | null }>({

@@ -16,19 +16,17 @@ export interface PollResults {
 
 export function toPollResults(
   { options, endsAt, multiple, hidesTotals, imported }: Poll,
-  { ended, ballots, own, hasEarlierVotes }: Tally,
+  { ended, voterCount, voteCounts, own, hasEarlierVotes }: Tally,
 ): PollResults {
-  const countVotes = (matches: (choices: number) => boolean, importedCount = 0) =>
-    (ballots ?? []).reduce((sum, ballot) => sum + (matches(ballot.choices) ? ballot.count : 0), importedCount);
   return {
     options: options.map((text, index) => ({
       text,
-      voteCount: hidesTotals && !ended ? null : countVotes((choices) => isChosen(choices, index), imported?.votes[index]),
+      voteCount: hidesTotals && !ended ? null : (voteCounts[index] ?? 0) + (imported?.votes[index] ?? 0),
     })),
     multiple: multiple ?? false,
     endsAt,
     ended,
-    voterCount: countVotes(() => true, imported?.voters),
+    voterCount: voterCount + (imported?.voters ?? 0),
     // Imported votes precede every edit.
     changedAfterVoting: hasEarlierVotes !== null && (hasEarlierVotes || Boolean(imported?.voters)),
     viewerChoices: [...options.keys()].filter((index) => isChosen(own, index)),

@@ -1,6 +1,7 @@
 import { readModelTable } from '../../model/table.ts';
 import { rowsIfPostHas } from '../posts/parts.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
+import { pollTotals, voteCounters } from './totals.ts';
 import { pollBefore, pollVersions } from './versions.ts';
 
 /** The end time of each poll. The options are stored in the post's row. */
@@ -46,7 +47,7 @@ const votes = readModelTable({
     choices: 'int not null',
   },
   key: ['post_id', 'user_id'],
-  indexes: { votes_by_user: '(user_id, place)' },
+  indexes: { votes_by_user: '(user_id, place)', votes_by_poll: '(post_id, place)' },
   addedBy: {
     PollVoted: ({ postId, choices = [] }, { user, time }) => ({
       post_id: postId,
@@ -59,7 +60,8 @@ const votes = readModelTable({
     and new.voted_at < (${pollBefore('schema', 'new')} -> 'endsAt')::bigint
     and (ended is null or new.place < ended) and not ${wasDeleted('polls.author_id')})`,
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  countedIn: voteCounters,
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-export const pollTables = [polls, pollVersions, votes];
+export const pollTables = [polls, pollVersions, pollTotals, votes];
