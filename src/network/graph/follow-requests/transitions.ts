@@ -12,11 +12,16 @@ import { followStartEvents } from './effective-follows.ts';
 import { follows } from '../follows/table.ts';
 
 function* transitionStatements(schema: SchemaName, commits: readonly RecordedCommit[]): Generator<Write> {
-  const [followed, accepting] = [new Set<UserId>(), new Set<UserId>()];
+  const [followed, unlocked] = [new Set<UserId>(), new Set<UserId>()];
+  const accepted = { followers: [] as UserId[], followees: [] as UserId[] };
   for (const { stream, events } of commits) {
     for (const event of events) {
       if (event.type === 'UserFollowed') followed.add(event.followeeId);
-      else if (event.type === 'FollowerAccepted' || event.type === 'AccountUnlocked') accepting.add(streamOwner(stream)!);
+      else if (event.type === 'AccountUnlocked') unlocked.add(streamOwner(stream)!);
+      else if (event.type === 'FollowerAccepted') {
+        accepted.followers.push(event.followerId);
+        accepted.followees.push(streamOwner(stream)!);
+      }
     }
   }
   const statement = (name: string, sql: string, ...values: string[]) => ({
@@ -25,8 +30,9 @@ function* transitionStatements(schema: SchemaName, commits: readonly RecordedCom
     values,
   });
   if (followed.size > 0)
-    yield statement('hold back', demoteNewFollows, plainArray([...followed]), String(packEventPosition(commits[0]!.commit, 0)));
-  if (accepting.size > 0) yield statement('let in', promoteRequests, plainArray([...accepting]));
+    yield statement('demote follows', demoteNewFollows, plainArray([...followed]), String(packEventPosition(commits[0]!.commit, 0)));
+  if (unlocked.size > 0) yield statement('promote all requests', promoteAllRequests, plainArray([...unlocked]));
+  if (accepted.followers.length > 0) yield statement('promote accepted requests', promoteAcceptedRequests, plainArray(accepted.followers), plainArray(accepted.followees));
 }
 
 const isPending = `(exists (select from schema.locks where user_id = wanted.followee and locks.place < wanted.place and ended is null)
@@ -47,11 +53,20 @@ const demoteFollows = (condition: string) =>
 
 const demoteNewFollows = demoteFollows('followee = any($1::uuid[]) and place >= $2');
 
-const promoteRequests = withCounts(
-  `moved as (delete from schema.follow_requests wanted where followee = any($1::uuid[]) and not ${isPending} returning *)`,
+const promoteRequests = (condition: string) => withCounts(
+  `moved as (delete from schema.follow_requests wanted where ${condition} and not ${isPending} returning *)`,
   'insert into schema.follows select * from moved on conflict do nothing',
   '+',
 );
+
+const promoteAllRequests = promoteRequests('followee = any($1::uuid[])');
+
+/** As in `changeSql`, the ordering forces the primary key. The other index would read all the requests to the account. */
+const promoteAcceptedRequests = promoteRequests(`wanted.ctid = any(array(
+  select found.address from unnest($1::uuid[], $2::uuid[]) as pair (follower, followee), lateral (
+    select ctid as address, * from schema.follow_requests near
+    where (near.follower, near.followee) >= (pair.follower, pair.followee) order by near.follower, near.followee limit 1) found
+  where (found.follower, found.followee) = (pair.follower, pair.followee)))`);
 
 /** Moves rows between `follows` and `follow_requests`. */
 export const followTransitions: AfterBatchHook = {
