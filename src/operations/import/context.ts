@@ -1,3 +1,4 @@
+import type { EventLog } from '../../events/event-log.ts';
 import type { Throttle } from '../../platform/throttle.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import type { Progress } from '../jobs/context.ts';
@@ -10,6 +11,8 @@ export interface ImportContext extends Sender {
   readonly throttle?: Throttle;
   /** Waits until the read models have caught up with all sent commands. Undefined on a node without a database. */
   readonly readModels?: (() => Promise<Queryable>) | undefined;
+  /** Without it, follows of private accounts remain requests. */
+  readonly log?: Pick<EventLog, 'read'>;
   /** Called if posts or messages have images. */
   readonly openUploader?: () => Promise<ImageUploader | undefined>;
   /** Receives every item that was left out or needs attention. The summary has only counts and examples. */

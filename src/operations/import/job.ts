@@ -56,6 +56,7 @@ export const importJob = defineJob('import', parameters, async (node, { password
       throttle: node.throttle,
       namespace: node.log.namespace,
       clock: node.clock,
+      log: node.log,
       readModels,
     };
     const summary = await withReport(report, (writeReport) =>

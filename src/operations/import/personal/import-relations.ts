@@ -1,5 +1,7 @@
 import { type Handle } from '../../../platform/handle.ts';
-import { userIdOf } from '../../../events/ids.ts';
+import type { EventLog } from '../../../events/event-log.ts';
+import { userIdOf, userStreamOf } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
 import { isInactive } from '../../../network/visibility/accounts-sql.ts';
 import type { MuteTiming } from '../../../network/graph/relationships/mute-term.ts';
 import { live } from '../../../network/model/live-schema.ts';
@@ -26,6 +28,7 @@ export async function importFollowsAmongArchives(
   const database = await context.readModels?.();
   for (const { owner, formerName, server, following } of accounts) {
     const followerId = userIdOf(handleOf(owner), context.namespace);
+    let everFollowed: ReadonlySet<UserId> | undefined;
     for (const handle of following) {
       const followee = byAddress.get(`${handle}@${server}`);
       const item = `${formerName} follows ${handle}`;
@@ -40,8 +43,10 @@ export async function importFollowsAmongArchives(
         continue;
       }
       const followeeId = userIdOf(handleOf(followee.owner), context.namespace);
+      const canApprove = isConfirmed && (await database?.query({ text: selectLock, values: [followeeId] }))?.length;
+      if (canApprove && context.log) everFollowed ??= await readEverFollowed(context.log, followerId);
       // An approval that was given before is not repeated: the followee may have removed the follower since.
-      const needsApproval = isConfirmed && (await database?.query({ text: selectUnapproved, values: [followeeId, followerId] }))?.length;
+      const needsApproval = canApprove && everFollowed?.has(followeeId) === false;
       const isNew = await importer.send('follow', followerId, followeeId, { type: 'FollowUser', followeeId }, item);
       if (isNew && needsApproval)
         await importer.send('approved follower', followeeId, followerId, { type: 'AcceptFollower', followerId }, item);
@@ -49,8 +54,15 @@ export async function importFollowsAmongArchives(
   }
 }
 
-const selectUnapproved = `select from ${live}.locks where user_id = $1 and ended is null
-  and not exists (select from ${live}.notifications where (recipient, kind, actor) = ($1, 'FOLLOW', $2))`;
+const selectLock = `select from ${live}.locks where user_id = $1 and ended is null`;
+
+/** Everyone whom the user has followed or asked to follow, even if that has ended. */
+async function readEverFollowed(log: Pick<EventLog, 'read'>, user: UserId): Promise<Set<UserId>> {
+  const followees = new Set<UserId>();
+  for await (const commits of log.read(userStreamOf(user)))
+    for (const event of commits.flatMap(({ events }) => events)) if (event.type === 'UserFollowed') followees.add(event.followeeId);
+  return followees;
+}
 
 /** Follows the local users who have the same handles. */
 export async function importFollowing({ owner, handles }: Following, importer: ItemImporter, context: ImportContext): Promise<void> {

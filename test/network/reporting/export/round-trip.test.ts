@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { live } from '../../../../src/network/model/live-schema.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { outbox, postsOn, quiet, runImport, writeFolder } from '../../../support/archives.ts';
 import { type UserClient, signUp } from '../../../support/user-client.ts';
@@ -135,3 +136,18 @@ test('verify finds no errors after these imports', async () => {
   const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 20, seed: 1 }, media }, quiet);
   expect(faults.filter(({ count }) => count > 0)).toEqual([]);
 });
+
+// This test comes last, because it damages the read model.
+test('an import does not approve a declined follow request, even if its notification is gone', async () => {
+  const [[uma, vic], [umaHere, vicHere]] = await onBoth('uma', 'vic');
+  await mutate(vic, 'follow', 'handle: "uma"');
+  for (const user of [uma, umaHere]) await mutate(user, 'lockAccount');
+  await mutate(vicHere, 'follow', 'handle: "uma"');
+  await mutate(umaHere, 'removeFollower', 'handle: "vic"');
+  await mutate(vicHere, 'unfollow', 'handle: "uma"');
+  await target.caughtUp();
+  await target.node.readSide!.database.query({ text: `delete from ${live}.notifications` });
+  expect(await runImport(target, { posts: await exportsOf('uma', 'vic') })).toMatchObject({ follows: 1 });
+  expect(await umaHere.ask('{ user(handle: "uma") { followerCount } }')).toEqual({ user: { followerCount: 0 } });
+});
+
