@@ -45,4 +45,6 @@ export const engineLimits = {
   databaseConnections: 16,
   /** Minimum value of `--database-connections`. A replay needs four connections in addition to those for requests. */
   databaseConnectionsMin: 10,
+  /** Events after which a projection analyzes its small tables that have doubled, so that their query plans keep up with a burst. */
+  tableGrowthCheckEvents: 1_000,
 } as const;

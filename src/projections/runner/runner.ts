@@ -4,6 +4,7 @@ import { fullSpeed } from '../../platform/throttle.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import { isMissingTable } from '../postgres/failures.ts';
 import type { ProjectionName } from '../projection.ts';
+import { createTableAnalyzer } from './analyze.ts';
 import { applyCommits, cleanUpStep } from './apply.ts';
 import { recordBatch, createRunner, registerLagMetric, setPosition, readStatus } from './runner-state.ts';
 import { openCommitSource } from './commit-source.ts';
@@ -149,6 +150,7 @@ async function follow(runner: Runner): Promise<State> {
   const { epoch, place } = runner.claimed!;
   const writer: SchemaWriter = { schema: projection.schema, epoch, place };
   const source = openCommitSource(log, runner.position ?? 'start', { readAheadEvents: 2 * eventsPerBatchMax, signal: interrupted });
+  const analyzeGrownTables = createTableAnalyzer(database, projection.schema, runner.logger);
   const cleanupTrigger = projection.cleanUp?.trigger;
   let isClean = cleanupTrigger === undefined;
   let nextCleanupAt = 0;
@@ -171,6 +173,7 @@ async function follow(runner: Runner): Promise<State> {
       if (cleanupTrigger !== undefined && commits.some((commit) => commit.events.some(({ type }) => type === cleanupTrigger)))
         isClean = false;
       const events = await apply(runner, writer, commits);
+      await analyzeGrownTables(events);
       if (source.waiting() < eventsPerBatchMax)
         await pause(projection, clock, () => pauseMsAfter(projection, events, hasWaiters(projection.name)), interrupted);
     }

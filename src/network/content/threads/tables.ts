@@ -44,14 +44,16 @@ const threadLinks = readModelTable({
     })),
   },
   // Each reply inherits its parent's thread. Only parents at an earlier position count, so batch boundaries do not affect the result. The
-  // batch is indexed as JSON, because a join would rescan it for each level of a deep thread.
+  // batch is indexed as JSON, because a join would rescan it for each level of a deep thread. The parent's position is compared
+  // outside `where`, so that only the primary key can serve the lookup.
   completedBy: `
     with recursive places as (select jsonb_object_agg(post_id, place) as by_post from batch),
     answers as (select jsonb_object_agg(parent_id, rows) as by_parent
       from (select parent_id, jsonb_agg(batch) as rows from batch group by parent_id) grouped),
     linked (post_id, parent_id, thread_id, place, closed) as (
       select post_id, parent_id, coalesce(
-          (select thread_id from schema.thread_links parent where parent.post_id = batch.parent_id and parent.place < batch.place), parent_id), place, closed
+          (select case when parent.place < batch.place then thread_id end from schema.thread_links parent where parent.post_id = batch.parent_id),
+          parent_id), place, closed
         from batch where coalesce(((select by_post from places) ->> parent_id::text)::bigint >= place, true)
       union all
       select reply.post_id, linked.post_id, linked.thread_id, reply.place, reply.closed
