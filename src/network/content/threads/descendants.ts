@@ -8,6 +8,7 @@ import { canViewPost, isMeantFor, passesFeedRules } from '../../visibility/sql.t
 
 // A page of descendants is read by walking the reply tree depth first, oldest reply first, until the page is full. Each step moves to the
 // first reply, or else to the next sibling, or else back to the parent. The walk needs no stack, so it can resume at any post.
+// The page on which a branch ends also takes one step for each level that it climbs back.
 
 export interface DescendantRange {
   readonly viewer: UserId | null;
