@@ -103,8 +103,9 @@ export async function readPages<Found extends object, Row>(
   const found = await db.query<Found & PageColumns & { number: string }>({
     name: `${list.name} ${sql.variant}`,
     text: `
-      select owner.number, ${pageColumns(list, range)}, rows.*
+      select owner.number, always.*, rows.*
       from unnest($3::uuid[]) with ordinality as owner (id, number)
+      cross join lateral (select ${pageColumns(list, range)} offset 0) always
       left join lateral (select ${rows.columns} from (${pageEntriesSql(list, sql)}) ${rows.from}) rows on true
       order by owner.number, rows.place ${sql.order}`,
     values: [...sql.bounds, plainArray(owners), ...values],
@@ -126,11 +127,14 @@ interface PageColumns {
   readonly place: string | null;
 }
 
-function pageColumns({ schema, entries }: List, { take, after, before }: PageRange): string {
+function pageColumns({ schema, entries, page }: List, { take, after, before }: PageRange): string {
   const beyond = take === 'first' ? after && 'place >= $1' : before && 'place <= $2';
+  // Asking for the entry nearest to the cursor keeps PostgreSQL from collecting all entries beyond it. Lists with their own `page` do not
+  // have to support that.
+  const nearest = page ? '' : `order by place ${take === 'first' ? 'asc' : 'desc'} limit 1`;
   return `
     (select place from starling.checkpoints where projection = '${schema}') as read_at,
-    ${beyond ? `exists (${entries(beyond)})` : 'false'} as outside`;
+    ${beyond ? `exists (select from (${entries(`${beyond} ${nearest}`)}) beyond)` : 'false'} as outside`;
 }
 
 function toPage<Found extends object, Row>(

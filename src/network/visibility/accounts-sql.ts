@@ -2,7 +2,8 @@ import { live } from '../model/live-schema.ts';
 
 // Account visibility in SQL. accounts-policy.ts explains the rules.
 //
-// Except for `hiddenFrom`, each function returns a boolean SQL expression. `viewer` evaluates to null for an anonymous viewer.
+// Except for the common table expressions, each function returns a boolean SQL expression. `viewer` evaluates to null for an anonymous viewer.
+// `offset 0` keeps a subquery a single index lookup. Without it, PostgreSQL may first collect all of the viewer's follows or mutes.
 
 /**
  * A user id in SQL: a parameter, or a column qualified by its table. A bare `user_id` would refer to the column of that name in `absences`, and one
@@ -22,24 +23,39 @@ export function isBlocked(viewer: UserSql, other: UserSql): string {
 
 /** Needs no `hiddenFrom`, so it suits statements with many viewers. */
 export function isHidden(viewer: UserSql, other: UserSql): string {
-  return `(${isBlocked(viewer, other)} or exists (select from ${live}.mutes where (muter, muted) = (${viewer}, ${other})))`;
+  return `(${isBlocked(viewer, other)} or exists (select from ${live}.mutes where (muter, muted) = (${viewer}, ${other}) offset 0))`;
 }
 
 export function doesFollow(viewer: UserSql, other: UserSql): string {
-  return `exists (select from ${live}.follows where (follower, followee) = (${viewer}, ${other}))`;
+  return `exists (select from ${live}.follows where (follower, followee) = (${viewer}, ${other}) offset 0)`;
 }
 
-/** The common table expression `hidden`: everyone the viewer mutes, blocks or is blocked by. It may contain duplicates. */
+/** Everyone the viewer mutes, blocks or is blocked by. It may contain duplicates. */
+const selectHidden = (viewer: string): string => `
+  select blocked as id from ${live}.blocks where blocker = ${viewer}
+  union all select blocker from ${live}.blocks where blocked = ${viewer}
+  union all select muted from ${live}.mutes where muter = ${viewer}`;
+
+const preloadedMax = 100;
+
+/**
+ * The common table expressions for `isMutedOrBlocked`. Most viewers hide few users, who all fit in `preloaded_hidden`. If there are more,
+ * each user on the page is looked up in `other_hidden`.
+ */
 export function hiddenFrom(viewer: string): string {
-  return `hidden as materialized (
-    select blocked as id from ${live}.blocks where blocker = ${viewer}
-    union all select blocker from ${live}.blocks where blocked = ${viewer}
-    union all select muted from ${live}.mutes where muter = ${viewer})`;
+  return `preloaded_hidden as materialized (${selectHidden(viewer)} limit ${preloadedMax}),
+    other_hidden as not materialized (
+      select id from (${selectHidden(viewer)}) everyone where (select count(*) from preloaded_hidden) = ${preloadedMax})`;
 }
 
-/** Needs `hiddenFrom`. This form makes PostgreSQL use a hash table, because there may be thousands of rows. `user` may be null. */
-export function isMutedOrBlocked(user: string): string {
-  return `coalesce(${user} in (select id from hidden), false)`;
+/** Like `hiddenFrom`, but preloads everyone. This is cheaper for a statement that examines far more rows than it returns. */
+export function allHiddenFrom(viewer: string): string {
+  return `preloaded_hidden as materialized (${selectHidden(viewer)}), other_hidden as not materialized (select null::uuid as id where false)`;
+}
+
+/** Needs `hiddenFrom` or `allHiddenFrom`. `in` makes PostgreSQL use a hash table. `user` may be null. */
+export function isMutedOrBlocked(user: UserSql): string {
+  return `(coalesce(${user} in (select id from preloaded_hidden), false) or exists (select from other_hidden where id = ${user} offset 0))`;
 }
 
 export function isLimited(user: UserSql): string {

@@ -17,7 +17,7 @@ export function isMeantFor(viewer: UserSql, post = 'posts'): string {
 
 export function isWithheld(viewer: string, author: UserSql): string {
   return `(${isLimited(author)} and ${author} is distinct from ${viewer}
-    and not exists (select from ${live}.follows reads where reads.follower = ${viewer} and reads.followee = ${author}))`;
+    and not exists (select from ${live}.follows reads where reads.follower = ${viewer} and reads.followee = ${author} offset 0))`;
 }
 
 export function isInAudience(viewer: UserSql, post: string): string {
@@ -35,7 +35,7 @@ export function isInBaseAudience(viewer: UserSql, post: string): string {
 
 export function passesMutesAndBlocks(viewer: string): string {
   // Most viewers hide nobody. The count is evaluated once per statement.
-  return `((select count(*) from hidden) = 0 or posts.author_id = ${viewer} or not (
+  return `((select count(*) from preloaded_hidden) = 0 or posts.author_id = ${viewer} or not (
     ${isMutedOrBlocked('posts.author_id')} or ${isMutedOrBlocked('posts.parent_author_id')}
     or exists (select from ${live}.mentions join ${live}.users on users.handle = mentions.handle
       where mentions.post_id = posts.id and ${isMutedOrBlocked('users.id')})))`;

@@ -41,6 +41,7 @@ export const posts = readModelTable({
     reply_count: 'count',
     repost_count: 'count',
     like_count: 'count',
+    quote_count: 'count',
   },
   key: ['id'],
   // Free space lets an updated count stay on its page, so that the update writes to none of the indexes.
@@ -52,6 +53,8 @@ export const posts = readModelTable({
     regular_posts_by_place: '(place) where not history',
     regular_posts_by_author: '(author_id, place) where not history',
     history_by_author: '(author_id, created_at, place) where history',
+    // Lists a profile without skipping over its replies to other users.
+    profile_posts_by_author: '(author_id, place) where not history and (in_reply_to is null or parent_author_id = author_id)',
   },
   addedBy: {
     PostCreated: ({ postId, text, inReplyTo, details, history }, { user, time }) => ({

@@ -22,5 +22,6 @@ export const quotes = readModelTable({
     })),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }), QuoteRevoked: ({ postId }) => ({ post_id: postId }) },
+  countedIn: { 'posts.quote_count': 'quoted_id' },
   onAccountDeletion: 'in-batches',
 });

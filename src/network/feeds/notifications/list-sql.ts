@@ -8,6 +8,7 @@ import { hasRequested } from '../../graph/follow-requests/queries.ts';
 import { isInAudience, isMeantFor } from '../../visibility/sql.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
 import { isRenewedRequest } from './repeated-requests.ts';
+import { isAboutActorsPost } from './table.ts';
 import type { NotificationList } from './notification.ts';
 
 /** An SQL condition: notifications from `actor` belong in this list. A limited account only notifies its own followers. */
@@ -15,9 +16,6 @@ function belongsInList(list: NotificationList, recipient: UserSql, actor: UserSq
   if (list === 'STRANGERS') return `not (${doesFollow(recipient, actor)} or ${isLimited(actor)})`;
   return `(not (${hasChosen(recipient, 'strangersApart')} or ${isLimited(actor)}) or ${doesFollow(recipient, actor)})`;
 }
-
-/** A like or repost refers to the recipient's own post, and a follow has no post. */
-const isAboutActorsPost = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;
 
 /** Selects a user's notifications, including mentions. `hides` returns the SQL condition for a user who is hidden from the recipient. */
 export const notificationsSql = (
@@ -51,7 +49,7 @@ export const notificationsSql = (
             and not ${isNotificationSuppressed(recipient, "'MENTION'", 'posts.id', 'mentions.place')})
           and ${condition}) mentions
       join ${live}.posts on posts.id = mentions.post_id)
-    ${list === 'MENTIONS' ? '' : `union all (${renewedRequests(list, recipient, hides)} and ${condition})`}
+    ${list === 'MENTIONS' ? '' : `union all (${renewedRequests(list, recipient, hides, condition)})`}
     ${list === 'ALL' ? `union all (${postUpdatesFor(recipient, hides)} and ${condition})` : ''}
   ) events where ${condition}`;
 
@@ -69,10 +67,19 @@ const postUpdatesFor = (recipient: UserSql, hides: (other: UserSql) => string): 
     and not exists (select from ${live}.mentions join ${live}.users using (handle)
       where (mentions.post_id, mentions.place, users.id) = (news.post_id, news.place, news.recipient) offset 0)`;
 
-const renewedRequests = (list: NotificationList, recipient: UserSql, hides: (other: UserSql) => string): string => `
-  select place, 'FOLLOW_REQUEST', follower, null::uuid, followed_at from ${live}.follow_requests request
-  where request.followee = ${recipient} and ${isRenewedRequest}
-    and not ${hides('request.follower')} and ${belongsInList(list, recipient, 'request.follower')}`;
+/**
+ * Renewed requests are rare, so a search for a page of them would read all requests. First requests are in the same list at the same
+ * position, so they count toward the limit in `condition` before they are left out.
+ */
+const renewedRequests = (list: NotificationList, recipient: UserSql, hides: (other: UserSql) => string, condition: string): string => `
+  select place, 'FOLLOW_REQUEST', follower, null::uuid, followed_at from (
+    select * from ${live}.follow_requests request
+    where request.followee = ${recipient} and not ${hides('request.follower')} and ${belongsInList(list, recipient, 'request.follower')}
+      and (exists (select from ${live}.notifications first
+          where (first.recipient, first.place) = (request.followee, request.place) and not first.undone offset 0)
+        or ${isRenewedRequest})
+      and ${condition}
+  ) request where ${isRenewedRequest}`;
 
 /** `$3` is the recipient. */
 export const notificationList = (list: NotificationList, exceptGroups?: '$4'): List => ({

@@ -3,6 +3,9 @@ import { readModelTable } from '../../model/table.ts';
 import { notifiedParticipantsOf, rowsIfPostHas } from '../../content/posts/parts.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 
+/** An SQL condition. A like or repost refers to the recipient's own post, and a follow has no post. */
+export const isAboutActorsPost = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;
+
 const keyOf = (recipient: UserId, kind: string, actor: UserId, about: string) => ({ recipient, kind, actor, about });
 
 /**
@@ -24,7 +27,9 @@ export const notifications = readModelTable({
   },
   key: ['recipient', 'kind', 'actor', 'about'],
   uniqueIndexes: { notifications_by_place: '(recipient, place)' },
-  indexes: { notifications_about: '(about)', notifications_undone: '(actor) where undone' },
+  indexes: { notifications_about: '(about)', notifications_undone: '(actor) where undone',
+// Lists replies and quotes without skipping over likes.
+notifications_of_posts: `(recipient, place) where ${isAboutActorsPost}` },
   addedBy: {
     UserFollowed: ({ followeeId }, { user, time }) => ({ notified_at: time, undone: false, ...keyOf(followeeId, 'FOLLOW', user, user) }),
     PostLiked: ({ postId, authorId }, { user, time }) =>

@@ -60,9 +60,12 @@ const isSameVersion = 'posts.id = found.post_id and coalesce(posts.edit_count, 0
 
 const isShown = `(select ${isSearchable} from ${live}.posts where ${isSameVersion})`;
 
-/** The first term identifies the author, so posts of inactive, limited or hidden accounts are excluded without reading their rows. */
+/**
+ * The first term identifies the author, so posts of inactive, limited or hidden accounts are excluded without reading their rows.
+ * `isShown` excludes the hidden accounts that were not preloaded.
+ */
 const hasVisibleAuthor = `words[1] not in (
-  select '@' || id from hidden union all select '@' || user_id from ${live}.absences where state <> 'gone'
+  select '@' || id from preloaded_hidden union all select '@' || user_id from ${live}.absences where state <> 'gone'
   union all select '@' || user_id from ${live}.limitations where user_id is distinct from $3::uuid)`;
 
 /** The most matches that are sorted at once. A long span with more is read one short span at a time (see `spanBits`). */

@@ -3,7 +3,7 @@ import { readPage } from '../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../projections/pages.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostRow } from '../../model/post-row.ts';
-import { hiddenFrom, isMutedOrBlocked, isInactive } from '../../visibility/accounts-sql.ts';
+import { allHiddenFrom, isMutedOrBlocked, isInactive } from '../../visibility/accounts-sql.ts';
 import { passesMutesAndBlocks, passesFeedRules, isWithheld, isListedFor } from '../../visibility/sql.ts';
 import { entryRows } from '../../model/entry-row.ts';
 import { live } from '../../model/live-schema.ts';
@@ -29,7 +29,7 @@ export function homeCtes(viewer: string, owners = viewerAndFollowees(viewer), re
   return `known as materialized (${owners}),
     reply_targets as not materialized (${replyTargets}),
     present as materialized (select id from known where not ${isInactive('known.id')}),
-    ${hiddenFrom(viewer)}`;
+    ${allHiddenFrom(viewer)}`;
 }
 
 /**

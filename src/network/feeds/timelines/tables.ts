@@ -14,7 +14,8 @@ export const entries = readModelTable({
     // The log position of the event that removed the entry.
     ended: 'bigint',
   },
-  key: ['post_id', 'place'],
+  // Finds a post's own entry, or one user's repost, without reading the other reposts.
+  key: ['post_id', 'reposted', 'owner_id', 'place'],
   indexes: {
     entries_ended: '(owner_id, ended) where ended is not null',
     entries_reposted_by: '(owner_id) where reposted',

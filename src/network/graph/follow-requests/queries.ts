@@ -9,7 +9,7 @@ import { live } from '../../model/live-schema.ts';
 
 /** An SQL condition: a follow request is pending. */
 export const hasRequested = (follower: UserSql, followee: UserSql): string =>
-  `exists (select from ${live}.follow_requests where (follower, followee) = (${follower}, ${followee}))`;
+  `exists (select from ${live}.follow_requests where (follower, followee) = (${follower}, ${followee}) offset 0)`;
 
 export interface LoggedEvent {
   readonly event: DomainEvent;

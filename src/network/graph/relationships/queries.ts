@@ -14,11 +14,11 @@ const readRelations = sharedStatement<Relation, 'others'>(
   'relations',
   ['others'],
   `select
-    exists (select from ${live}.follows where follower = asked.viewer and followee = other.id) as follows,
-    exists (select from ${live}.follows where follower = other.id and followee = asked.viewer) as "followedBy",
-    exists (select from ${live}.blocks where blocker = asked.viewer and blocked = other.id) as blocks,
-    exists (select from ${live}.blocks where blocker = other.id and blocked = asked.viewer) as "blockedBy",
-    exists (select from ${live}.mutes where muter = asked.viewer and muted = other.id) as mutes,
+    exists (select from ${live}.follows where follower = asked.viewer and followee = other.id offset 0) as follows,
+    exists (select from ${live}.follows where follower = other.id and followee = asked.viewer offset 0) as "followedBy",
+    exists (select from ${live}.blocks where blocker = asked.viewer and blocked = other.id offset 0) as blocks,
+    exists (select from ${live}.blocks where blocker = other.id and blocked = asked.viewer offset 0) as "blockedBy",
+    exists (select from ${live}.mutes where muter = asked.viewer and muted = other.id offset 0) as mutes,
     ${hasRequested('asked.viewer', 'other.id')} as requested, ${hasRequested('other.id', 'asked.viewer')} as "requestedBy",
     exists (select from ${live}.locks where user_id = other.id and ended is null) as locked
   from unnest(asked.others::uuid[]) with ordinality as other (id, number) order by other.number`,

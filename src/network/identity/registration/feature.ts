@@ -6,7 +6,7 @@ import { invitationEvents } from './invitations/events.ts';
 import { invitationMigration } from './invitations/outbox.ts';
 import { invitationTables } from './invitations/tables.ts';
 import type { RegistrationModeStore } from './mode-store.ts';
-import { registrationTables, originColumns } from './tables.ts';
+import { registrationTables, originColumns, applicationOrder } from './tables.ts';
 
 /** A refused application is kept only so that its applicant can see the refusal at login. */
 const clearRefusedNames = `update starling.applications set name = '', command = command || '{"name": ""}' where state = 'refused' and name <> ''`;
@@ -18,7 +18,7 @@ export const registrationFeature: Feature<'registration'> = {
   tables: invitationTables,
   rowMigrations: [invitationMigration],
   state: {
-    migrations: [registrationTables, originColumns],
+    migrations: [registrationTables, originColumns, applicationOrder],
     tables: [
       {
         name: 'starling.invitations',

@@ -45,3 +45,9 @@ export const originColumns: StateTableSql = {
     alter table starling.applications add column if not exists network text;
     create index if not exists applications_by_network on starling.applications (network)`,
 };
+
+export const applicationOrder: StateTableSql = {
+  name: 'order of applications',
+  schema: 'starling',
+  sql: `create index if not exists applications_by_age on starling.applications (created_at, id) where state <> 'refused'`,
+};

@@ -47,8 +47,8 @@ export async function checkOpenAppeals(services: Services, viewer: UserId, user:
           where (entry.user_id, entry.decision_id, kind) = (appeal.user_id, appeal.decision_id, 'DECISION') limit 1) as "decidedBy",
         user_id = any($1::uuid[]) or user_id in (select user_id from ${live}.moderators) as "isByStaff",
         decision_id = ${operatorSuspension('appeal.user_id')} as "liftsOperatorSuspension"
-      from ${live}.open_appeals appeal where user_id <> $2 and (user_id = $3) is not false`,
-    values: [plainArray(operators), viewer, user],
+      from ${live}.open_appeals appeal where user_id <> $2 and ${user === null ? 'true' : 'user_id = $3'}`,
+    values: [plainArray(operators), viewer, ...(user === null ? [] : [user])],
   });
   if (appeals.length === 0) return [];
   const staff = await findStaff(services);

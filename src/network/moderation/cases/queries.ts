@@ -3,20 +3,23 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Database, Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Case } from '../decisions/case.ts';
+import { isOpenInCase } from '../reports/open-reports.ts';
 
-/** One case for each post or account with open reports. Moderators never see cases about themselves, because reports name the reporter. */
-const queue = `from ${live}.reports where (closed_at is not null) = false and user_id <> $1 group by user_id, post_id`;
+/** Moderators never see cases about themselves, because reports name the reporter. */
+const openReports = `from ${live}.reports report where (closed_at is not null) = false and user_id <> $1`;
 
-/** Oldest first. */
+/** One case for each post or account with open reports, oldest first. */
 export function readQueue(db: Queryable, viewer: UserId, count: number): Promise<Case[]> {
   return db.query({
-    text: `select user_id as "userId", post_id as "postId" ${queue} order by min(place) limit $2`,
+    text: `select user_id as "userId", post_id as "postId" ${openReports}
+      and place = (select place from ${live}.reports where ${isOpenInCase('report.user_id', 'report.post_id')} order by place limit 1)
+      order by (closed_at is not null) desc, place limit $2`,
     values: [viewer, count],
   });
 }
 
 export async function countCases(db: Queryable, viewer: UserId): Promise<number> {
-  const [found] = await db.query<{ count: string }>({ text: `select count(*) from (select ${queue}) cases`, values: [viewer] });
+  const [found] = await db.query<{ count: string }>({ text: `select count(*) from (select ${openReports} group by user_id, post_id) cases`, values: [viewer] });
   return Number(found!.count);
 }
 

@@ -32,6 +32,7 @@ export const openAppeals = readModelTable({
   name: 'open_appeals',
   columns: { user_id: 'uuid not null', decision_id: 'text not null', place: 'bigint not null' },
   key: ['user_id', 'decision_id'],
+  indexes: { open_appeals_by_place: '(place)' },
   addedBy: { AppealMade: ({ decisionId }, { user }) => ({ user_id: user, decision_id: decisionId }) },
   removedBy: {
     AppealAnswered: ({ decisionId }, { user }) => ({ user_id: user, decision_id: decisionId }),

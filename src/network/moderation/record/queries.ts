@@ -47,8 +47,8 @@ export const isShownToUser = `(entry.kind not in ('NOTE', 'REPORT_CLOSED') and n
 
 /** Moderators see no more about themselves than any other user does. */
 export async function readRecord(db: Queryable, viewer: UserId, after: string | null, count: number): Promise<RecordEntry[]> {
-  const where = `(users.id <> $1 or ${isShownToUser} or ${isAdmission}) and ($2::bigint is null or entry.place < $2)`;
-  const entries = await read(db, where, [viewer, after], count);
+  const where = `(users.id <> $1 or ${isShownToUser} or ${isAdmission}) and entry.place < $2`;
+  const entries = await read(db, where, [viewer, after ?? Number.MAX_SAFE_INTEGER], count);
   return entries.map((each) => (each.userId === viewer && each.by !== each.handle ? { ...each, by: null } : each));
 }
 
@@ -89,5 +89,5 @@ export async function findAppealOutcome(db: Queryable, user: UserId, id: Decisio
 /** The oldest open appeals, except the viewer's own. */
 export async function readOpenAppeals(db: Queryable, viewer: UserId, count: number): Promise<RecordEntry[]> {
   const oldest = `select place from ${live}.open_appeals where user_id <> $1 order by place limit ${count}`;
-  return (await read(db, `entry.place in (${oldest})`, [viewer], count)).toReversed();
+  return (await read(db, `entry.place = any(array(${oldest}))`, [viewer], count)).toReversed();
 }

@@ -20,10 +20,14 @@ const reportColumns = `id, reported_at::float8 as at, reason, reporter_id as "re
     (select handle from ${live}.users where users.id = reporter_id and not ${isDeleted('users.id')}) as by
   from ${live}.reports`;
 
+/** An SQL condition on a row of `reports`, in the form that `open_reports_by_case` indexes. `postId` is null for a case about an account. */
+export const isOpenInCase = (userId: string, postId: string): string =>
+  `user_id = ${userId} and coalesce(post_id, user_id) = coalesce(${postId}, ${userId}) and closed_at is null`;
+
 /** Oldest first. */
 export function readOpenReports(db: Queryable, { userId, postId }: Case, count: number = limits.reportsPerDecisionMax): Promise<Report[]> {
   return db.query({
-    text: `select ${reportColumns} where user_id = $1 and post_id is not distinct from $2 and closed_at is null order by place limit $3`,
+    text: `select ${reportColumns} where ${isOpenInCase('$1', '$2')} order by place limit $3`,
     values: [userId, postId, count],
   });
 }

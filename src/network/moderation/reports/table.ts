@@ -27,6 +27,8 @@ export const reports = readModelTable({
     reports_made_by: '(reporter_id)',
     reports_by_place: '((closed_at is not null), place desc)',
     reports_about: '(user_id, place)',
+    reports_of_post: '(user_id, post_id)',
+    open_reports_by_case: '(user_id, coalesce(post_id, user_id), place) where closed_at is null',
   },
   addedBy: {
     ReportMade: ({ reportId, userId, postId, versions, reason }, { user, time }) => ({
