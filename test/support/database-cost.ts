@@ -52,6 +52,7 @@ const backgroundStatements = [
   /^select defined\.id as "trackerId"/,
   /^\s*\(select muter as owner/,
   /ends_at::float8 as due/,
+  /^select token_hash, user_id, expires_at/,
 ];
 
 /**
@@ -72,6 +73,10 @@ export async function measureDatabaseCost(system: { caughtUp(): Promise<void> },
   } finally {
     stop();
   }
+  return totalCost(details);
+}
+
+export function totalCost(details: readonly StatementCost[]): DatabaseCost {
   return {
     statements: details.length,
     buffers: sum(details.map(({ buffers }) => buffers)),

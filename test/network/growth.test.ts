@@ -1,0 +1,51 @@
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { createFreshData } from '../support/fresh-data.ts';
+import { measureGrowth, probes, ratioOf } from '../support/growth/measure.ts';
+import type { Growth } from '../support/growth/measure.ts';
+import { listGuardedOperations } from '../support/growth/operations.ts';
+import { unmeasured } from '../support/growth/unmeasured.ts';
+import { createTempDir } from '../support/temp-dir.ts';
+import type { TempDir } from '../support/temp-dir.ts';
+
+const ratioMax = 2;
+const measures = ['statements', 'buffers', 'rows'] as const;
+
+describe('coverage', () => {
+  const probed = new Set(probes.map(({ name }) => name.split(',')[0]!));
+  const guarded = listGuardedOperations();
+
+  it('every page and count has a probe or a reason', () => {
+    const missing = guarded.filter((name) => !probed.has(name) && !unmeasured.has(name));
+    expect(missing, 'add a probe in test/support/growth, or a reason in its unmeasured.ts').toEqual([]);
+  });
+
+  it('no reason is left for an operation that was removed or has a probe', () => {
+    expect([...unmeasured.keys()].filter((name) => probed.has(name) || !guarded.includes(name))).toEqual([]);
+  });
+});
+
+describe('with collections of ten times the size', () => {
+  let folder: TempDir;
+  let results: Growth[];
+
+  beforeAll(async () => {
+    folder = await createTempDir('growth');
+    results = await measureGrowth(await createFreshData(join(folder.path, 'data')));
+  }, 600_000);
+  afterAll(() => folder.remove());
+
+  for (const [index, { name, exemption, caches }] of probes.entries())
+    it(`${name} ${exemption ? 'still needs its exemption' : 'costs at most twice as much'}`, () => {
+      const growth = results[index]!;
+      if (!caches) expect(growth.large.statements, 'a cache hides the query').toBeGreaterThan(0);
+      const grows = measures.some((measure) => ratioOf(growth, measure) > ratioMax);
+      expect(grows, describeGrowth(growth)).toBe(exemption !== undefined);
+    });
+});
+
+function describeGrowth({ small, large }: Growth): string {
+  const totals = measures.map((measure) => `${measure} ${small[measure]} -> ${large[measure]}`).join(', ');
+  const [worst] = large.details;
+  return worst ? `${totals}\nThe most expensive statement read these rows: ${JSON.stringify(worst.scans)}\n${worst.text}\n` : totals;
+}

@@ -1,0 +1,109 @@
+import { listShare } from './collections.ts';
+import { field, fieldPages } from './probe.ts';
+import type { Probe } from './probe.ts';
+
+const user = 'id handle followerCount viewerFollows';
+const post = `id text likeCount replyCount viewerLikes author { ${user} }`;
+const edges = (node: string) => `{ edges { cursor node { ${node} } } pageInfo { hasNextPage hasPreviousPage } }`;
+const [users, posts] = [edges(user), edges(post)];
+const notifications = edges(`kind actor { ${user} } post { ${post} }`);
+const conversations = edges('unread isRequest others { handle } lastMessage { text }');
+const ofPost = (selection: string, id = '<post>') => `post(id: "${id}") { ${selection} }`;
+const ofUser = (handle: string, selection: string) => `user(handle: "${handle}") { ${selection} }`;
+const search = (type: string, text: string) => `search(type: ${type}, text: "${text}", $page) ${edges('__typename')}`;
+
+export const graphqlProbes: readonly Probe[] = [
+  fieldPages('Query.homeTimeline', 'reader', `homeTimeline($page) ${posts}`),
+  fieldPages('Query.homeTimeline, many followees', 'friend', `homeTimeline($page) ${posts}`, { caches: true }),
+  fieldPages('Query.homeTimeline, many followees, not in memory', 'friend', `homeTimeline($page) ${posts}`, {
+    share: 0,
+    exemption: 'Fan-out on read takes the newest posts of every followee.',
+  }),
+  fieldPages('Query.homeTimeline, many blocks', 'hermit', `homeTimeline($page) ${posts}`, { caches: true }),
+  fieldPages('Query.publicTimeline', 'reader', `publicTimeline($page) ${posts}`),
+  fieldPages('Query.hashtagTimeline', 'reader', `hashtagTimeline(tag: "birds", $page) ${posts}`),
+  fieldPages('Query.hashtagTimeline, many blocks', 'hermit', `hashtagTimeline(tag: "birds", $page) ${posts}`),
+  fieldPages('Query.listTimeline', 'friend', `listTimeline(id: "<list>", $page) ${posts}`, { share: listShare, caches: true }),
+  fieldPages('Query.likedPosts', 'reader', `likedPosts($page) ${posts}`),
+  fieldPages('Query.bookmarkedPosts', 'reader', `bookmarkedPosts($page) ${posts}`),
+  fieldPages('Query.search, posts', 'reader', search('POSTS', 'sunrise')),
+  fieldPages('Query.search, users', 'reader', search('USERS', 'fan'), {
+    share: 0,
+    exemption: 'Ranking reads up to 1,000 matches (rankAllMax).',
+  }),
+  fieldPages('Query.search, hashtags', 'reader', search('HASHTAGS', 'topic'), {
+    share: 0,
+    exemption: 'Ranking counts up to 20,000 uses (countedMax).',
+  }),
+  field('Query.suggestions', 'reader', 'suggestions { user { handle } }', {
+    exemption: 'Ranking reads the newest 2,000 posts (postsMax).',
+  }),
+
+  fieldPages('User.posts', 'reader', ofUser('star', `posts($page) ${posts}`)),
+  fieldPages('User.posts, behind replies', 'reader', ofUser('replier', `posts(replies: false, $page) ${posts}`), { share: 0 }),
+  fieldPages('User.followers', 'reader', ofUser('star', `followers($page) ${users}`)),
+  fieldPages('User.following', 'reader', ofUser('friend', `following($page) ${users}`)),
+  field('User.postCount', 'reader', ofUser('star', 'postCount')),
+  field('User.followerCount', 'reader', ofUser('star', 'followerCount')),
+  field('User.followingCount', 'reader', ofUser('friend', 'followingCount')),
+  fieldPages('Query.followRequests', 'private', `followRequests($page) ${users}`),
+  fieldPages('Query.blockedUsers', 'hermit', `blockedUsers($page) ${users}`),
+  fieldPages('Query.mutedUsers', 'muter', `mutedUsers($page) ${users}`),
+  field('Query.suspendedAccounts', 'star', 'suspendedAccounts(among: FOLLOWERS) { handle }', { isZero: true }),
+  fieldPages('List.members', 'friend', `list(id: "<list>") { members($page) ${users} }`, { share: listShare }),
+  field('List.memberCount', 'friend', 'list(id: "<list>") { memberCount }', {
+    exemption: 'It checks up to limits.listMembersMax members.',
+  }),
+
+  fieldPages('Post.likedBy', 'reader', ofPost(`likedBy($page) ${users}`)),
+  fieldPages('Post.repostedBy', 'reader', ofPost(`repostedBy($page) ${users}`)),
+  fieldPages('Post.replies', 'reader', ofPost(`replies($page) ${posts}`)),
+  fieldPages('Post.thread', 'reader', ofPost(`thread($page) { ${post} }`), { share: 0 }),
+  fieldPages('Post.linesBelow', 'reader', ofPost(`linesBelow($page) { cursor: id viewerMayHide post { ${post} } }`)),
+  fieldPages('Post.quotes', 'reader', ofPost(`quotes($page) ${posts}`, '<quoted>')),
+  ['likeCount', 'repostCount', 'replyCount'].map((count) => field(`Post.${count}`, 'reader', ofPost(count))),
+  field('Post.quoteCount', 'reader', ofPost('quoteCount', '<quoted>'), {
+    exemption: 'It is an exact count of the quotes that this viewer may see.',
+  }),
+  field('Poll.voterCount', 'fan0', ofPost('poll { voterCount viewerChoices }', '<poll>')),
+  field('PollOption.voteCount', 'fan0', ofPost('poll { options { voteCount } }', '<poll>')),
+
+  fieldPages('Query.notifications', 'star', `notifications($page) ${notifications}`),
+  fieldPages('Query.notifications, mentions behind likes', 'star', `notifications(only: MENTIONS, $page) ${notifications}`),
+  fieldPages('Query.notifications, strangers', 'shy', `notifications(only: STRANGERS, $page) ${notifications}`),
+  fieldPages('Query.notifications, follow requests', 'private', `notifications($page) ${notifications}`),
+  fieldPages('Query.notifications, many blocks', 'hermit', `notifications($page) ${notifications}`),
+  field('Query.unreadNotifications', 'star', 'unreadNotifications'),
+  field('Query.unreadNotifications, follow requests', 'private', 'unreadNotifications'),
+  field('Query.unreadNotifications, no mentions', 'private', 'unreadNotifications(only: MENTIONS)', { isZero: true }),
+  field('Query.unreadNotifications, all filtered', 'shy', 'unreadNotifications', {
+    isZero: true,
+    exemption: 'The filter depends on whom the viewer follows now, so every unread notification has to be checked.',
+  }),
+
+  fieldPages('Query.conversations', 'friend', `conversations($page) ${conversations}`),
+  fieldPages('Query.conversations, requests', 'private', `conversations(requests: true, $page) ${conversations}`),
+  field('Query.conversations, only requests', 'private', `conversations ${conversations}`, { isZero: true }),
+  fieldPages('Conversation.messages', 'reader', `conversation(id: "<conversation>") { messages($page) ${edges('text likeCount')} }`),
+  field('Conversation.unread', 'reader', 'conversation(id: "<conversation>") { unread }'),
+  field('Query.unreadConversations', 'friend', 'unreadConversations'),
+  field('Query.unreadConversations, requests', 'private', 'unreadConversations(requests: true)'),
+  field('Query.unreadConversations, only requests', 'private', 'unreadConversations', { isZero: true }),
+  field('Query.unreadConversations, no requests', 'friend', 'unreadConversations(requests: true)', { isZero: true }),
+
+  fieldPages('Moderation.cases', 'root', 'moderation { cases($page) { person { handle } post { text } reports { reason } } }', {
+    share: 0,
+  }),
+  fieldPages('Moderation.appeals', 'root', 'moderation { appeals($page) { words viewerMayDecide } }', { share: 0 }),
+  fieldPages('Moderation.record', 'root', 'moderation { record($page) { cursor: id kind handle } }'),
+  field('Moderation.waiting', 'root', 'moderation { waiting }', {
+    exemption: 'It is an exact count of the open items that this moderator may decide.',
+  }),
+  field('Query.unreadStanding', 'fan0', 'unreadStanding'),
+  field('Standing.unread', 'fan0', 'standing { unread { kind } }'),
+  fieldPages('Query.applications', 'root', 'applications($page) { cursor handle }'),
+  field('Query.applicationCount', 'root', 'applicationCount', {
+    exemption: 'It is an exact count of the applications that have not expired (limits.applicationMs).',
+  }),
+  fieldPages('Tracker.messages', 'root', `tracker(id: "<tracker>") { messages($page) ${edges('text post { id }')} }`),
+].flat();

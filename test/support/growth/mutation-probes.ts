@@ -1,0 +1,61 @@
+import type { Probe } from './probe.ts';
+import type { Site } from './site.ts';
+
+type Mutation = readonly [user: string, name: string, input: object, selection?: string];
+
+/** Measures the last of the mutations. Each repetition gets a new account, because repeating a mutation often changes nothing. */
+function write(name: string, list: (newcomer: string, site: Site) => Mutation[] | Promise<Mutation[]>, exemption?: string): Probe {
+  async function prepare(site: Site) {
+    const mutations = await list(await site.signUp(), site);
+    for (const mutation of mutations.slice(0, -1)) {
+      await site.caughtUp();
+      await site.mutate(...mutation);
+    }
+    return () => site.mutate(...mutations.at(-1)!);
+  }
+  return { name: `Mutation.${name}`, isWrite: true, prepare, ...(exemption && { exemption }) };
+}
+
+/** A mutation and its opposite, by `user` or else by the new account. */
+function toggle(on: string, off: string, situation: string, input: (newcomer: string) => object, user?: string): Probe[] {
+  const list = (names: string[]) => (newcomer: string) => names.map((name): Mutation => [user ?? newcomer, name, input(newcomer)]);
+  return [write(`${on}, ${situation}`, list([on])), write(`${off}, ${situation}`, list([on, off]))];
+}
+
+const text = 'Hello #birds';
+const follow = (user: string, handle: string): Mutation => [user, 'follow', { handle }];
+
+export const mutationProbes: readonly Probe[] = [
+  write('createPost', () => [['star', 'createPost', { text }, 'post { id }']]),
+  write('createPost, reply', (user) => [[user, 'createPost', { text, inReplyTo: '<post>' }]]),
+  write('createPost, nested reply', async (user, site) => [
+    ['star', 'createPost', { text, inReplyTo: await site.post(user, { inReplyTo: '<post>' }) }],
+  ]),
+  write('createPost, quote', (user) => [[user, 'createPost', { text: 'Look, @shy', quote: '<quoted>' }]]),
+  write('editPost', async (_, site) => [['star', 'editPost', { id: await site.post('star'), text }]]),
+  write('deletePost', async (_, site) => [['star', 'deletePost', { id: await site.post('star', { text, inReplyTo: '<post>' }) }]]),
+  write('vote', (user) => [[user, 'vote', { id: '<poll>', choices: [0] }, 'post { poll { options { voteCount } } }']]),
+  toggle('like', 'unlike', 'popular post', () => ({ id: '<post>' })),
+  toggle('repost', 'undoRepost', 'popular post', () => ({ id: '<post>' })),
+  write('bookmark', async (user, site) => [['reader', 'bookmark', { id: await site.post(user) }]]),
+
+  toggle('follow', 'unfollow', 'many followers', () => ({ handle: 'star' })),
+  toggle('follow', 'unfollow', 'many followees', (handle) => ({ handle }), 'friend'),
+  toggle('follow', 'unfollow', 'many requests', () => ({ handle: 'private' })),
+  write('acceptFollower', (handle) => [follow(handle, 'private'), ['private', 'acceptFollower', { handle }]]),
+  write('refuseFollower', (handle) => [follow(handle, 'private'), ['private', 'refuseFollower', { handle }]]),
+  write('block, many followers', (handle) => [follow(handle, 'star'), ['star', 'block', { handle }]]),
+  toggle('block', 'unblock', 'many blocks', (handle) => ({ handle }), 'hermit'),
+  toggle('mute', 'unmute', 'many conversations', (handle) => ({ handle }), 'friend'),
+  write('addToList', (handle) => [follow('friend', handle), ['friend', 'addToList', { id: '<list>', handle }]]),
+  write('updateProfile', (name) => [['star', 'updateProfile', { name }]]),
+
+  write('sendMessage, many requests', (user) => [[user, 'sendMessage', { to: ['private'], text }]]),
+  write('sendMessage, many conversations', (user) => [['friend', 'sendMessage', { to: [user], text }]]),
+  write('sendMessage, long conversation', () => [['star', 'sendMessage', { conversationId: '<conversation>', text }]]),
+  write('markConversationRead', async (user, site) => {
+    const { message } = await site.mutate(user, 'sendMessage', { to: ['private'], text }, 'message { conversation { id } }');
+    return [['private', 'markConversationRead', { id: message.conversation.id }]];
+  }),
+  write('report', (user) => [[user, 'report', { handle: 'star', reason: 'Spam' }]]),
+].flat();

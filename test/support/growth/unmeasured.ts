@@ -1,0 +1,34 @@
+const because = (reason: string, ...operations: string[]) => operations.map((operation) => [operation, reason] as const);
+const v1 = (...paths: string[]) => paths.map((path) => `/api/v1/${path}`);
+
+/** The operations that have no probe, and why they need none. */
+export const unmeasured: ReadonlyMap<string, string> = new Map([
+  ...because('limits.editsMax', 'Post.edits', ...v1('statuses/:id/history')),
+  ...because('limits.mediaPerPostMax', 'PostVersion.removedMediaCount'),
+  ...because('limits.pinsMax', 'User.pinnedPosts'),
+  ...because('limits.conversationPeopleMax', 'Conversation.others', 'Conversation.unavailableCount', 'Message.likeCount'),
+  ...because('limits.trackersPerUserMax', 'Query.trackers'),
+  ...because('limits.followedTagsMax', ...v1('followed_tags')),
+  ...because('limits.listsMax and limits.listMembersMax', ...v1('lists', 'lists/:id', 'accounts/:id/lists')),
+  ...because(
+    'limits.filtersMax and limits.filterKeywordsMax',
+    ...v1('filters', 'filters/:id'),
+    ...['', '/:id', '/:id/keywords', '/keywords/:id'].map((path) => `/api/v2/filters${path}`),
+  ),
+  ...because('It grows only by one row for each start of the system.', 'Statistics.runs'),
+  ...because('It is the same query as Query.search.', 'Hashtag.postCount', ...v1('accounts/search')),
+  ...because(
+    'It is the same query as Query.suggestions.',
+    'Suggestion.followedBy',
+    '/rest/suggestions',
+    '/api/v2/suggestions',
+    ...v1('suggestions'),
+  ),
+  ...because('It is the same query as Query.unreadStanding.', 'StandingChange.unread'),
+  ...because('It reads no table.', 'Cluster.shardCount', ...v1('accounts/familiar_followers')),
+  ...because(
+    'It reads one item by its key.',
+    '/api/v2/notifications/policy',
+    ...v1('statuses/:id/source', 'media/:id', 'notifications/:id', 'markers', 'preferences', 'push/subscription'),
+  ),
+]);
