@@ -6,6 +6,7 @@ import type { PostRow } from './post-row.ts';
 import type { UserRow } from './user-row.ts';
 import type { ViewerReactions, Relation } from './viewer-state.ts';
 import type { ResolvedPost } from './resolved-post.ts';
+import type { AccountSummary, PostSummary } from './summaries.ts';
 
 /**
  * The gateway's cache of what is displayed with a post: its counts, its author, the viewer's reactions, and the posts that it replies to or quotes.
@@ -28,6 +29,13 @@ export interface HydrationCache {
   reaction(viewer: UserId, post: PostRow, name: keyof ViewerReactions): MaybePromise<boolean | undefined>;
   /** Undefined if the caller has to query the database. */
   relation(viewer: UserId | null, other: UserId, name: keyof Relation): MaybePromise<boolean | undefined>;
+  /** The mentioned users whom the viewer may see, in the order of the text. */
+  mentionedUsers(viewer: UserId | null, id: PostId): MaybePromise<UserRow[]>;
+  /** In milliseconds since the epoch. Undefined if the caller has to query the database. */
+  repostTime(reposter: UserId, position: Position): number | undefined;
+  accountSummary(id: UserId): MaybePromise<AccountSummary>;
+  /** Undefined if the caller has to query the database. */
+  postSummary(viewer: UserId | null, post: PostRow): MaybePromise<PostSummary | undefined>;
 }
 
 /** The row's counts and its author's profile may be stale. */

@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { defaultReplyPolicy, parseReplyPolicy, replyPolicies } from '../../../network/feeds/lists/events.ts';
-import type { ReplyPolicy } from '../../../network/feeds/lists/events.ts';
+import type { ListId, ReplyPolicy } from '../../../network/feeds/lists/events.ts';
 import type { ListRow } from '../../../network/feeds/lists/queries.ts';
 import {
   addToList,
@@ -10,7 +10,7 @@ import {
   renameList,
   setListReplyPolicy,
 } from '../../../network/feeds/lists/service/manage.ts';
-import { getListTimeline, getLists, listMembers } from '../../../network/feeds/lists/service/read.ts';
+import { findListId, getList, getListTimeline, getLists, listMembers } from '../../../network/feeds/lists/service/read.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
 import { toAccount } from '../entities/account.ts';
@@ -51,21 +51,26 @@ export const listRoutes = [
   route('POST lists/:id/accounts', 'write:lists', (call) => changeMembers(addToList, call)),
   route('DELETE lists/:id/accounts', 'write:lists', (call) => changeMembers(removeFromList, call)),
   route('GET timelines/list/:id', 'read:lists', async (call) => {
-    const { id } = await requireList(call);
+    const id = await requireListId(call.params.required('id'), call.context);
     const read = fromConnection('home', (args) => getListTimeline(call.context, { ...args, id }));
     return respondWithStatuses(call, read);
   }),
 ];
 
-export async function findListByNumericId(numericId: string, context: Context): Promise<ListRow | undefined> {
-  return (await getLists(context)).find((list) => toList(list).id === numericId);
+/** @throws {MastodonError} */
+export async function requireListId(numericId: string, context: Context): Promise<ListId> {
+  return orNotFound(await findListId(context, (id) => toNumericListId(id) === numericId));
 }
 
-const requireList = async ({ params, context }: Call) => orNotFound(await findListByNumericId(params.required('id'), context));
+async function requireList({ params, context }: Call): Promise<ListRow> {
+  return orNotFound(await getList(context, await requireListId(params.required('id'), context)));
+}
 
 /** The numeric id uses the end of the UUID, which is its random part. */
+const toNumericListId = (id: ListId): string => hexToNumericId(id.slice(-15));
+
 function toList({ id, title, replyPolicy }: Omit<ListRow, 'memberCount'>) {
-  return { id: hexToNumericId(id.slice(-15)), title, replies_policy: replyPolicy, exclusive: false };
+  return { id: toNumericListId(id), title, replies_policy: replyPolicy, exclusive: false };
 }
 
 function parseSettings({ params }: Call): { title: string | undefined; replyPolicy: ReplyPolicy | undefined } {

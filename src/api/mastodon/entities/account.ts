@@ -1,9 +1,9 @@
-import DataLoader from 'dataloader';
+import { LRUCache } from 'lru-cache';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
-import { getAccountSummaries } from '../../../network/content/posts/service/account-summary.ts';
-import type { AccountSummary } from '../../../network/content/posts/account-summary-queries.ts';
+import { getAccountSummary } from '../../../network/content/posts/service/account-summary.ts';
+import type { AccountSummary } from '../../../network/model/summaries.ts';
 import { imageUrl } from '../../../network/instance/media/urls.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
@@ -11,16 +11,38 @@ import type { UserRow } from '../../../network/model/user-row.ts';
 import { packedPositionToNumericId } from '../ids.ts';
 import { textToHtml } from './html.ts';
 import { formatDay } from './time.ts';
+import { when } from '../../../platform/maybe-promise.ts';
 
 export type Account = ReturnType<typeof serialize>;
 
-/** Batched, and cached per user for the request. */
-export function toAccount(user: UserRow, context: Context): Promise<Account> {
-  async function read(users: readonly UserRow[]): Promise<Account[]> {
-    const summaries = await getAccountSummaries(context, users);
-    return users.map((each, index) => serialize(each, summaries[index]!, context));
-  }
-  return context.loaders.once('accounts', () => new DataLoader<UserRow, Account, UserId>(read, { cacheKeyFn: ({ id }) => id })).load(user);
+interface CachedAccount {
+  readonly user: UserRow;
+  readonly summary: AccountSummary;
+  readonly root: string;
+  readonly account: Account;
+}
+
+const bytesMax = 16 * 1024 ** 2;
+
+/** An estimate for an account and the rows that it was built from, without the bio and the seven copies of the site's URL. */
+const bytesPerAccount = 1_500;
+
+/** An entry is reused only for the same row objects. The hydration cache replaces those when they change, so it cannot be stale. */
+const cache = new LRUCache<UserId, CachedAccount>({
+  maxSize: bytesMax,
+  sizeCalculation: ({ user, root, account }) => bytesPerAccount + 7 * root.length + 2 * (user.bio.length + account.note.length),
+});
+
+/** Requests share the result, so do not modify it. */
+export async function toAccount(user: UserRow, context: Context): Promise<Account> {
+  return when(getAccountSummary(context, user.id), (summary) => {
+    const root = context.clientInfo.publicUrl;
+    const cached = cache.get(user.id);
+    if (cached?.user === user && cached.summary === summary && cached.root === root) return cached.account;
+    const account = serialize(user, summary, context);
+    if (context.loaders.cache) cache.set(user.id, { user, summary, root, account });
+    return account;
+  });
 }
 
 /** A placeholder that reveals nothing about a suspended or deleted account. Nobody can register its handle. */

@@ -1,6 +1,6 @@
 import { toNumericId } from '../../../events/position.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
-import { extractEntities } from '../../../text/entities.ts';
+import { when } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { matchingFilters } from '../../../network/graph/filters/service/matches.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
@@ -12,7 +12,7 @@ import { toFilterResult } from './filter.ts';
 import { textToHtml, renderQuoteLink } from './html.ts';
 import { toPoll } from './poll.ts';
 import { formatTime, formatTimeOrNull } from './time.ts';
-import { toTagLink } from './tag.ts';
+import { renderText } from './text.ts';
 import { attachmentsOf, displayTextOf, postUrl } from '../../../network/content/posts/presentation.ts';
 import { listMentionedUsers, getPostSummary } from '../../../network/content/posts/service/read.ts';
 import { getQuote } from '../../../network/content/quotes/service.ts';
@@ -34,25 +34,25 @@ export function statusTextOf(post: Pick<PostRow, 'text' | 'data' | 'media'>): st
 
 export async function toPostStatus(post: PostRow, context: Context, isQuoted = false) {
   const { viewerId, clientInfo } = context;
-  const { handles, hashtags } = extractEntities(post.text);
+  const { hasHandles, html, tags } = renderText(statusTextOf(post), context);
   const [account, summary, parent, mentions, filters, poll, quoted] = await Promise.all([
     toAccount(post.author, context),
     getPostSummary(context, post),
     post.inReplyTo && getPostPositions(context, post.inReplyTo),
-    handles.length === 0 ? [] : listMentionedUsers(context, post).then((users) => toMentions(users, context)),
+    hasHandles ? when(listMentionedUsers(context, post), (users) => toMentions(users, context)) : [],
     matchingFilters(post, context),
     post.poll ? toPoll(post, context) : null,
     post.quotedId ? toQuote(post, context, isQuoted) : null,
   ]);
   const viewerState = viewerId && summary;
   const id = toNumericId(post.position);
+  const isMentioned = (handle: string) => mentions.some(({ acct }) => acct === handle);
   return {
     id,
     created_at: formatTime(postTime(post.id, post.createdAt)),
     edited_at: formatTimeOrNull(post.edited?.at),
     account,
-    content:
-      textToHtml(statusTextOf(post), clientInfo.publicUrl, (handle) => mentions.some(({ acct }) => acct === handle)) + (quoted?.line ?? ''),
+    content: (mentions.length === 0 ? html : textToHtml(post.text, clientInfo.publicUrl, isMentioned)) + (quoted?.line ?? ''),
     reblog: null,
     in_reply_to_id: parent && toNumericId(parent.post),
     in_reply_to_account_id: parent && toNumericId(parent.author),
@@ -74,7 +74,7 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     media_attachments: attachmentsOf(post).map((image) => toAttachment(image, context)),
     emojis: [],
     mentions,
-    tags: hashtags.map(({ name }) => toTagLink(name, context)),
+    tags,
     // These must be omitted rather than null, or apps fail.
     favourited: viewerState?.liked,
     reblogged: viewerState?.reposted,
@@ -121,8 +121,8 @@ export async function toRepostStatus(row: PostRow, context: Context) {
   const { position, repostedBy } = row.entry!;
   const [reblog, account, repostedAt] = await Promise.all([
     toPostStatus(row, context),
-    context.loaders.users.load(repostedBy!).then((user) => user && toAccount(user, context)),
-    getRepostTime(context, position),
+    when(context.loaders.shownUser(repostedBy!), (user) => user && toAccount(user, context)),
+    getRepostTime(context, repostedBy!, position),
   ]);
   const id = toNumericId(position);
   // A subscription event may be ahead of the read model.

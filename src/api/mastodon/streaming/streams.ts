@@ -1,8 +1,8 @@
 import { parseHashtag } from '../../../text/entities.ts';
-import { findListByNumericId } from '../endpoints/lists.ts';
+import { requireListId } from '../endpoints/lists.ts';
 import { hasScope } from '../transport/access.ts';
 import type { Params } from '../transport/params.ts';
-import { orNotFound, MastodonError } from '../transport/errors.ts';
+import { MastodonError } from '../transport/errors.ts';
 import { relayMessages } from './direct.ts';
 import { relayEdits, relayFilterChanges, relayNotifications, relayPosts } from './sources.ts';
 import type { Listener } from './sources.ts';
@@ -44,7 +44,7 @@ const streams: Readonly<Record<string, Open>> = {
   direct: (listener) => relayMessages(listener, ['conversation', 'delete']),
   async list(listener, numericId) {
     const { context } = listener;
-    const { id } = orNotFound(await findListByNumericId(numericId, context));
+    const id = await requireListId(numericId, context);
     relayPosts(listener, 'listTimeline', await watchListTimeline(context, { id }, true));
   },
   hashtag,

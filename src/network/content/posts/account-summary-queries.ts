@@ -1,12 +1,6 @@
 import { live } from '../../model/live-schema.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
-
-/** The account fields that Mastodon apps need in addition to `UserRow`. */
-export interface AccountSummary {
-  readonly place: string;
-  readonly locked: boolean;
-  readonly posted_at: number | null;
-}
+import type { AccountSummary } from '../../model/summaries.ts';
 
 /**
  * `posted_at` ignores followers-only posts. The scan is limited to this many recent posts, because a private account may have thousands of

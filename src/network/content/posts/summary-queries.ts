@@ -3,17 +3,9 @@ import { canViewPost } from '../../visibility/sql.ts';
 import { threadOf } from '../threads/rules.ts';
 import { createPostLoader } from '../../model/post-loader.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
-import type { ViewerReactions } from '../../model/viewer-state.ts';
+import type { PostSummary } from '../../model/summaries.ts';
 
 const viewerHasRowIn = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = wanted.id)`;
-
-/** The viewer's state for a post, and the post's quote count. */
-export interface PostSummary extends ViewerReactions {
-  readonly pinned: boolean;
-  /** The viewer has left the post's thread. */
-  readonly muted: boolean;
-  readonly quotes: number;
-}
 
 export const readSummaries = sharedStatement<PostSummary, 'ids'>(
   'status-facts',

@@ -21,6 +21,7 @@ import type { ReactionType } from './commands.ts';
 import { readReactedPosts, findRepostPosition, findRepostTimes } from './queries.ts';
 import { positionParameter } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
+import type { UserId } from '../../../events/ids.ts';
 
 export function likePost(context: Context, input: PostActionInput): Promise<PostResult> {
   return react(context, 'LikePost', input);
@@ -72,7 +73,9 @@ export async function getOwnRepostPosition(context: Context, post: PostRow): Pro
 }
 
 /** Returns null if the repost was undone, or has not reached the read model yet. */
-export function getRepostTime({ loaders, services }: Context, position: Position): Promise<number | null> {
+export function getRepostTime({ loaders, services }: Context, reposter: UserId, position: Position): MaybePromise<number | null> {
+  const cached = loaders.cache?.repostTime(reposter, position);
+  if (cached !== undefined) return cached;
   return loaders
     .once('repost times', () => new DataLoader((places: readonly string[]) => findRepostTimes(services.database, places)))
     .load(positionParameter(position));

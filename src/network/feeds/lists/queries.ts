@@ -7,6 +7,7 @@ import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { relatedRows } from '../../graph/relationships/user-lists.ts';
 import { live } from '../../model/live-schema.ts';
 import type { ListId, ReplyPolicy } from './events.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
 
 export interface ListRow {
   readonly id: ListId;
@@ -38,6 +39,35 @@ export function findLists(db: Queryable, owner: UserId, only: { readonly id?: Li
       order by place`,
     values: [owner, only.id ?? null, only.member ?? null],
   });
+}
+
+export interface OwnedLists {
+  readonly lists: readonly Pick<ListRow, 'id' | 'replyPolicy'>[];
+  /** The read model's packed position when they were read. */
+  readonly readAt: string;
+}
+
+/** Has an entry for every owner. Unlike `findLists`, it reads no members. */
+export async function findOwnedLists(db: Queryable, owners: readonly UserId[]): Promise<Map<UserId, OwnedLists>> {
+  const found = await db.query<OwnedLists & { id: UserId }>({
+    name: 'owned-lists',
+    text: `select id, (select place from starling.checkpoints where projection = '${live}') as "readAt", to_json(array(
+        select json_build_object('id', lists.id, 'replyPolicy', reply_policy) from ${live}.lists where owner_id = owner.id order by place
+      )) as lists from unnest($1::uuid[]) as owner (id)`,
+    values: [plainArray(owners)],
+  });
+  return new Map(found.map(({ id, ...owned }) => [id, owned]));
+}
+
+/** The members of each list, in the same order. Unlike `membersOf`, it includes those whom the owner no longer follows. */
+export async function findMemberIds(db: Queryable, lists: readonly { owner: UserId; id: ListId }[]): Promise<UserId[][]> {
+  const found = await db.query<{ ids: UserId[] }>({
+    name: 'list-member-ids',
+    text: `select to_json(array(select member_id from ${live}.list_members where owner_id = list.owner and list_id = list.id)) as ids
+      from unnest($1::uuid[], $2::uuid[]) with ordinality as list (owner, id, number) order by number`,
+    values: [plainArray(lists.map(({ owner }) => owner)), plainArray(lists.map(({ id }) => id))],
+  });
+  return found.map(({ ids }) => ids);
 }
 
 const members: List = {

@@ -20,7 +20,7 @@ export const resolvers = {
   Query: {
     lists: (_, args, context) => getLists(context, args),
     list: (_, { id, atLeast }, context) => getList(context, id, atLeast),
-    listTimeline: (_, args, context) => getListTimeline(context, args),
+    listTimeline: (_, args, context, info) => getListTimeline(context, args, { counts: selectsCounts(info) }),
   },
 
   Mutation: {

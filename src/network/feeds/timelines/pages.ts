@@ -19,9 +19,11 @@ import { live } from '../../model/live-schema.ts';
 import type { CacheConsumer, Hydration } from '../../model/hydration.ts';
 import { SharedRead } from './shared-read.ts';
 import { FreshCounts } from './hydration/fresh-counts.ts';
-import { homePage, profilePage, publicPage } from './memory/pages.ts';
-import type { IndexedPage } from './memory/pages.ts';
+import { findPage, homePage, listPage, profilePage, publicPage } from './memory/pages.ts';
+import type { IndexedPage, PageFinder } from './memory/pages.ts';
 import type { TimelineReads } from './reads.ts';
+import type { ListId } from '../lists/events.ts';
+import type { OwnedLists } from '../lists/queries.ts';
 
 /**
  * How long a page waits for the index to catch up with the read model, which usually takes milliseconds. The limit is generous because
@@ -38,8 +40,8 @@ export type Counts = boolean | CacheConsumer;
 type EdgeSelector = (entry: Entry) => Connection<PostRow>['edges'][number];
 
 interface IndexQuery {
-  /** Returns undefined for a page that the index cannot serve. */
-  readonly find: (index: TimelineIndex) => readonly (IndexedPage | undefined)[];
+  /** One for each page. */
+  readonly finders: readonly PageFinder[];
   /** Returns an edge that all viewers share. */
   readonly edgeOf: EdgeSelector;
 }
@@ -66,16 +68,35 @@ export class TimelinePages implements Hydration {
   async home(viewer: UserId, own: boolean, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
     const { readModel, log } = this.#ports;
     const found = await this.#fromMemory(range, counts, {
-      find: (index) => [homePage(index, viewer, own, range)],
+      finders: [(index, part) => homePage(index, viewer, own, part)],
       edgeOf: (entry) => entry.homeEdge,
     });
     return found?.[0] ?? toConnection(await readModel.homeTimeline(viewer, range, own), log.id, (row) => postEdge('home', row));
   }
 
+  async list(viewer: UserId, id: ListId, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
+    const { readModel, log } = this.#ports;
+    const current = await this.#currentCache();
+    const list = await current?.cache.lists.get(viewer, id);
+    const found =
+      list &&
+      (await this.#fromMemory(range, counts, {
+        // The members' numbers mean nothing to an index that was loaded in the meantime.
+        finders: [(index, part) => (index === current?.index ? listPage(index, viewer, list, part) : undefined)],
+        edgeOf: (entry) => entry.homeEdge,
+      }));
+    return found?.[0] ?? toConnection(await readModel.listTimeline(viewer, id, range), log.id, (row) => postEdge('home', row));
+  }
+
+  /** Undefined if the caller has to query the database. */
+  async cachedLists(owner: UserId): Promise<OwnedLists | undefined> {
+    return (await this.#currentCache())?.cache.lists.ownedBy(owner);
+  }
+
   async public(viewer: UserId | null, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
     const { readModel, log } = this.#ports;
     const found = await this.#fromMemory(range, counts, {
-      find: (index) => [publicPage(index, viewer, range)],
+      finders: [(index, part) => publicPage(index, viewer, part)],
       edgeOf: (entry) => entry.publicEdge,
     });
     return found?.[0] ?? toConnection(await readModel.publicTimeline(viewer, range), log.id, (row) => postEdge('public', row));
@@ -91,7 +112,7 @@ export class TimelinePages implements Hydration {
   ): Promise<readonly Connection<PostRow>[]> {
     const { readModel, log } = this.#ports;
     const found = await this.#fromMemory(range, counts, {
-      find: (index) => users.map((user) => profilePage(index, viewer, user, filter, range)),
+      finders: users.map((user) => (index, part) => profilePage(index, viewer, user, filter, part)),
       edgeOf: (entry) => entry.profileEdge,
     });
     if (found !== undefined) return found;
@@ -100,12 +121,8 @@ export class TimelinePages implements Hydration {
   }
 
   async attachCache(loaders: CacheConsumer): Promise<void> {
-    if (this.#ports.caughtUp.positions === undefined) return;
-    const index = await this.#currentIndex();
-    if (index === undefined) return;
-    const { position } = index;
-    const cache = await this.#getCache(index);
-    if (cache) loaders.useCache(cache, position!);
+    const current = await this.#currentCache();
+    if (current) loaders.useCache(current.cache, current.position);
   }
 
   /** Drop-in replacements for two catch-up queries, which try memory first. */
@@ -118,12 +135,16 @@ export class TimelinePages implements Hydration {
   };
 
   /** Undefined unless the index can serve all of the pages. */
-  async #fromMemory(range: PageRange, counts: Counts, { find, edgeOf }: IndexQuery): Promise<readonly Connection<PostRow>[] | undefined> {
-    if (range.take === 'last' || range.count === 0) return undefined;
+  async #fromMemory(
+    range: PageRange,
+    counts: Counts,
+    { finders, edgeOf }: IndexQuery,
+  ): Promise<readonly Connection<PostRow>[] | undefined> {
+    if (range.count === 0) return undefined;
     const index = await this.#currentIndex();
     if (index === undefined) return undefined;
     const { position } = index;
-    const pages = find(index);
+    const pages = finders.map((find) => findPage(index, find, range));
     const cache = counts ? await this.#getCache(index) : undefined;
     if (cache && typeof counts === 'object') counts.useCache(cache, position!);
     if (!pages.every((page) => page !== undefined)) return undefined;
@@ -172,6 +193,16 @@ export class TimelinePages implements Hydration {
     if (this.#checked?.positions !== positions) updater.cache = undefined;
     this.#checked = isValid ? { index, positions, position, at: clock.monotonicMs() } : undefined;
     return this.#checked?.position;
+  }
+
+  /** The cache reflects every event up to `position`. */
+  async #currentCache(): Promise<{ index: TimelineIndex; cache: IndexedHydrationCache; position: Position } | undefined> {
+    if (this.#ports.caughtUp.positions === undefined) return undefined;
+    const index = await this.#currentIndex();
+    if (index === undefined) return undefined;
+    const position = index.position!;
+    const cache = await this.#getCache(index);
+    return cache && { index, cache, position };
   }
 
   /** Undefined if the cache could miss an invalidation. */

@@ -1,5 +1,5 @@
 import type { LogId } from '../../../events/ids.ts';
-import { readListCatchUp } from '../lists/timeline.ts';
+import { readListCatchUp, readListTimeline } from '../lists/timeline.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 import {
   findRemovedEntries,
@@ -32,6 +32,7 @@ function bindQueries(database: Database, logId: LogId) {
   return {
     // Pages that memory cannot serve.
     homeTimeline: readHomeTimeline.bind(null, database, logId),
+    listTimeline: readListTimeline.bind(null, database, logId),
     publicTimeline: readPublicTimeline.bind(null, database, logId),
     userTimelines: readUserTimelines.bind(null, database, logId),
     postCounts: findPostCounts.bind(null, database),

@@ -75,6 +75,7 @@ export async function getHashtagTimeline(context: Context, input: PageInput & { 
   const kind: CursorKind = `tag/${name}`;
   const range = pageRange(input, kind, logId);
   await waitForAtLeast(context, ['network'], input.atLeast);
+  await context.services.hydration.attachCache(context.loaders);
   return withoutMutedWords(context, 'public', range, async (part) =>
     toConnection(await readHashtagTimeline(database, logId, context.viewerId, key, part), logId, (row) => postEdge(kind, row)),
   );

@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { readConfig } from '../../../../src/config/config.ts';
 import type { DomainEvent } from '../../../../src/events/event-types.ts';
 import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
@@ -13,23 +12,19 @@ import type { PostId } from '../../../../src/network/model/post-id.ts';
 import { isDeletionInProgress, recentReactionsMax } from '../../../../src/network/feeds/timelines/hydration/queries.ts';
 import { IndexedHydrationCache } from '../../../../src/network/feeds/timelines/hydration/cache.ts';
 import type { TimelineIndex } from '../../../../src/network/feeds/timelines/memory/timeline-index.ts';
-import { loadNetworkApiModule } from '../../../../src/node/network-api.ts';
 import { createShutdownStack } from '../../../../src/node/shutdown-stack.ts';
-import { startGateway } from '../../../../src/node/start-gateway.ts';
-import type { Database } from '../../../../src/projections/postgres/database.ts';
-import { createCaughtUp } from '../../../../src/projections/runner/caught-up.ts';
 import { notifySwap } from '../../../../src/projections/runner/checkpoints.ts';
-import { watchDatabase } from '../../../../src/projections/runner/database-watch.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
 import { homeQuery } from '../../../../web/site/feeds/timelines/operations.generated.ts';
 import { tokenOf } from '../../../support/lived-in/log-in.ts';
 import { sized } from '../../../support/soak.ts';
-import { createTempDir } from '../../../support/temp-dir.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
 import { oneOf } from '../../../api/graphql/generate-operation.ts';
 import { seed } from '../../../support/seeds.ts';
+import { startRemoteGateway } from '../../../support/remote-gateway.ts';
+import type { RemoteGateway } from '../../../support/remote-gateway.ts';
 
 // Compares two gateways. `fast` uses in-memory timelines, the hydration cache and compiled operations. `plain` uses PostgreSQL and standard
 // GraphQL execution.
@@ -42,13 +37,13 @@ const plainPage = page.replace('startsGroup', 'startsGroup @skip(if: false)');
 const stack = createShutdownStack(silentLogger);
 const tokens = new Map<UserId, string>();
 let system: WholeSystem;
-let fast: Awaited<ReturnType<typeof startRemoteGateway>>;
+let fast: RemoteGateway;
 let plain: typeof fast;
 let ada: UserId, ben: UserId, cleo: UserId, iris: UserId, jack: UserId;
 
 beforeAll(async () => {
   system = await startWholeSystem({ livedIn: true });
-  [fast, plain] = [await startRemoteGateway(64), await startRemoteGateway(0)];
+  [fast, plain] = [await startRemoteGateway(system, stack, 64), await startRemoteGateway(system, stack, 0)];
   const idOf = (handle: string) => userIdOf(handle as Handle, system.node.log.namespace);
   [ada, ben, cleo, iris, jack] = [idOf('ada'), idOf('ben'), idOf('cleo'), idOf('iris'), idOf('jack')];
   for (const handle of ['ada', 'ben']) tokens.set(idOf(handle), await tokenOf(system.urls[0], handle));
@@ -59,35 +54,6 @@ afterAll(async () => {
   await stack.stop();
   await system?.stop();
 });
-
-/** Starts a gateway as if on another node, which learns of the projection's progress only through PostgreSQL. */
-async function startRemoteGateway(timelineMemoryMb: number) {
-  const { node } = system;
-  const readSide = node.readSide!;
-  const statements: string[] = [];
-  const database: Database = {
-    ...readSide.database,
-    query: (statement) => (statements.push(statement.name ?? ''), readSide.database.query(statement)),
-  };
-  const caughtUp = createCaughtUp({ readModel: readSide.positions, clock: node.clock });
-  const watch = await watchDatabase({ ...node, database, caughtUp, projections: [], restore: async () => false });
-  stack.push('watch', () => (caughtUp.close(), watch.stop()));
-  const ports = {
-    ...node,
-    ...readSide,
-    database,
-    caughtUp,
-    nodeId: node.id,
-    space: node.log.id,
-    meters: { count: () => undefined, stop: async () => undefined },
-    cluster: { nodes: () => [], transport: 'local', eventLog: 'lmdb', projections: async () => [] },
-    ready: async () => ({ ready: true, details: {} }),
-  };
-  const folder = await createTempDir('gateway');
-  stack.push('folder', () => folder.remove());
-  const config = { ...readConfig({ data: folder.path, port: '0' }, {}, false), timelineMemoryMb, publicUrl: 'https://town.example' };
-  return { ...(await startGateway(await loadNetworkApiModule(), ports, config, stack)), statements, caughtUp };
-}
 
 async function append(user: UserId, event: DomainEvent, ...more: DomainEvent[]) {
   const { log, clock } = system.node;

@@ -160,6 +160,10 @@ it.each(sized([1], { soak: [1, 2, 3] }))('memory and SQL return the same pages a
     expect(nodesOf(found)).toEqual(nodesOf());
     return expected.edges.length;
   };
+  /** Memory serves the oldest entries of a range only if all of the range fits on the page. */
+  const comparePolling = async (timeline: TimelineReaders, range: PageRange) => {
+    if (range.before && !(await timeline.sql(range)).hasNextPage) await compareTimeline(timeline, { ...range, take: 'last' });
+  };
   const compare = async ({ without }: { without?: number } = {}) => {
     const { position } = (await writer.log.tail())!;
     await reach(position);
@@ -170,7 +174,9 @@ it.each(sized([1], { soak: [1, 2, 3] }))('memory and SQL return the same pages a
       for (let round = 0; round < users; round += 1)
         for (const timeline of drawTimelines(random, readModel, viewer, writer.userId(round))) {
           const [kind] = timeline.kind.split('/');
-          shown.set(kind!, (shown.get(kind!) ?? 0) + (await compareTimeline(timeline, drawRange(random, position))));
+          const range = drawRange(random, position);
+          shown.set(kind!, (shown.get(kind!) ?? 0) + (await compareTimeline(timeline, range)));
+          await comparePolling(timeline, range);
         }
       if (viewer !== null) await compareCatchUps(viewer, { ...position, commit: 1 + Math.floor(random.float() * position.commit) });
     }

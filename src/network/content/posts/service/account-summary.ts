@@ -1,8 +1,12 @@
+import DataLoader from 'dataloader';
+import type { UserId } from '../../../../events/ids.ts';
+import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { Context } from '../../../model/context.ts';
-import type { UserRow } from '../../../model/user-row.ts';
+import type { AccountSummary } from '../../../model/summaries.ts';
 import { readAccountSummaries } from '../account-summary-queries.ts';
-import type { AccountSummary } from '../account-summary-queries.ts';
 
-export function getAccountSummaries({ services }: Context, users: readonly UserRow[]): Promise<readonly AccountSummary[]> {
-  return readAccountSummaries(services.database, { viewer: null, ids: users.map(({ id }) => id) });
+export function getAccountSummary({ loaders, services }: Context, id: UserId): MaybePromise<AccountSummary> {
+  if (loaders.cache) return loaders.cache.accountSummary(id);
+  const read = (ids: readonly UserId[]) => readAccountSummaries(services.database, { viewer: null, ids });
+  return loaders.once('account summaries', () => new DataLoader(read)).load(id);
 }

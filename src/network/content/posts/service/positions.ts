@@ -35,8 +35,13 @@ export async function getPostPositions(
   context: Context,
   id: PostId,
 ): Promise<{ readonly post: Position; readonly author: Position } | null> {
-  const { place, author_place } = await loadPackedPositions(id, context);
   const { logId } = context.services;
+  const { cache } = context.loaders;
+  if (cache) {
+    const post = await cache.post(context.viewerId, id);
+    return post && { post: post.position, author: unpackPosition(logId, (await cache.accountSummary(post.author.id)).place) };
+  }
+  const { place, author_place } = await loadPackedPositions(id, context);
   return place === null ? null : { post: unpackPosition(logId, place), author: unpackPosition(logId, author_place) };
 }
 

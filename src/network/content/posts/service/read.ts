@@ -13,7 +13,9 @@ import type { UserRow } from '../../../model/user-row.ts';
 import { findMentions } from '../queries.ts';
 import { findPostIdAt } from '../position-queries.ts';
 import { readSummaries } from '../summary-queries.ts';
-import type { PostSummary } from '../summary-queries.ts';
+import type { PostSummary } from '../../../model/summaries.ts';
+import { when } from '../../../../platform/maybe-promise.ts';
+import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 
 /** Returns null if the post does not exist or the viewer may not see it. */
 export async function getPost(context: Context, { id, atLeast }: { readonly id: string } & AtLeast): Promise<PostRow | null> {
@@ -51,14 +53,19 @@ export async function getPostByUrl(context: Context, { url, atLeast }: { readonl
   return post?.author.handle === parseHandle(handle) ? post : null;
 }
 
-export function listMentionedUsers({ loaders, services, viewerId }: Context, post: PostRow): Promise<UserRow[]> {
+export function listMentionedUsers({ loaders, services, viewerId }: Context, post: PostRow): MaybePromise<UserRow[]> {
+  if (loaders.cache) return loaders.cache.mentionedUsers(viewerId, post.id);
   return loaders
     .once('mentions', () => new DataLoader((posts: readonly PostId[]) => findMentions(services.database, viewerId, posts)))
     .load(post.id);
 }
 
-/** Loads the summaries of a whole page with one statement. It serves APIs that return all of these fields with every post. */
-export function getPostSummary({ loaders, services, viewerId: viewer }: Context, post: PostRow): Promise<PostSummary> {
+/** Serves APIs that return all of these fields with every post. What the cache lacks is loaded with one statement for the whole page. */
+export function getPostSummary(context: Context, post: PostRow): MaybePromise<PostSummary> {
+  return when(context.loaders.cache?.postSummary(context.viewerId, post), (cached) => cached ?? loadPostSummary(context, post));
+}
+
+function loadPostSummary({ loaders, services, viewerId: viewer }: Context, post: PostRow): Promise<PostSummary> {
   return loaders
     .once('post summaries', () => new DataLoader((ids: readonly PostId[]) => readSummaries(services.database, { viewer, ids })))
     .load(post.id);

@@ -1,5 +1,5 @@
 import { userIdOf } from '../../../../events/ids.ts';
-import { toConnection, pageRange } from '../../../../gateway/connections.ts';
+import { pageRange } from '../../../../gateway/connections.ts';
 import { resumePosition } from '../../../../gateway/cursors.ts';
 import type { PageArguments, Connection } from '../../../../gateway/connections.ts';
 import type { ResumeArguments } from '../../../../gateway/cursors.ts';
@@ -10,7 +10,6 @@ import type { Page, PageRange } from '../../../../projections/pages.ts';
 import { withoutMutedWords } from '../../../graph/filters/muted-words.ts';
 import type { RelatedUserRow } from '../../../graph/relationships/user-lists.ts';
 import type { Context } from '../../../model/context.ts';
-import { postEdge } from '../../../model/edges.ts';
 import { parseHandleInput } from '../../../model/lookups.ts';
 import { createPageLoader } from '../../../model/page-loader.ts';
 import type { PostRow } from '../../../model/post-row.ts';
@@ -20,9 +19,9 @@ import type { PostItem } from '../../timelines/subscriptions/post-item.ts';
 import { listErrors } from '../errors.ts';
 import { parseListId } from '../events.ts';
 import type { ListId } from '../events.ts';
-import { findLists, readMembers } from '../queries.ts';
-import type { ListRow } from '../queries.ts';
-import { readListTimeline } from '../timeline.ts';
+import { findLists, findOwnedLists, readMembers } from '../queries.ts';
+import type { ListRow, OwnedLists } from '../queries.ts';
+import type { CountsOption } from '../../timelines/service.ts';
 
 /** The viewer's lists, or only those that contain the user with the handle `with`. */
 export async function getLists(context: Context, args: { readonly with?: string | null } & AtLeast = {}): Promise<ListRow[]> {
@@ -40,16 +39,26 @@ export async function getList(context: Context, rawId: string, atLeast?: AtLeast
   return (id && (await findLists(context.services.database, viewerId, { id }))[0]) ?? null;
 }
 
+/** Finds one of the viewer's lists without counting its members. */
+export async function findListId(context: Context, matches: (id: ListId) => boolean): Promise<ListId | undefined> {
+  const { database, timelinePages } = context.services;
+  const viewerId = viewerOf(context);
+  const findIn = (owned: OwnedLists | undefined) => owned?.lists.find(({ id }) => matches(id))?.id;
+  // The cache may lack a list that was just created through another gateway.
+  return findIn(await timelinePages.cachedLists(viewerId)) ?? findIn((await findOwnedLists(database, [viewerId])).get(viewerId));
+}
+
 /** List timelines share their edges with home timelines, so their cursors also have the kind `home`. */
 export async function getListTimeline(
   context: Context,
   args: { readonly id: string } & PageArguments & AtLeast,
+  { counts = true }: CountsOption = {},
 ): Promise<Connection<PostRow>> {
-  const { database, logId } = context.services;
+  const { timelinePages, logId } = context.services;
   const range = pageRange(args, 'home', logId);
   const listId = await requireList(args.id, context, args.atLeast);
-  return withoutMutedWords(context, 'home', range, async (part) =>
-    toConnection(await readListTimeline(database, logId, viewerOf(context), listId, part), logId, (row) => postEdge('home', row)),
+  return withoutMutedWords(context, 'home', range, (part) =>
+    timelinePages.list(viewerOf(context), listId, part, counts && context.loaders),
   );
 }
 
@@ -74,7 +83,13 @@ export function listMembers(context: Context, { id }: ListRow, range: PageRange)
  * @throws BAD_USER_INPUT
  */
 async function requireList(rawId: string, context: Context, atLeast?: AtLeast['atLeast']): Promise<ListId> {
-  const list = (await getList(context, rawId, atLeast)) ?? (await getList(context, rawId, await context.services.logTail()));
-  if (list === null) throw badUserInput(listErrors['list-not-found']);
-  return list.id;
+  viewerOf(context);
+  const wanted = parseListId(rawId);
+  async function findAt(position: AtLeast['atLeast']): Promise<ListId | undefined> {
+    await waitForAtLeast(context, ['network'], position);
+    return findListId(context, (id) => id === wanted);
+  }
+  const listId = (await findAt(atLeast)) ?? (await findAt(await context.services.logTail()));
+  if (listId === undefined) throw badUserInput(listErrors['list-not-found']);
+  return listId;
 }

@@ -18,15 +18,20 @@ import type { CachedUser, RecentReactions } from './queries.ts';
 import type { CachedPost, HydrationCache } from '../../../model/hydration.ts';
 import { positionToNumber } from '../memory/entry-lists.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
-import { when } from '../../../../platform/maybe-promise.ts';
+import { all, when } from '../../../../platform/maybe-promise.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { AccountDeletions } from './deletions.ts';
 import { RowCache } from './row-cache.ts';
 import { noMentions } from '../../../model/resolved-post.ts';
+import type { ResolvedPost } from '../../../model/resolved-post.ts';
 import { isBlocked, isHidden } from '../../../visibility/accounts-policy.ts';
 import { canViewPost, isMeantFor, passesFeedRules } from '../../../visibility/policy.ts';
+import type { AccountSummary, PostSummary } from '../../../model/summaries.ts';
+import { ListCache } from '../../lists/cache.ts';
+import { SummaryCache } from './summaries.ts';
 
 const noCounts: PostCounts = { replyCount: 0, repostCount: 0, likeCount: 0 };
+const noReactions: ViewerReactions = { liked: false, reposted: false, bookmarked: false };
 
 /**
  * Each row is read from PostgreSQL once, and dropped when an event changes it. No row is specific to a pair of viewer and post, so even a page that a
@@ -34,6 +39,8 @@ const noCounts: PostCounts = { replyCount: 0, repostCount: 0, likeCount: 0 };
  */
 export class IndexedHydrationCache implements HydrationCache {
   readonly deletions: AccountDeletions;
+  readonly lists: ListCache;
+  readonly #summaries: SummaryCache;
   readonly #index: TimelineIndex;
   readonly #counts: RowCache<PostId, PostCounts>;
   readonly #posts: RowCache<PostId, CachedPost>;
@@ -42,6 +49,8 @@ export class IndexedHydrationCache implements HydrationCache {
 
   constructor(database: Queryable, logId: LogId, index: TimelineIndex, clock: Clock) {
     this.deletions = new AccountDeletions(() => isDeletionInProgress(database), clock);
+    this.lists = new ListCache(database, index.relations, this.deletions);
+    this.#summaries = new SummaryCache(database, index, this.deletions);
     this.#index = index;
     this.#counts = new RowCache((ids) => readCounts(database, ids), this.deletions);
     this.#posts = new RowCache((ids) => readPosts(database, logId, ids), this.deletions);
@@ -54,6 +63,8 @@ export class IndexedHydrationCache implements HydrationCache {
    * unknown event, after which the whole cache must be discarded.
    */
   apply(event: DomainEvent, user: UserId, position: Position, time: number): boolean {
+    this.lists.apply(event, user);
+    this.#summaries.apply(event, user);
     // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- a new event is safe without a case
     switch (event.type) {
       case 'PostCreated':
@@ -174,12 +185,33 @@ export class IndexedHydrationCache implements HydrationCache {
     return this.#index.relations.isInactive(id) ? null : when(this.#users.get(id), (cached) => cached?.row ?? null);
   }
 
-  /** Undefined if the post is older than the viewer's cached reactions. */
-  reaction(viewer: UserId, { id, position }: PostRow, name: keyof ViewerReactions): MaybePromise<boolean | undefined> {
-    return when(this.#reactions.get(viewer), (reactions) => {
-      const { posts, since } = reactions![name];
-      return posts.includes(id) || (positionToNumber(position) >= since ? false : undefined);
+  /** Mirrors `findMentions`. */
+  mentionedUsers(viewerId: UserId | null, id: PostId): MaybePromise<UserRow[]> {
+    const { entries, relations } = this.#index;
+    return when<ResolvedPost | null, UserRow[]>(entries.find(id) ?? this.uncheckedPost(id), (post) => {
+      const visible = (post?.mentionedIds ?? noMentions).filter(
+        (user) => !isBlocked(relations.viewer(viewerId), user, relations.stateOf(user)),
+      );
+      return when(all(visible.map((user) => this.user(user))), (users) => users.filter((user) => user !== null));
     });
+  }
+
+  repostTime(reposter: UserId, position: Position): number | undefined {
+    const { entries, relations } = this.#index;
+    return entries.findAt(relations.numberOf(reposter), positionToNumber(position))?.repost?.at;
+  }
+
+  accountSummary(id: UserId): MaybePromise<AccountSummary> {
+    return this.#summaries.account(id);
+  }
+
+  postSummary(viewer: UserId | null, post: PostRow): MaybePromise<PostSummary | undefined> {
+    const reactions = viewer === null ? noReactions : when(this.#reactions.get(viewer), (recent) => reactionsTo(post, recent!));
+    return this.#summaries.post(viewer, post.id, reactions);
+  }
+
+  reaction(viewer: UserId, post: PostRow, name: keyof ViewerReactions): MaybePromise<boolean | undefined> {
+    return when(this.#reactions.get(viewer), (recent) => hasReaction(recent![name], post));
   }
 
   relation(viewer: UserId | null, other: UserId, name: keyof Relation): MaybePromise<boolean | undefined> {
@@ -212,8 +244,8 @@ export class IndexedHydrationCache implements HydrationCache {
 }
 
 /**
- * Events that change nothing in the cache. Only frequent ones need to be listed, because an unlisted event merely discards the cache.
- * Blocks and mutes are read from the index.
+ * Events that change no post, profile or reaction. Only frequent ones need to be listed, because an unlisted event merely discards the cache.
+ * Blocks and mutes are read from the index. `ListCache` and `SummaryCache` handle their own events.
  */
 const ignoredEventTypes: ReadonlySet<EventType> = new Set([
   ...(['FilterSaved', 'FilterDeleted', 'FilterKeywordSaved', 'FilterKeywordRemoved'] as const),
@@ -242,6 +274,14 @@ function mergeCounts(row: PostRow, counts: PostCounts | null, author: CachedUser
   return counts && author && rowWithCounts(row, counts, author.row);
 }
 
-function all<Value>(values: MaybePromise<Value>[]): MaybePromise<Value[]> {
-  return values.some((value) => value instanceof Promise) ? Promise.all(values as Promise<Value>[]) : (values as Value[]);
+/** Undefined if the post is older than the cached reactions. */
+function hasReaction({ posts, since }: RecentReactions['liked'], { id, position }: PostRow): boolean | undefined {
+  return posts.includes(id) || (positionToNumber(position) >= since ? false : undefined);
+}
+
+function reactionsTo(post: PostRow, recent: RecentReactions): ViewerReactions | undefined {
+  const liked = hasReaction(recent.liked, post);
+  const reposted = hasReaction(recent.reposted, post);
+  const bookmarked = hasReaction(recent.bookmarked, post);
+  return liked === undefined || reposted === undefined || bookmarked === undefined ? undefined : { liked, reposted, bookmarked };
 }

@@ -3,10 +3,10 @@ import { LRUCache } from 'lru-cache';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { AccountDeletions } from './deletions.ts';
 
-/** The size limit for each of the hydration cache's four kinds of rows. */
+/** The default size limit for each kind of row in the hydration cache. */
 const kindBytesMax = 12 * 1024 ** 2;
 
-/** A row's estimated size is this plus twice the length of its JSON. */
+/** A row's estimated overhead, in addition to its contents. */
 const bytesPerRow = 200;
 
 /** A read-through LRU cache. All misses in one turn of the event loop share a query. A missing row is cached as null. */
@@ -20,8 +20,9 @@ export class RowCache<Id extends string, Row extends object> {
     read: (ids: readonly Id[]) => Promise<ReadonlyMap<Id, Row>>,
     rounds: Pick<AccountDeletions, 'round' | 'tryReload'>,
     bytesMax = kindBytesMax,
+    bytesOf = (row: Row | null): number => 2 * JSON.stringify(row).length,
   ) {
-    this.#cache = new LRUCache({ maxSize: bytesMax, sizeCalculation: ({ row }) => bytesPerRow + 2 * JSON.stringify(row).length });
+    this.#cache = new LRUCache({ maxSize: bytesMax, sizeCalculation: ({ row }) => bytesPerRow + bytesOf(row) });
     this.#loader = new SharedLoader((ids) => read(ids).then((found) => ids.map((id) => found.get(id) ?? null)));
     this.#rounds = rounds;
   }

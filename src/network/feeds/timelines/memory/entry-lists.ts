@@ -75,6 +75,13 @@ export class EntryLists {
     return undefined;
   }
 
+  /** The owner's entry at a position. It searches from the newest entry, which is where pages read. */
+  findAt(owner: number, place: number): Entry | undefined {
+    let record = this.#byOwner.newest(owner);
+    while (record !== none && this.#places.get(record) > place) record = this.#byOwner.older(record);
+    return record !== none && this.#places.get(record) === place ? this.#store.get(record) : undefined;
+  }
+
   /** `end` says whether the entry is newer or older than all stored entries. */
   add(owner: number, entry: Entry, end: 'newest' | 'oldest' = 'newest'): void {
     const record = this.#store.add(entry, end === 'newest');

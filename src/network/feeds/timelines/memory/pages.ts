@@ -10,6 +10,7 @@ import type { EntryLists, EntryFilter } from './entry-lists.ts';
 import type { TimelineIndex } from './timeline-index.ts';
 import type { AccountState } from '../../../visibility/accounts-policy.ts';
 import { isListedFor } from '../../../visibility/policy.ts';
+import type { CachedList } from '../../lists/cache.ts';
 
 // Builds timeline pages from the index, by merging the newest entries of the timeline's owners and filtering them with ../rules.ts.
 // A function returns undefined if the index lacks entries that the page may need. The caller then queries PostgreSQL.
@@ -37,6 +38,21 @@ function withPublicPosts(page: IndexedPage, index: TimelineIndex, shows: EntryFi
     hasNextPage: page.hasNextPage || added.hasNextPage || entries.length > range.count,
     hasPreviousPage: page.hasPreviousPage || added.hasPreviousPage,
   };
+}
+
+/** Only members whom the viewer still follows count, as in `membersOf`. */
+export function listPage(
+  index: TimelineIndex,
+  viewer: UserId,
+  { members, replyPolicy }: CachedList,
+  range: IndexedRange,
+): IndexedPage | undefined {
+  const home = homeView(index, viewer);
+  const isMember = (user: UserId) => members.has(index.relations.numberOf(user)) && home.owners.has(user);
+  const view: TimelineView = { ...home, owners: { has: isMember }, replyPolicy };
+  const shows = (entry: Entry) => hasActiveOwner(index, entry) && showsInHome(view, entry, authorState(index, entry));
+  const owners = homeOwners(index, viewer, true).filter((owner) => members.has(owner));
+  return mergePage(index.entries, owners, shows, range);
 }
 
 export function profilePage(
@@ -92,6 +108,22 @@ export interface IndexedPage {
 }
 
 type IndexedRange = Omit<PageRange, 'take'>;
+
+/** Finds the newest entries of one timeline in a range. */
+export type PageFinder = (index: TimelineIndex, range: IndexedRange) => IndexedPage | undefined;
+
+/**
+ * The index is read newest first, so it serves the oldest entries of a range only if the whole range fits on the page. That is the usual case
+ * when an app polls for new posts.
+ */
+export function findPage(index: TimelineIndex, find: PageFinder, range: PageRange): IndexedPage | undefined {
+  const page = find(index, range);
+  if (range.take === 'first') return page;
+  const { before } = range;
+  if (page === undefined || page.hasNextPage || before === undefined) return undefined;
+  const older = find(index, { count: 1, after: { ...before, index: before.index + 1 } });
+  return older && { entries: page.entries, hasNextPage: older.entries.length > 0, hasPreviousPage: false };
+}
 
 /** Merges the owners' entries. Undefined if the page would need evicted entries, or lies too far back. */
 function mergePage(
