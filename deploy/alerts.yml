@@ -13,6 +13,12 @@ groups:
         for: 2m
         annotations:
           summary: '{{ $labels.instance }} is not ready: the event log, PostgreSQL or NATS is unavailable, or a read model has stopped or is lagging'
+      # The search index does not affect readiness. The histogram counts only events that were applied within a minute.
+      - alert: StarlingSearchBehind
+        expr: max(starling_projection_lag_commits{projection="search"}) > 0 unless sum(increase(starling_projection_delay_seconds_count{projection="search"}[2m])) > 0
+        for: 3m
+        annotations:
+          summary: 'Post searches are failing because the search index has stalled or is far behind: `starling status` shows its state'
       - alert: StarlingUsersNotServed
         expr: sum(starling_shards) < 256
         for: 1m

@@ -7,13 +7,14 @@ import { networkProjection } from '../../src/network/tables.ts';
 import { replay } from '../../src/projections/replay/replay.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 import { eventually } from '../support/wait-for.ts';
-import { bothProjections, usePostgres } from '../integration/projections/setup.ts';
+import { allProjections, usePostgres } from '../integration/projections/setup.ts';
 import type { Projected } from '../integration/projections/setup.ts';
 import { createWriter, handleOf, postIdOf } from '../integration/projections/writer.ts';
 import type { Writer } from '../integration/projections/writer.ts';
 import { compareWithModel } from '../support/model/verify-with-model.ts';
 import { sized } from '../support/soak.ts';
 import { seed } from '../support/seeds.ts';
+import { searchProjection } from '../../src/network/feeds/search/projection.ts';
 
 const postgres = usePostgres();
 
@@ -22,8 +23,9 @@ const isClean = async ({ database }: Projected) => !(await networkProjection.cle
 async function expectConsistent({ log }: Writer, projected: Projected) {
   await eventually(() => isClean(projected), 'the rows of deleted accounts are gone', 60_000);
   const { database } = projected;
+  await eventually(async () => !(await searchProjection.cleanUp!.isNeeded(database, searchProjection.schema)), 'the search index is clean');
   expect(await compareWithModel(log, database, sized(50, { soak: Infinity }))).toEqual([]);
-  const { projections } = await replay({ projections: bothProjections, log, database, clock: systemClock, logger: silentLogger });
+  const { projections } = await replay({ projections: allProjections, log, database, clock: systemClock, logger: silentLogger });
   expect(projections.flatMap(({ tables }) => tables.filter(({ equal }) => !equal))).toEqual([]);
   expect(projections.map(({ outcome }) => outcome)).toEqual(['equal', 'equal', 'equal']);
 }

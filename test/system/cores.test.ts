@@ -108,6 +108,15 @@ test('kill -9 leaves no worker, and loses nothing that was acknowledged', async 
   expect(publicTimeline.edges).toHaveLength(21);
 });
 
+test('a search on one gateway finds a post that the other has just returned', async () => {
+  const { token } = await register(node.url, 'seeker');
+  for (const text of ['wren', 'lark']) {
+    await send(agents[0], `mutation { createPost(input: { text: "${text}" }) { post { id } } }`, token);
+    const { data } = await send(agents[1], `{ search(type: POSTS, text: "${text}") { edges { node { ... on Post { text } } } } }`);
+    expect(data).toEqual({ search: { edges: [{ node: { text } }] } });
+  }
+});
+
 test('when a worker dies, the node shuts down cleanly and reports why', async () => {
   process.kill(workers[1]!, 'SIGKILL');
   expect(await node.ended).toBe(1);

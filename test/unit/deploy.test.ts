@@ -13,7 +13,7 @@ const read = (path: string) => readFileSync(join(root, path), 'utf8');
 it('refers only to existing metrics in the Grafana dashboard, the alerts and the docs', async () => {
   const known = new Set([...(await createMetrics({ process: true }).text()).matchAll(/^# TYPE (\S+)/gm)].map(([, name]) => name));
   for (const file of ['deploy/grafana.json', 'deploy/alerts.yml', 'docs/running/monitoring.md']) {
-    const used = [...read(file).matchAll(/\b(?:starling|process)_[a-z_]+[a-z]\b/g)].map(([name]) => name.replace(/_bucket$/, ''));
+    const used = [...read(file).matchAll(/\b(?:starling|process)_[a-z_]+[a-z]\b/g)].map(([name]) => name.replace(/_(bucket|count)$/, ''));
     expect(used.length, file).toBeGreaterThan(3);
     expect(
       used.filter((name) => !known.has(name)),

@@ -16,7 +16,7 @@ import { digestTable } from '../../../src/projections/replay/digest.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { bothProjections, usePostgres } from '../projections/setup.ts';
+import { allProjections, usePostgres } from '../projections/setup.ts';
 import { createWriter, postIdOf } from '../projections/writer.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
@@ -110,7 +110,7 @@ describe('log copy --forget', () => {
       await reach((await source.tail())!.position);
       await eventually(async () => !(await networkProjection.cleanUp!.isNeeded(database, live)), 'deleted accounts are cleaned up');
     }
-    for (const { schema, tables } of bothProjections)
+    for (const { schema, tables } of allProjections)
       for (const { name: table } of tables) {
         expect(await digestTable(redacted.database, schema, table)).toEqual(await digestTable(original.database, schema, table));
       }

@@ -5,7 +5,7 @@ import { silentLogger } from '../../../src/platform/logger.ts';
 import { claim, ensureLive, assertSameHistory } from '../../../src/projections/runner/checkpoints.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { bothProjections, usePostgres } from './setup.ts';
+import { allProjections, usePostgres } from './setup.ts';
 import { createWriter } from './writer.ts';
 import { projections } from '../../../src/network/tables.ts';
 
@@ -48,7 +48,7 @@ it('does not mistake a stale log replica for a database that is ahead', async ()
   };
   await assertSameHistory(database, staleLog, projections);
   reachedLeader = false;
-  const report = await replay({ projections: bothProjections, log: staleLog, database, clock: systemClock, logger: silentLogger });
+  const report = await replay({ projections: allProjections, log: staleLog, database, clock: systemClock, logger: silentLogger });
   expect(report.projections.map(({ outcome }) => outcome)).toEqual(['equal', 'equal', 'equal']);
 });
 
@@ -57,14 +57,14 @@ it('rejects a database that belongs to another log', async () => {
   const { log } = createWriter();
   const other: EventLog = { ...log, id: '00000000-0000-4000-8000-000000000001' as EventLog['id'] };
   await expect(assertSameHistory(database, other, projections)).rejects.toMatchObject({ code: 'DATABASE_OF_ANOTHER_LOG' });
-  for (const projection of bothProjections)
+  for (const projection of allProjections)
     await expect(ensureLive(database, projection, other.id)).rejects.toMatchObject({ code: 'DATABASE_OF_ANOTHER_LOG' });
 });
 
 it('does not claim a projection if the lease is lost during the claim', async () => {
   const { log } = createWriter();
   const database = await postgres.createDatabase();
-  const [projection] = bothProjections;
+  const [projection] = allProjections;
   await ensureLive(database, projection, log.id);
   await database.query({ text: `insert into starling.leases values ('network5', 'late', clock_timestamp() + interval '1 hour', true)` });
   const epoch = async () => (await database.query<{ epoch: string }>({ text: 'select epoch from starling.checkpoints' }))[0]?.epoch;

@@ -7,7 +7,7 @@ import type { Database } from '../../../src/projections/postgres/database.ts';
 import { replay, rollback } from '../../../src/projections/replay/replay.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { bothProjections, usePostgres } from './setup.ts';
+import { allProjections, usePostgres } from './setup.ts';
 import { createWriter, startTime } from './writer.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 
@@ -43,13 +43,13 @@ describe('a replay after a failure', () => {
     const log = pausingAfter(writer.log, early);
     // Batches are written only when full, so the early commits must fill them exactly.
     const eventsPerBatch = early / 3;
-    const replaying = replay({ projections: bothProjections, log, database, clock: systemClock, logger: silentLogger, eventsPerBatch });
+    const replaying = replay({ projections: allProjections, log, database, clock: systemClock, logger: silentLogger, eventsPerBatch });
     replaying.catch(() => undefined);
     const loaded = async () => {
       const found = await database.query<{ commit: string }>({
         text: `select place / 1024 as commit from starling.checkpoints where projection like '%_shadow' and place is not null`,
       });
-      return found.length === bothProjections.length && found.every(({ commit }) => Number(commit) === early);
+      return found.length === allProjections.length && found.every(({ commit }) => Number(commit) === early);
     };
     await eventually(loaded, 'the early commits are loaded', 20_000);
     const restarts = postgres.server.restarts();
@@ -73,7 +73,7 @@ describe('a replay after a failure', () => {
     const after = createWriter();
     await after.register(1);
     await after.post(1, 1);
-    const options = { projections: bothProjections, log: after.log, database, clock: systemClock, logger: silentLogger };
+    const options = { projections: allProjections, log: after.log, database, clock: systemClock, logger: silentLogger };
     const report = await replay({ ...options, force: true });
     expect(report.projections.map(({ outcome, swapped }) => `${outcome} ${swapped}`)).toEqual([
       'not-comparable true',
@@ -89,13 +89,13 @@ describe('a replay after a failure', () => {
     const { log, ...writer } = createWriter();
     await writer.register(1);
     const database = await postgres.createDatabase();
-    const options = { projections: bothProjections, log, database, clock: systemClock, logger: silentLogger };
+    const options = { projections: allProjections, log, database, clock: systemClock, logger: silentLogger };
     const outcomes = async () => (await replay(options)).projections.map(({ outcome, swapped }) => `${outcome} ${swapped}`);
     await outcomes();
     await database.query({ text: 'drop schema network5 cascade' });
     expect(await outcomes()).toEqual(['built true', 'equal true', 'equal true']);
     await database.query({ text: 'drop schema network5 cascade' });
-    const { reach } = await postgres.project(log, bothProjections, database);
+    const { reach } = await postgres.project(log, allProjections, database);
     await reach(await writer.post(1, 1));
     expect(await outcomes()).toEqual(['equal true', 'equal true', 'equal true']);
   });
@@ -104,7 +104,7 @@ describe('a replay after a failure', () => {
     const first = createWriter();
     await first.register(1);
     const database = await postgres.createDatabase();
-    const options = { projections: bothProjections, database, clock: systemClock, logger: silentLogger };
+    const options = { projections: allProjections, database, clock: systemClock, logger: silentLogger };
     for (let round = 0; round < 2; round += 1) await replay({ ...options, log: first.log });
     const second = createWriter(createMemoryLog({ eventTypes, random: seededRandom(2) }));
     await second.register(2);

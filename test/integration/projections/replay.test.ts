@@ -8,7 +8,7 @@ import { replay, rollback } from '../../../src/projections/replay/replay.ts';
 import type { ReplayOptions } from '../../../src/projections/replay/replay.ts';
 import type { ReplayProgress } from '../../../src/projections/replay/progress.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { bothProjections, usePostgres } from './setup.ts';
+import { allProjections, usePostgres } from './setup.ts';
 import { createWriter, startTime } from './writer.ts';
 import type { Writer } from './writer.ts';
 import { sized } from '../../support/soak.ts';
@@ -16,7 +16,7 @@ import { sized } from '../../support/soak.ts';
 const postgres = usePostgres();
 
 const rebuild = (log: EventLog, database: Database, more: Partial<ReplayOptions> = {}) =>
-  replay({ projections: bothProjections, log, database, clock: systemClock, logger: silentLogger, eventsPerBatch: 25, ...more });
+  replay({ projections: allProjections, log, database, clock: systemClock, logger: silentLogger, eventsPerBatch: 25, ...more });
 
 /** Writes a history with follows and posts that are later undone, some of them in a later batch. */
 async function writeHistory(writer: Writer, users = 30) {
@@ -63,7 +63,7 @@ describe('replay', () => {
     expect(network).toMatchObject({ detail: `not comparable: the live tables lack ${missing}`, swapped: true });
     await reach(await writer.post(1, 2, '#second'));
     expect(await database.query({ text: `table ${networkProjection.schema}.hashtags` })).toHaveLength(2);
-    const options = { projections: bothProjections, log: writer.log, database, clock: systemClock, logger: silentLogger };
+    const options = { projections: allProjections, log: writer.log, database, clock: systemClock, logger: silentLogger };
     await expect(rollback(options)).rejects.toThrow(`the tables from before the last replay lack ${missing}`);
   });
 
@@ -137,7 +137,7 @@ describe('replay', () => {
     const position = await writeHistory(writer);
     const database = await postgres.createDatabase();
     expect(outcomes(await rebuild(writer.log, database))).toEqual(['built true', 'built true', 'built true']);
-    const { readModel, reach } = await postgres.project(writer.log, bothProjections, database);
+    const { readModel, reach } = await postgres.project(writer.log, allProjections, database);
     await reach(position);
     expect(await readModel.credentials('user_5' as never)).toMatchObject({ userId: writer.userId(5), passwordHash: 'hash 5' });
     expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true', 'equal true']);

@@ -16,7 +16,7 @@ import type { Projection } from '../../../src/projections/projection.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { bothProjections, usePostgres } from './setup.ts';
+import { allProjections, usePostgres } from './setup.ts';
 import type { Projected } from './setup.ts';
 import { createWriter, postIdOf } from './writer.ts';
 import { eventTypes } from '../../../src/network/events.ts';
@@ -41,7 +41,7 @@ const start = async (projection: Projection, log: EventLog, database: Database, 
 /** Watches the database and recreates missing tables, as a node does. */
 const watch = async ({ database, caughtUp, running }: Projected, { id: logId }: EventLog) => {
   const ports = { database, clock: systemClock, logger: silentLogger };
-  const restore = () => recreateMissingTables(database, { ...ports, projections: bothProjections, logId });
+  const restore = () => recreateMissingTables(database, { ...ports, projections: allProjections, logId });
   const watching = await watchDatabase({ ...ports, caughtUp, projections: running, restore });
   postgres.cleanUp(() => watching.stop());
 };
@@ -90,11 +90,11 @@ describe('a projection', () => {
     const writer = createWriter();
     const database = await postgres.createDatabase();
     await writer.register(1);
-    const first = await postgres.project(writer.log, bothProjections, database);
+    const first = await postgres.project(writer.log, allProjections, database);
     await first.reach(await writer.post(1, 1));
     await Promise.all(first.running.map((each) => each.stop()));
     await writer.post(1, 2);
-    const second = await postgres.project(writer.log, bothProjections, database);
+    const second = await postgres.project(writer.log, allProjections, database);
     await second.reach(await writer.post(1, 3));
     expect((await second.readModel.usersById([writer.userId(1)]))[0]).toMatchObject({ postCount: 3 });
   });

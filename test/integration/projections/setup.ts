@@ -19,7 +19,7 @@ import { searchProjection } from '../../../src/network/feeds/search/projection.t
 import { startTestPostgres } from '../../support/postgres.ts';
 import type { TestPostgres } from '../../support/postgres.ts';
 
-export const bothProjections = [networkProjection, statisticsProjection, searchProjection] as const;
+export const allProjections = [networkProjection, statisticsProjection, searchProjection] as const;
 
 /** Provides one PostgreSQL for the test file, and cleans up after each test. For `own`, see `startTestPostgres`. */
 export function usePostgres({ own = false } = {}) {
@@ -47,7 +47,7 @@ export function usePostgres({ own = false } = {}) {
     createDatabase,
     createDatabaseAt,
     /** Runs projections until the test ends, in a new database unless `on` is given. */
-    project: async (log: EventLog, projections: readonly Projection[] = bothProjections, on?: Database): Promise<Projected> => {
+    project: async (log: EventLog, projections: readonly Projection[] = allProjections, on?: Database): Promise<Projected> => {
       const database = on ?? (await createDatabase());
       const readModel = createQueries(database, log.id);
       const caughtUp = createCaughtUp({ readModel, clock: systemClock });
@@ -77,7 +77,7 @@ export function usePostgres({ own = false } = {}) {
       const log = await write();
       const { database, target } = await postgres.createDatabase();
       await migrate(database, stateMigrations);
-      const { reach, running } = await fixture.project(log, bothProjections, database);
+      const { reach, running } = await fixture.project(log, allProjections, database);
       await reach((await log.tail())!.position);
       for (const each of running) await each.stop();
       await database.close();

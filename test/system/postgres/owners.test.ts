@@ -9,7 +9,7 @@ import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
 import { networkProjection, projections } from '../../../src/network/tables.ts';
 import { ensureLive } from '../../../src/projections/runner/checkpoints.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
-import { bothProjections, usePostgres } from '../../integration/projections/setup.ts';
+import { allProjections, usePostgres } from '../../integration/projections/setup.ts';
 import { createWriter } from '../../integration/projections/writer.ts';
 
 const postgres = usePostgres({ own: true });
@@ -35,7 +35,7 @@ async function startAs(app: string) {
     return (await own.query({ text: 'select from network5.posts' })).length;
   };
   const replayAs = (database: Database) =>
-    replay({ projections: bothProjections, log: writer.log, database, clock: systemClock, logger: silentLogger });
+    replay({ projections: allProjections, log: writer.log, database, clock: systemClock, logger: silentLogger });
   return { admin, own, openAs, log: writer.log, ...projected, lastPost, replayAs };
 }
 

@@ -8,7 +8,7 @@ import { showsInHome } from '../../../../src/network/feeds/timelines/rules.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import { replay } from '../../../../src/projections/replay/replay.ts';
 import { users, writeHistory } from '../../../integration/projections/history.ts';
-import { bothProjections, usePostgres } from '../../../integration/projections/setup.ts';
+import { allProjections, usePostgres } from '../../../integration/projections/setup.ts';
 import { postIdOf } from '../../../integration/projections/writer.ts';
 import { compareWithModel } from '../../../support/model/verify-with-model.ts';
 import { sized } from '../../../support/soak.ts';
@@ -60,7 +60,7 @@ it.each(sized([1], { soak: [1, 2, 3] }))(
     }
     expect(shown).toBeGreaterThan(100);
 
-    const rebuilt = await replay({ projections: bothProjections, log: writer.log, database, clock: systemClock, logger: silentLogger });
+    const rebuilt = await replay({ projections: allProjections, log: writer.log, database, clock: systemClock, logger: silentLogger });
     expect(rebuilt.projections.flatMap(({ tables }) => tables.filter(({ equal }) => !equal))).toEqual([]);
 
     // The reference model implements the same rules a third time, from the log alone.

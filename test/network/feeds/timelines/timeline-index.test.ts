@@ -20,7 +20,7 @@ import { replay } from '../../../../src/projections/replay/replay.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { users, writeHistory } from '../../../integration/projections/history.ts';
-import { bothProjections, usePostgres } from '../../../integration/projections/setup.ts';
+import { allProjections, usePostgres } from '../../../integration/projections/setup.ts';
 import type { Projected } from '../../../integration/projections/setup.ts';
 import { createWriter, postIdOf } from '../../../integration/projections/writer.ts';
 import type { Writer } from '../../../integration/projections/writer.ts';
@@ -197,7 +197,7 @@ it.each(sized([1], { soak: [1, 2, 3] }))('memory and SQL return the same pages a
   await eventually(isGone, 'the rows of the account are gone');
   await compare({ without: 3 });
 
-  await replay({ projections: bothProjections, log: writer.log, database, clock: systemClock, logger: silentLogger });
+  await replay({ projections: allProjections, log: writer.log, database, clock: systemClock, logger: silentLogger });
   await pages.loaded();
   await compare({ without: 3 });
 });
