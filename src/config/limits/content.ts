@@ -46,6 +46,8 @@ export const contentLimits = {
   messageGraphemesMax: 2_000,
   /** Participants in a conversation, including the user who started it. */
   conversationPeopleMax: 8,
+  /** Unread conversations, and the unread messages in each, are counted up to this number. */
+  unreadMessagesMax: 100,
   /** Pinned posts per user. */
   pinsMax: 5,
   /** Thread participants who are notified about a reply. The parent post's author and mentioned users do not count. */

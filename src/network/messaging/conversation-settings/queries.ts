@@ -4,11 +4,11 @@ import { live } from '../../model/live-schema.ts';
 import type { ConversationId, MessageId } from '../direct-messages/events.ts';
 
 /** SQL for the position and id of the last archived message. `key` is SQL for a user id and a conversation id. */
-export const selectArchiveMarker = (key: string): string => `select sent.place, sent.id
+const selectArchiveMarker = (key: string): string => `select sent.place, sent.id
   from ${live}.archived_conversations archive join ${live}.sent_messages sent on sent.id = archive.message_id
   where (archive.user_id, archive.conversation) = (${key})`;
 
-export const isMuted = (key: string): string =>
+const isMuted = (key: string): string =>
   `exists (select from ${live}.muted_conversations mute where (mute.user_id, mute.conversation) = (${key}))`;
 
 /** The last message that was delivered up to the position `upTo`, unless it is archived already. */

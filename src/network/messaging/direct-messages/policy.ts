@@ -6,7 +6,7 @@ export function canWrite({ hasBegun, reachable, otherIds }: ConversationRow): bo
   return hasBegun ? reachable.length > 0 : reachable.length === otherIds.length;
 }
 
-/** Whether another member's messages cause notifications. `queries/inbox.ts` has the same rule in SQL. */
+/** Whether another member's messages cause notifications. `inbox/rows-sql.ts` has the same rule in SQL. */
 export function shouldNotify({ acceptedSenderIds, isRequest, muted }: ConversationRow, senderId: UserId): boolean {
   return acceptedSenderIds.includes(senderId) && !isRequest && !muted;
 }

@@ -96,7 +96,12 @@ const deliveries = readModelTable({
     sender: 'uuid not null',
   },
   key: ['message_id', 'user_id'],
-  indexes: { deliveries_to: '(user_id, conversation, place)', deliveries_from: '(sender, user_id, conversation, place)' },
+  indexes: {
+    deliveries_to: '(user_id, conversation, place)',
+    deliveries_from: '(sender, user_id, conversation, place)',
+    // The predicate is always true. It keeps queries for a single conversation from choosing this index.
+    deliveries_by_place: '(user_id, place) where place > 0',
+  },
   addedBy: {
     MessageSent: ({ messageId, to }, { user }) =>
       rowPerMember([user, ...to], (conversation) => ({ message_id: messageId, conversation, sender: user })),
@@ -119,10 +124,14 @@ const deliveries = readModelTable({
 /** The log position of every message, so that deleting one does not destroy evidence. It stores no text. */
 const sentMessages = readModelTable({
   name: 'sent_messages',
-  columns: { id: 'uuid not null', place: 'bigint not null', conversation: 'uuid not null', sender: 'uuid not null' },
+  columns: { id: 'uuid not null', place: 'bigint not null', conversation: 'uuid not null', sender: 'uuid not null', removed: 'bigint' },
   key: ['id'],
-  indexes: { sent_messages_by: '(sender)' },
-  addedBy: { MessageSent: ({ messageId: id, to }, { user }) => ({ id, conversation: conversationIdOf([user, ...to]), sender: user }) },
+  indexes: { sent_messages_by: '(sender)', sent_messages_removed: '(conversation, removed) where removed is not null' },
+  addedBy: {
+    MessageSent: ({ messageId: id, to }, { user }) => ({ id, conversation: conversationIdOf([user, ...to]), sender: user, removed: null }),
+  },
+  removedBy: { MessageDeleted: ({ messageId }) => ({ id: messageId }), AccountDeleted: (_, { user }) => ({ sender: user }) },
+  keepsRemovedIn: 'removed',
   appendedByReplay: true,
   onAccountDeletion: { keepBecause: 'a report may need a deleted message' },
 });

@@ -1,16 +1,17 @@
+import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { readPage } from '../../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../../projections/pages.ts';
 import { plainArray } from '../../../../projections/postgres/database.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { doesFollow, isBlocked } from '../../../visibility/accounts-sql.ts';
+import { isBlocked } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/live-schema.ts';
 import { hasChosen } from '../../../identity/privacy/table.ts';
-import { isMuted, selectArchiveMarker } from '../../conversation-settings/queries.ts';
+import { inboxWithMarks, isMuted, isShown, joinMarks } from '../../inbox/states.ts';
 import { conversationIdOf } from '../events.ts';
 import type { ConversationId } from '../events.ts';
 import type { Reads } from './messages.ts';
-import { ownDeliveries, latestAcceptedMessages } from './rules.ts';
+import { ownDeliveries } from './rules.ts';
 
 /** A conversation from one member's point of view. */
 export interface ConversationRow {
@@ -30,31 +31,14 @@ export interface ConversationRow {
   readonly readReceipts: readonly { readonly userId: UserId; readonly place: string }[];
 }
 
-const unreadMax = 100;
-
-/**
- * Sending a message marks all earlier ones as read. `source` is SQL for rows shaped like `conversations`. The result column `accepted_senders` lists
- * the accepted senders, most recent first. `marks.archived` and `marks.muted` are set only in legacy rows.
- */
+/** Sending a message marks all earlier ones as read. `source` is SQL for rows shaped like `conversations`. */
 const selectStates = (source: string) => `
-  select mine.user_id, mine.id, mine.people, activity.*, greatest(marks.read, activity.own, 0) as read,
-    coalesce(marker.place, marks.archived) as archived, marks.muted is true or ${isMuted('mine.user_id, mine.id')} as muted
-  from ${source} mine
-  left join starling.conversation_marks marks on (marks.user_id, marks.conversation) = (mine.user_id, mine.id)
-  left join lateral (${selectArchiveMarker('mine.user_id, mine.id')}) marker on true
-  cross join lateral (
-    select max(latest.place) as place, max(latest.place) filter (where person.id = mine.user_id) as own,
-      coalesce(array_agg(person.id order by latest.place desc), '{}') as accepted_senders,
-      coalesce(not bool_or(person.id = mine.user_id or ${doesFollow('mine.user_id', 'person.id')}), false) as is_request
-    from ${latestAcceptedMessages}) activity`;
+  select mine.user_id, mine.id, mine.people, nullif(inbox.place, 0) as place, coalesce(inbox.accepted_senders, '{}') as accepted_senders,
+    inbox.is_request is true as is_request, greatest(marks.read, inbox.own, 0) as read, ${isMuted('inbox')} as muted
+  from ${source} mine ${joinMarks('mine')}
+  left join lateral (select * from ${live}.inbox where (user_id, id) = (mine.user_id, mine.id) offset 0) inbox on true`;
 
-export const conversationStates = selectStates(`${live}.conversations`);
-
-/** Only each sender's newest request is listed, so that one sender cannot flood the list. */
-const listed = (viewer: string, requests: boolean) => `
-  select ${requests ? 'distinct on (accepted_senders[1])' : ''} * from (${conversationStates} where mine.user_id = ${viewer}) states
-  where is_request = ${requests} and place > coalesce(archived, 0) and not (muted and archived is not null)
-  ${requests ? 'order by accepted_senders[1], place desc' : ''}`;
+const conversationStates = selectStates(`${live}.conversations`);
 
 const isReachable = `person.id <> mine.user_id and not ${isBlocked('mine.user_id', 'person.id')}`;
 
@@ -64,7 +48,7 @@ const columns = `mine.id, mine.place, mine.muted, mine.is_request as "isRequest"
   array(select person.id::text from unnest(mine.people::uuid[]) person (id) where ${isReachable}) as reachable,
   exists (select from ${live}.conversations where conversations.id = mine.id) as "hasBegun",
   (select count(*)::int from (
-    select from ${ownDeliveries} and delivery.place > mine.read and delivery.sender = any(mine.accepted_senders) limit ${unreadMax}) counted) as unread,
+    select from ${ownDeliveries} and delivery.place > mine.read and delivery.sender = any(mine.accepted_senders) limit ${limits.unreadMessagesMax}) counted) as unread,
   (select coalesce(json_agg(json_build_object('userId', person.id, 'place', shown::text)), '[]')
     from unnest(mine.people::uuid[]) person (id) join starling.conversation_marks marks on (marks.user_id, marks.conversation) = (person.id, mine.id)
     where shown is not null and ${isReachable}
@@ -77,23 +61,16 @@ export function readConversations(
   range: PageRange,
 ): Promise<Page<ConversationRow>> {
   const list: List = {
-    name: requests ? 'message requests' : 'conversations',
+    name: 'conversations',
     schema: live,
-    with: `listed as materialized (${listed('$3', requests)}),`,
-    entries: (condition) => `select * from listed where ${condition}`,
+    entries: (condition) => `select id from ${inboxWithMarks}
+      where user_id = $3 and is_listed and is_request = $4 and ${isShown} and ${condition}`,
   };
-  return readPage<ConversationRow, ConversationRow>(database, logId, list, { columns, from: 'mine', toRow: (_, row) => row }, range, [
+  const from = `listed cross join lateral (${conversationStates} where mine.user_id = $3 and mine.id = listed.id offset 0) mine`;
+  return readPage<ConversationRow, ConversationRow>(database, logId, list, { columns, from, toRow: (_, row) => row }, range, [
     viewer,
+    requests,
   ]);
-}
-
-export async function countUnread(database: Queryable, viewer: UserId, requests: boolean): Promise<number> {
-  const [found] = await database.query<{ count: number }>({
-    name: `unread conversations ${requests}`,
-    text: `select least(count(*), ${unreadMax})::int as count from (${listed('$1', requests)}) listed where place > read and not muted`,
-    values: [viewer],
-  });
-  return found!.count;
 }
 
 /** Returns undefined unless the viewer is a member. */
@@ -120,8 +97,8 @@ export async function findConversationWith(database: Queryable, viewer: UserId, 
 export async function findConversationId(database: Queryable, viewer: UserId, hexPrefix: string): Promise<ConversationId | undefined> {
   const [found] = await database.query<{ id: ConversationId }>({
     name: 'conversation-at',
-    text: `select id from ${live}.conversations where user_id = $1 and starts_with(replace(id::text, '-', ''), $2)`,
-    values: [viewer, hexPrefix],
+    text: `select id from ${live}.conversations where user_id = $1 and id between $2 and $3`,
+    values: [viewer, hexPrefix.padEnd(32, '0'), hexPrefix.padEnd(32, 'f')],
   });
   return found?.id;
 }

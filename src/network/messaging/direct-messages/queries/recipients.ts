@@ -4,7 +4,7 @@ import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { isBlocked } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/live-schema.ts';
 import type { ConversationId, MessageId } from '../events.ts';
-import { acceptsMessagesFrom, latestAcceptedMessages } from './rules.ts';
+import { acceptsMessagesFrom } from './rules.ts';
 
 interface Readers {
   readonly id: MessageId;
@@ -20,7 +20,8 @@ export async function findReaders(database: Queryable, ids: readonly MessageId[]
     text: `select sent.id, sent.conversation, array(
         select mine.user_id::text from ${live}.conversations mine
         where mine.id = sent.conversation and not ${isBlocked('mine.user_id', 'sent.sender')}
-          and (${acceptsMessagesFrom('mine.user_id', 'sent.sender')} or exists (select from ${latestAcceptedMessages}))) as users
+          and (${acceptsMessagesFrom('mine.user_id', 'sent.sender')}
+            or (select place from ${live}.inbox where (user_id, id) = (mine.user_id, mine.id)) > 0)) as users
       from ${live}.sent_messages sent where sent.id = any($1::uuid[])`,
     values: [plainArray(ids)],
   });

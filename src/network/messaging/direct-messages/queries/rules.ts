@@ -8,6 +8,8 @@ import { live } from '../../../model/live-schema.ts';
 // - You do not *accept* messages from someone you have muted, or from a limited account that you do not follow. Those messages appear in their
 //   conversation, but do not put it in your list, count as unread or notify you.
 // - A conversation is a request until you, or someone you follow, have written in it. Requests are listed separately and do not notify you.
+//
+// `inbox/rows-sql.ts` applies these rules to whole conversations when events are projected.
 
 const canReadFrom = (user: UserSql, sender: UserSql): string =>
   `not (${isInactive(sender)} or exists (select from ${live}.blocks where (blocker, blocked) = (${user}, ${sender})))`;
@@ -20,8 +22,3 @@ export function acceptsMessagesFrom(user: UserSql, sender: UserSql): string {
 }
 
 export const ownDeliveries = `${live}.deliveries delivery where delivery.user_id = mine.user_id and delivery.conversation = mine.id`;
-
-/** The latest message of each accepted sender in `mine`. The cost does not depend on the number of messages. */
-export const latestAcceptedMessages = `unnest(mine.people::uuid[]) person (id)
-  cross join lateral (select delivery.place from ${ownDeliveries} and delivery.sender = person.id order by delivery.place desc limit 1) latest
-  where ${acceptsMessagesFrom('mine.user_id', 'person.id')}`;

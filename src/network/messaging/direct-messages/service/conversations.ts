@@ -13,9 +13,10 @@ import { findUserId } from '../../../model/lookups.ts';
 import { waitForAtLeast, waitForLogTail } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
 import type { UserRow } from '../../../model/user-row.ts';
+import { countUnread } from '../../inbox/unread.ts';
 import { parseConversationId } from '../events.ts';
 import type { ConversationId } from '../events.ts';
-import { findConversationWith, countUnread, findConversation, findConversationId, readConversations } from '../queries/conversations.ts';
+import { findConversationWith, findConversation, findConversationId, readConversations } from '../queries/conversations.ts';
 import type { ConversationRow } from '../queries/conversations.ts';
 import type { MessageRow } from '../queries/messages.ts';
 
@@ -64,7 +65,7 @@ export async function pageConversations(context: Context, requests: boolean, ran
 export async function countUnreadConversations(context: Context, { requests, atLeast }: InboxInput): Promise<number> {
   const viewerId = viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
-  return countUnread(context.services.database, viewerId, requests ?? false);
+  return countUnread(context.services, viewerId, requests ?? false);
 }
 
 /**
