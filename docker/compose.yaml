@@ -170,7 +170,7 @@ services:
       nats-2: *healthy
       nats-3: *healthy
 
-  # One node is active for each projection, and the others are on standby.
+  # These nodes divide the projections among themselves, and take over from one that fails.
   projections:
     <<: *node
     command: [start, --roles, projections]

@@ -5,7 +5,7 @@ import type { HostRole, LabNetwork } from './network.ts';
 /** The unit of CPU times in /proc. */
 const tickSeconds = 0.01;
 
-const parts: Readonly<Record<HostRole, string>> = {
+export const parts: Readonly<Record<HostRole, string>> = {
   client: 'clients',
   gateway: 'gateways',
   actors: 'actor nodes',

@@ -1,18 +1,23 @@
 import { drawBars } from '../bars.ts';
-import { meanCpu } from '../cpu-meter.ts';
+import { findBusiest } from '../busiest.ts';
+import { meanCpu, parts } from '../cpu-meter.ts';
 import { mergeLatencies } from '../merge-results.ts';
 import { countErrors, ms, thousands } from './figures.ts';
 import type { LabPage, PageResults } from './page.ts';
+
+const servers = [parts.gateway, parts.actors, parts.projector, parts.nats, parts.db];
 
 export const scaleOut: LabPage = {
   title: 'Scaling out',
   command: 'mix --nodes 1,2,4 --cpu 10 --clients 40 --hosts 8 --rate 80 --duration 12',
   setting:
-    'Forty users are served by one, two and then four pairs of a gateway and an actor node. Each server is limited to a tenth of a core.',
+    'Forty users are served by one, two and then four pairs of a gateway and an actor node. Each of these is limited to a tenth of a core. The projection node, NATS and PostgreSQL have no limit, and their CPU use is compared with one core.',
   summary(results) {
     const all = figuresOf(results);
     const each = (of: (one: (typeof all)[number]) => string) => new Intl.ListFormat('en-GB').format(all.map(of));
-    return `With ${each(({ nodes }) => String(nodes))} servers of each role, throughput was ${each(({ rate }) => thousands(rate))} responses per second, and median latency was ${each(({ latency }) => ms(latency.p50))}.`;
+    const isSamePart = all.every(({ busiest }) => busiest.part === all[0]!.busiest.part);
+    const part = isSamePart ? all[0]!.busiest.part : each(({ busiest }) => busiest.part);
+    return `With ${each(({ nodes }) => String(nodes))} servers of each role, throughput was ${each(({ rate }) => thousands(rate))} responses per second, and median latency was ${each(({ latency }) => ms(latency.p50))}. The busiest part (${part}) used ${each(({ busiest }) => `${busiest.percent}%`)} of its CPU.`;
   },
   altText: 'Throughput with one, two and four servers of each role',
   chart: (results) =>
@@ -23,14 +28,23 @@ export const scaleOut: LabPage = {
       groups: figuresOf(results).map(({ nodes, rate }) => ({ name: `${nodes} of each`, values: [rate] })),
     }),
   table: (results) => ({
-    head: ['gateways and actor nodes', 'responses per second', 'p50', 'p99', 'errors', 'cores: gateways', 'cores: actor nodes'],
-    rows: figuresOf(results).map(({ nodes, rate, latency, errors, cpu }) => [
+    head: [
+      'gateways and actor nodes',
+      'responses per second',
+      'p50',
+      'p99',
+      'errors',
+      'busiest part',
+      ...servers.map((part) => `cores: ${part}`),
+    ],
+    rows: figuresOf(results).map(({ nodes, rate, latency, errors, busiest, cpu }) => [
       `${nodes} and ${nodes}`,
       thousands(rate),
       ms(latency.p50),
       ms(latency.p99),
       errors,
-      ...['gateways', 'actor nodes'].map((part) => (cpu[part] ?? 0).toFixed(2)),
+      `${busiest.part} (${busiest.percent}%)`,
+      ...servers.map((part) => (cpu[part] ?? 0).toFixed(2)),
     ]),
   }),
   lessons: [
@@ -47,6 +61,7 @@ function figuresOf(results: PageResults) {
       rate: latency.count / load.seconds,
       latency,
       errors: countErrors(load.whole),
+      busiest: findBusiest({ about, cpu }),
       cpu: meanCpu(cpu.slice(0, about.seconds)),
     };
   });

@@ -39,6 +39,7 @@ export const bookkeepingTables: readonly string[] = [
   'starling.checkpoints',
   'starling.leases',
   'starling.migrations',
+  'starling.projection_candidates',
   'starling.row_migration',
   'starling.state_origin',
 ];

@@ -19,6 +19,8 @@ export const networkProjection = createProjection({
   schema: live,
   formerSchemas: ['network', 'network2', 'network3', 'network4'],
   version: tablesVersion,
+  // This is more than all other projections together, so it gets a node to itself.
+  weight: 6,
   tables,
   afterBatch: features.flatMap(({ afterBatch = [] }) => afterBatch),
   cleanUp: accountCleanup(tables),

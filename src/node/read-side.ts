@@ -18,6 +18,7 @@ import { explainDatabaseUrlError } from '../projections/postgres/failures.ts';
 import { watchDatabase } from '../projections/runner/database-watch.ts';
 import { recreateMissingTables } from '../projections/runner/missing-tables.ts';
 import { leaseIdleInTransactionMs, connectionName } from '../projections/runner/lease.ts';
+import { startBalancer } from '../projections/balancing/balancer.ts';
 import { migrate } from '../projections/migrate.ts';
 import { openDatabase } from '../projections/postgres/pg-database.ts';
 import type { DatabaseTarget } from '../config/addresses/database.ts';
@@ -50,7 +51,7 @@ export interface ReadSide {
   readonly positions: Positions;
   readonly caughtUp: CaughtUp;
   readonly projections: readonly Projection[];
-  /** The projections that this node runs. */
+  /** The projections that this node runs, or is on standby for. */
   readonly running: readonly Pick<RunningProjection, 'name' | 'status'>[];
 }
 
@@ -172,11 +173,13 @@ async function startProjections(
   stack.push('waiters for projections', stop);
   const tracing = ports.tracer && new BatchTracing(ports.tracer);
   if (tracing) stack.push('traced commits', await subscribeTracedCommits(ports, (traced) => tracing.addCommit(traced)));
-  return Promise.all(
+  const running = await Promise.all(
     projections.map(async (projection) => {
       const started = await startProjection({ ...ports, projection, log, database: own, tracing, hasWaiters });
       stack.push(`projection ${projection.name}`, () => started.stop());
       return started;
     }),
   );
+  if (ports.transport.name !== 'local') stack.push('balancer of the projections', startBalancer({ ...ports, database: own, running }));
+  return running;
 }

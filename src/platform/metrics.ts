@@ -56,6 +56,9 @@ export function createMetrics(options: { process?: boolean } = {}) {
     activeActors: gauge('starling_active_actors', 'Actors in memory on this node'),
     recoveries: counter('starling_actor_recoveries_total', 'Actors rebuilt from their stream'),
     projectedEvents: counter('starling_projected_events_total', 'Events applied to read models', ['projection']),
+    projectionActive: gauge('starling_projection_active', '1 if this node runs the projection, and 0 if it is on standby for it', [
+      'projection',
+    ]),
     projectionLag: gauge('starling_projection_lag_commits', 'Commits in the event log that the projection has not applied yet', [
       'projection',
     ]),

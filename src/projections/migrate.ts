@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readFile, readdir } from 'node:fs/promises';
+import { candidatesTable } from './balancing/candidates.ts';
 import { transferOwnership } from './owner.ts';
 import type { Database, Queryable } from './postgres/database.ts';
 
@@ -76,7 +77,7 @@ export async function migrate(database: Database, stateMigrations: readonly Stat
         );
       }
     }
-    await applyStateMigrations(db, [sessionDetails, sessionApps, initialBuilds, ...stateMigrations]);
+    await applyStateMigrations(db, [sessionDetails, sessionApps, initialBuilds, candidatesTable, ...stateMigrations]);
     if (newest < known) await transferOwnership(db, 'starling');
   });
 }

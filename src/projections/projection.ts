@@ -31,6 +31,8 @@ export interface Projection {
   readonly isOptional?: boolean;
   /** Set this if the read model's queries check its progress themselves. A node then stays ready while it is behind or stopped. */
   readonly isAuxiliary?: boolean;
+  /** The cost of running it relative to other projections, as a positive integer. Clusters balance their nodes by it. Defaults to 1. */
+  readonly weight?: number;
   readonly tables: readonly TableSql[];
   /** Applies commits to a schema in log order. Must be idempotent. Replays pass no logger, because they would repeat old messages. */
   write(db: Queryable, schema: SchemaName, commits: readonly RecordedCommit[], logger?: Logger): Promise<void>;

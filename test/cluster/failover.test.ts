@@ -306,13 +306,14 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     },
   );
 
-  test('a network partition between the active projection node and NATS', { timeout: 180_000 }, async () => {
+  test('a network partition between an active projection node and NATS', { timeout: 180_000 }, async () => {
     const { cluster } = running;
-    const name = 'network cut of the active projection node';
+    const name = 'network cut of an active projection node';
     const { waitedMs } = await survivePartition(name, ['start', '--roles', 'projections'], 'both', async (node) => {
       const others = ['projections-1', 'projections-2'].map((other) => ({ other, before: cluster.pidOf(other) }));
       for (const { other } of others) await cluster.kill(other);
-      await eventually(() => node.output().split('took over the projection').length > 2, 'it has taken both projections', 30_000);
+      // It keeps at least one of these when the others return.
+      await eventually(() => node.output().includes('took over the projection'), 'it has taken over', 30_000);
       for (const { other, before } of others) await cluster.restarted(other, before);
     });
     expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);

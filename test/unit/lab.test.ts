@@ -5,6 +5,7 @@ import { readOptions } from '../../lab/options.ts';
 import { labPages } from '../../lab/pages/make-pages.ts';
 import { labScenarios } from '../../lab/scenarios.ts';
 import { variantsOf } from '../../lab/sweep.ts';
+import { labResult } from '../support/lab-result.ts';
 import { readPage } from '../support/page-links.ts';
 
 describe.each(Object.entries(labPages))('the lab page %s', (name, { title, command, setting, lessons }) => {
@@ -16,6 +17,14 @@ describe.each(Object.entries(labPages))('the lab page %s', (name, { title, comma
   });
 
   test('is listed in the index', () => expect(readPage('docs/lab/README.md')).toContain(`| [${title}](${name}.md) |`));
+});
+
+test('the scale-out page names the part that is closest to its CPU limit', () => {
+  const run = (gateways: number) => ({
+    name: `nodes ${gateways}`,
+    result: { ...labResult({ about: { gateways, cpu: 10 } }), cpu: [{ gateways: 0.09, PostgreSQL: 0.5, clients: 1 }] },
+  });
+  expect(labPages['scale-out']!.summary([run(1), run(2)])).toContain('(gateways and PostgreSQL) used 90% and 50% of its CPU');
 });
 
 test('faults are scheduled in sequence, with time to recover after each', () => {

@@ -8,11 +8,11 @@ import type { SchemaName } from '../projection.ts';
 // nodes ever write, the checkpoint's epoch fences one of them off.
 //
 // A lease expires if it is not renewed in time. It is also free as soon as the holder has no database connections left, as after a kill.
-// The new holder first terminates the previous holder's connections, because a process that is suspended inside a transaction keeps its
-// locks.
+// The new holder first terminates a failed holder's connections, because a process that is suspended inside a transaction keeps its
+// locks. A lease can also move between two healthy nodes: see ../balancing.
 
 /** A lease that is not renewed for this long is free. */
-const leaseMs = 3_000;
+export const leaseMs = 3_000;
 
 /** How often the holder renews its lease. */
 export const leaseRenewMs = 1_000;
@@ -35,7 +35,7 @@ export interface LeaseReport {
 export interface Lease {
   /** Aborts when another node has taken the lease, or this node is partitioned. */
   readonly lost: AbortSignal;
-  /** Renews immediately, to publish a new report. */
+  /** Renews immediately, to publish a new report or to find out whether the lease is lost. */
   report(): Promise<void>;
   /** Releases the lease, so that the next holder need not wait for it to expire. */
   release(): Promise<void>;
@@ -61,15 +61,16 @@ export interface LeaseOptions {
  */
 export async function acquireLease(options: LeaseOptions): Promise<Lease | undefined> {
   const { database, projection, nodeId, clock, logger, isPartitioned } = options;
-  if (isPartitioned()) return undefined;
+  if (isPartitioned() || (await isHeldElsewhere(options))) return undefined;
   const before = await takeOver(options);
   if (before === 'held') return undefined;
-  if (before !== undefined && before !== nodeId) {
-    logger.info({ before }, 'took over the projection');
-    await terminateSessions(database, before);
+  if (before !== undefined && before.nodeId !== nodeId) {
+    logger.info({ before: before.nodeId }, 'took over the projection');
+    await terminateSessions(options, before);
   }
   const lost = new AbortController();
   const released = new AbortController();
+  let renewedAt = clock.monotonicMs();
 
   async function renew(): Promise<void> {
     const { eventsPerSecond, stoppedBy } = options.getReport();
@@ -79,8 +80,12 @@ export async function acquireLease(options: LeaseOptions): Promise<Lease | undef
              where projection = $1 and node_id = $2 returning 1`,
       values: [projection, nodeId, leaseMs, eventsPerSecond, stoppedBy],
     });
-    if (renewed.length > 0) return;
-    logger.warn({}, 'lost the projection lease to another node');
+    if (renewed.length > 0) {
+      renewedAt = clock.monotonicMs();
+      return;
+    }
+    if (clock.monotonicMs() - renewedAt < leaseMs) logger.info({}, 'the projection has moved to another node');
+    else logger.warn({}, 'lost the projection lease to another node');
     lost.abort();
   }
 
@@ -117,36 +122,56 @@ export async function acquireLease(options: LeaseOptions): Promise<Lease | undef
   };
 }
 
+const hasSessions = (name: string): string =>
+  `exists (select from pg_stat_activity where application_name = ${name} and datname = current_database())`;
+
+/** A condition on a row of `starling.leases`. An expiry far in the future was written while the clock was ahead, so it does not count. */
+const isHeldSql = `(expires_at between clock_timestamp() and clock_timestamp() + interval '${2 * leaseMs} ms'
+  and (not seen or ${hasSessions(`'${connectionName('')}' || node_id`)}))`;
+
+/** Takes no lock, so a node that freezes while it polls cannot block the holder's renewals. */
+async function isHeldElsewhere({ database, projection, nodeId }: LeaseOptions): Promise<boolean> {
+  const held = await database.query({
+    name: 'poll lease',
+    text: `select from starling.leases where projection = $1 and node_id <> $2 and ${isHeldSql}`,
+    values: [projection, nodeId],
+  });
+  return held.length > 0;
+}
+
+interface PreviousHolder {
+  readonly nodeId: string;
+  /** It released the lease, or it still renews another one. */
+  readonly isAlive: boolean;
+}
+
 /** Takes the lease and returns its previous holder, if any. Returns `held` if a live node has it, or the rows have a different version. */
-async function takeOver({ database, projection, version, nodeId }: LeaseOptions): Promise<string | undefined> {
+async function takeOver({ database, projection, version, nodeId }: LeaseOptions): Promise<PreviousHolder | 'held' | undefined> {
   return database.transaction({}, async (db) => {
     const others = await db.query({
       text: 'select from starling.checkpoints where projection = $1 and version <> $2',
       values: [projection, version],
     });
     if (others.length > 0) return 'held';
-    const seen = `exists (select from pg_stat_activity where application_name = $1 and datname = current_database())`;
-    const [self] = await db.query<{ seen: boolean }>({ text: `select ${seen} as seen`, values: [connectionName(nodeId)] });
-    const values = [projection, nodeId, leaseMs, self!.seen];
+    const values = [projection, nodeId, leaseMs, connectionName(nodeId)];
     const inserted = await db.query({
-      text: `insert into starling.leases (projection, node_id, expires_at, seen) values ($1, $2, clock_timestamp() + $3 * interval '1 ms', $4)
-             on conflict do nothing returning 1`,
+      text: `insert into starling.leases (projection, node_id, expires_at, seen)
+             values ($1, $2, clock_timestamp() + $3 * interval '1 ms', ${hasSessions('$4')}) on conflict do nothing returning 1`,
       values,
     });
     if (inserted.length > 0) return undefined;
-    const [found] = await db.query<{ node_id: string; expired: boolean; seen: boolean }>({
-      // An expiry far in the future was written while the clock was ahead, so treat it as expired.
-      text: `select node_id, expires_at not between clock_timestamp() and clock_timestamp() + 2 * $2 * interval '1 ms' as expired, seen
+    const [holder] = await db.query<PreviousHolder & { isHeld: boolean }>({
+      // When the first lease of a frozen node expires, its others have at most `leaseRenewMs` left.
+      text: `select node_id as "nodeId", ${isHeldSql} as "isHeld", expires_at = '-infinity' or exists (
+                 select from starling.leases other where other.node_id = leases.node_id and other.projection <> $1
+                   and other.expires_at > clock_timestamp() + interval '${leaseMs / 2} ms') as "isAlive"
              from starling.leases where projection = $1 for update`,
-      values: [projection, leaseMs],
+      values: [projection],
     });
-    const { node_id: holder, expired } = found!;
-    if (holder !== nodeId && !expired) {
-      const [alive] = await db.query<{ seen: boolean }>({ text: `select ${seen} as seen`, values: [connectionName(holder)] });
-      if (!found!.seen || alive!.seen) return 'held';
-    }
+    if (holder!.nodeId !== nodeId && holder!.isHeld) return 'held';
     await db.query({
-      text: `update starling.leases set node_id = $2, expires_at = clock_timestamp() + $3 * interval '1 ms', seen = $4, stopped_by = null
+      text: `update starling.leases
+             set node_id = $2, expires_at = clock_timestamp() + $3 * interval '1 ms', seen = ${hasSessions('$4')}, stopped_by = null
              where projection = $1`,
       values,
     });
@@ -154,12 +179,16 @@ async function takeOver({ database, projection, version, nodeId }: LeaseOptions)
   });
 }
 
-/** Ignores permission errors, because the server terminates the sessions itself after `leaseIdleInTransactionMs`. */
-async function terminateSessions(database: Database, nodeId: string): Promise<void> {
+/**
+ * A node that is alive needs its connections for other projections, so it loses only the one that has locked this checkpoint, if any.
+ * Ignores permission errors, because the server terminates the sessions itself after `leaseIdleInTransactionMs`.
+ */
+async function terminateSessions({ database, projection }: LeaseOptions, { nodeId, isAlive }: PreviousHolder): Promise<void> {
   await database
     .query({
-      text: 'select pg_terminate_backend(pid) from pg_stat_activity where application_name = $1 and datname = current_database()',
-      values: [connectionName(nodeId)],
+      text: `select pg_terminate_backend(pid) from pg_stat_activity where application_name = $1 and datname = current_database()
+               and (not $2 or backend_xid = (select xmax from starling.checkpoints where projection = $3))`,
+      values: [connectionName(nodeId), isAlive, projection],
     })
     .catch((cause: unknown) => {
       if (cause instanceof DatabaseUnavailable) throw cause;

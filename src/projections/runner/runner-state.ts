@@ -52,6 +52,8 @@ export interface Runner extends ProjectionOptions {
   position: Position | null;
   /** Aborted to make the runner reload its checkpoint. */
   resyncing: AbortController;
+  /** Aborted to end the pause between two attempts to acquire the lease. */
+  waking: AbortController;
   /** The error that stopped the projection, or null while it is running. */
   stoppedBy: string | null;
   /** The number of consecutive failures to reach the database or the log. */
@@ -72,6 +74,7 @@ export function createRunner(options: ProjectionOptions): Runner {
     claimed: undefined,
     position: null,
     resyncing: new AbortController(),
+    waking: new AbortController(),
     stoppedBy: null,
     failures: 0,
     waitsFor: null,
@@ -102,7 +105,8 @@ export async function readStatus(runner: Runner): Promise<ProjectionStatus> {
   const { database, log, projection, nodeId, rate, stoppedBy } = runner;
   const published = await readProjectionStatus(database, log, projection);
   const waitsFor = published.lagEvents === 0 ? null : runner.waitsFor;
-  if (runner.lease === undefined) return { ...published, waitsFor };
+  // An idle runner learns only at its next renewal that the lease has moved.
+  if (runner.lease === undefined || (published.heldBy ?? nodeId) !== nodeId) return { ...published, waitsFor };
   return { ...published, eventsPerSecond: rate.perSecond(), stoppedBy, waitsFor, heldBy: nodeId, loading: runner.initialLoad.progress };
 }
 
@@ -110,10 +114,11 @@ export async function readStatus(runner: Runner): Promise<ProjectionStatus> {
  * Measures the lag on every scrape rather than after each batch, because it matters most when the projection is stalled.
  * Returns a function that unregisters the callback.
  */
-export function registerLagMetric(runner: Runner): () => void {
+export function registerMetrics(runner: Runner): () => void {
   const { log, metrics, projection } = runner;
   const labels = { projection: projection.name };
   return metrics.beforeScrape(async () => {
+    metrics.projectionActive.set(labels, runner.lease === undefined ? 0 : 1);
     if (runner.lease === undefined) return metrics.projectionLag.remove(labels);
     try {
       const tail = await log.tail();

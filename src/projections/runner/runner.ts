@@ -6,7 +6,7 @@ import { isMissingTable } from '../postgres/failures.ts';
 import type { ProjectionName } from '../projection.ts';
 import { createTableAnalyzer } from './analyze.ts';
 import { applyCommits, cleanUpStep } from './apply.ts';
-import { recordBatch, createRunner, registerLagMetric, setPosition, readStatus } from './runner-state.ts';
+import { recordBatch, createRunner, registerMetrics, setPosition, readStatus } from './runner-state.ts';
 import { openCommitSource } from './commit-source.ts';
 import { pause, pauseMsAfter, retryMsAfter } from './pauses.ts';
 import type { SchemaWriter } from './apply.ts';
@@ -40,6 +40,8 @@ export interface RunningProjection {
   status(): Promise<ProjectionStatus>;
   /** Reloads the checkpoint and resumes from it. Call this when the database may have crashed and lost the latest batches. */
   resync(): void;
+  /** Makes a standby runner try to acquire the lease now. */
+  wake(): void;
   /** Stops the runner after the current batch. */
   stop(): Promise<void>;
 }
@@ -56,14 +58,16 @@ export async function startProjection(options: ProjectionOptions): Promise<Runni
   await ensureLive(database, projection, log.id);
   runner.lease = await tryAcquireLease(runner);
   const ended = run(runner, runner.lease === undefined ? standBy : await claimAtStartup(runner));
-  const unregisterLag = registerLagMetric(runner);
+  const unregisterMetrics = registerMetrics(runner);
   return {
     name: projection.name,
     status: () => readStatus(runner),
     resync: () => runner.resyncing.abort(),
+    wake: () => runner.waking.abort(),
     stop: async () => {
       runner.shutdown.abort();
-      unregisterLag();
+      runner.waking.abort();
+      unregisterMetrics();
       await ended;
     },
   };
@@ -90,6 +94,7 @@ async function run(runner: Runner, first: State): Promise<void> {
 
 /** State 1, standby: polls for the lease while another node holds it. */
 async function standBy(runner: Runner): Promise<State> {
+  runner.waking = new AbortController();
   try {
     runner.lease = await tryAcquireLease(runner);
     runner.failures = 0;
@@ -101,7 +106,7 @@ async function standBy(runner: Runner): Promise<State> {
     runner.failures += 1;
   }
   if (runner.lease !== undefined) return claimCheckpoint;
-  await runner.clock.sleep(leasePollMs, runner.shutdown.signal);
+  await runner.clock.sleep(leasePollMs, runner.waking.signal);
   return standBy;
 }
 
@@ -129,7 +134,8 @@ async function claimCheckpoint(runner: Runner): Promise<State> {
       ? await claim(database, projection, log.id, nodeId)
       : await reclaim(database, projection, log.id, nodeId, claimed);
   if (runner.claimed === undefined) {
-    runner.logger.warn({}, 'another process has claimed this projection');
+    await runner.lease!.report();
+    if (!runner.lease!.lost.aborted) runner.logger.warn({}, 'another process has claimed this projection');
     return stepDown;
   }
   setPosition(runner, runner.claimed.place);
@@ -202,7 +208,7 @@ async function handleError(runner: Runner, cause: unknown): Promise<State> {
   const { logger, clock, lease } = runner;
   if (lease === undefined || lease.lost.aborted || runner.shutdown.signal.aborted) return stepDown;
   if (cause instanceof FenceLost) {
-    logger.info({}, 'checkpoint changed unexpectedly; reloading it');
+    logger.info({}, 'another process has changed the checkpoint; reloading it');
     return claimCheckpoint;
   }
   if (cause instanceof ProjectionOutdated) {

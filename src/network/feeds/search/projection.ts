@@ -16,6 +16,7 @@ export const searchProjection = createProjection({
   schema: searchSchema,
   version,
   isAuxiliary: true,
+  weight: 3,
   // Search has no subscribers, and a query that needs newer rows ends the pause.
   pauseMs: { min: 5, max: 25, withoutWaiters: 250 },
   tables: [postWords, historyWords, deletedAccounts],
