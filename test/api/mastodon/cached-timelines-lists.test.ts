@@ -209,9 +209,7 @@ describe('both gateways show the change after', () => {
     }, `both gateways count ${count} quotes`);
 
   it('a replay that repairs a row', async () => {
-    await system.node.readSide!.database.query({ text: `delete from ${live}.quotes` });
-    // An event that the cache does not know makes both gateways read the damaged rows.
-    await append(dan, 'AccountUnlocked');
+    await system.node.readSide!.database.query({ text: `update ${live}.posts set quote_count = 0` });
     await quoteNews(cal);
     await untilQuoteCountIs(1);
     await system.runJob({ job: 'replay', arguments: { force: true } }, quiet);

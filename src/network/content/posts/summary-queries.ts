@@ -5,15 +5,17 @@ import { createPostLoader } from '../../model/post-loader.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
 import type { PostSummary } from '../../model/summaries.ts';
 
-const viewerHasRowIn = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = wanted.id)`;
+/** Without `offset 0`, PostgreSQL may hash all of the viewer's rows. */
+const viewerHasRowIn = (table: string) =>
+  `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = wanted.id offset 0)`;
 
 export const readSummaries = sharedStatement<PostSummary, 'ids'>(
   'status-facts',
   ['ids'],
   `select ${viewerHasRowIn('likes')} as liked, ${viewerHasRowIn('reposts')} as reposted, ${viewerHasRowIn('bookmarks')} as bookmarked, ${viewerHasRowIn('pins')} as pinned,
-    (select count(*)::int from ${live}.quotes where quoted_id = wanted.id) as quotes,
-    exists (select from ${live}.left_threads where user_id = asked.viewer)
-      and exists (select from ${live}.left_threads where user_id = asked.viewer and thread_id = ${threadOf('wanted.id')}) as muted
+    coalesce((select quote_count::int from ${live}.posts where id = wanted.id), 0) as quotes,
+    exists (select from ${live}.left_threads where user_id = asked.viewer offset 0)
+      and exists (select from ${live}.left_threads where user_id = asked.viewer and thread_id = ${threadOf('wanted.id')} offset 0) as muted
   from unnest(asked.ids::uuid[]) with ordinality as wanted (id, number) order by number`,
 );
 

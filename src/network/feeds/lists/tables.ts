@@ -28,7 +28,7 @@ const listMembers = readModelTable({
   name: 'list_members',
   columns: { owner_id: 'uuid not null', list_id: 'uuid not null', member_id: 'uuid not null', place: 'bigint not null' },
   key: ['owner_id', 'list_id', 'member_id'],
-  indexes: { list_members_by_member: '(member_id, owner_id)' },
+  indexes: { list_members_by_member: '(member_id, owner_id)', list_members_by_place: '(owner_id, list_id, place)' },
   addedBy: { ListMemberAdded: ({ listId, memberId }, { user }) => ({ owner_id: user, list_id: listId, member_id: memberId }) },
   unless: wasDeleted('new.member_id'),
   removedBy: {

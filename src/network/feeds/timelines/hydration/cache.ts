@@ -14,7 +14,7 @@ import type { PostCounts, PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { toNewPostRow } from '../../../content/posts/new-row.ts';
 import { isDeletionInProgress, readCounts, readRecentReactions, readUsers, readPosts } from './queries.ts';
-import type { CachedUser, RecentReactions } from './queries.ts';
+import type { CachedCounts, CachedUser, RecentReactions } from './queries.ts';
 import type { CachedPost, HydrationCache } from '../../../model/hydration.ts';
 import { positionToNumber } from '../memory/entry-lists.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
@@ -30,7 +30,7 @@ import type { AccountSummary, PostSummary } from '../../../model/summaries.ts';
 import { ListCache } from '../../lists/cache.ts';
 import { SummaryCache } from './summaries.ts';
 
-const noCounts: PostCounts = { replyCount: 0, repostCount: 0, likeCount: 0 };
+const noCounts: CachedCounts = { replyCount: 0, repostCount: 0, likeCount: 0, quoteCount: 0 };
 const noReactions: ViewerReactions = { liked: false, reposted: false, bookmarked: false };
 
 /**
@@ -42,7 +42,7 @@ export class IndexedHydrationCache implements HydrationCache {
   readonly lists: ListCache;
   readonly #summaries: SummaryCache;
   readonly #index: TimelineIndex;
-  readonly #counts: RowCache<PostId, PostCounts>;
+  readonly #counts: RowCache<PostId, CachedCounts>;
   readonly #posts: RowCache<PostId, CachedPost>;
   readonly #users: RowCache<UserId, CachedUser>;
   readonly #reactions: RowCache<UserId, RecentReactions>;
@@ -50,7 +50,7 @@ export class IndexedHydrationCache implements HydrationCache {
   constructor(database: Queryable, logId: LogId, index: TimelineIndex, clock: Clock) {
     this.deletions = new AccountDeletions(() => isDeletionInProgress(database), clock);
     this.lists = new ListCache(database, index.relations, this.deletions);
-    this.#summaries = new SummaryCache(database, index, this.deletions);
+    this.#summaries = new SummaryCache(database, this.deletions);
     this.#index = index;
     this.#counts = new RowCache((ids) => readCounts(database, ids), this.deletions);
     this.#posts = new RowCache((ids) => readPosts(database, logId, ids), this.deletions);
@@ -69,19 +69,19 @@ export class IndexedHydrationCache implements HydrationCache {
     switch (event.type) {
       case 'PostCreated':
         if (event.inReplyTo) this.#counts.invalidate(event.inReplyTo.postId);
+        if (event.details?.quote) this.#counts.invalidate(event.details.quote.postId);
         this.#applyNewPost(event, user, position, time);
         return true;
-      case 'PostDeleted': {
-        const entry = this.#index.entries.find(event.postId);
-        // The event does not name the parent whose reply count changes.
-        if (entry === undefined) this.#counts.invalidateAll();
-        else if (entry.row.inReplyTo) this.#counts.invalidate(entry.row.inReplyTo);
+      case 'PostDeleted':
+        this.#invalidateTargetCounts(event.postId);
         this.#posts.invalidate(event.postId);
         this.#users.invalidate(user);
         return true;
-      }
-      case 'PostEdited':
       case 'QuoteRevoked':
+        this.#invalidateTargetCounts(event.postId);
+        this.#posts.invalidate(event.postId);
+        return true;
+      case 'PostEdited':
       case 'AnswerHidden':
       case 'AnswerUnhidden':
         this.#posts.invalidate(event.postId);
@@ -118,6 +118,14 @@ export class IndexedHydrationCache implements HydrationCache {
       default:
         return ignoredEventTypes.has(event.type);
     }
+  }
+
+  /** Invalidates the counts of the posts that this post replies to or quotes, for events that do not name them. */
+  #invalidateTargetCounts(id: PostId): void {
+    const row = this.#index.entries.find(id)?.row;
+    if (row === undefined) return this.#counts.invalidateAll();
+    if (row.inReplyTo) this.#counts.invalidate(row.inReplyTo);
+    if (row.quotedId) this.#counts.invalidate(row.quotedId);
   }
 
   /** Pages will soon show the new post. If its author is cached, they need no query for it. */
@@ -205,9 +213,14 @@ export class IndexedHydrationCache implements HydrationCache {
     return this.#summaries.account(id);
   }
 
-  postSummary(viewer: UserId | null, post: PostRow): MaybePromise<PostSummary | undefined> {
-    const reactions = viewer === null ? noReactions : when(this.#reactions.get(viewer), (recent) => reactionsTo(post, recent!));
-    return this.#summaries.post(viewer, post.id, reactions);
+  postSummary(viewerId: UserId | null, post: PostRow): MaybePromise<PostSummary | undefined> {
+    const rows = all([this.#counts.get(post.id), viewerId && this.#reactions.get(viewerId), viewerId && this.#summaries.viewer(viewerId)]);
+    return when(rows, ([counts, recent, viewer]) => {
+      const reactions = recent ? reactionsTo(post, recent) : noReactions;
+      // The cache does not know which thread a post belongs to.
+      if (reactions === undefined || viewer?.hasLeftThreads) return undefined;
+      return { pinned: viewer?.pins.includes(post.id) ?? false, muted: false, quotes: counts?.quoteCount ?? 0, ...reactions };
+    });
   }
 
   reaction(viewer: UserId, post: PostRow, name: keyof ViewerReactions): MaybePromise<boolean | undefined> {

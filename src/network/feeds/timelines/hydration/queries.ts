@@ -14,13 +14,18 @@ import type { MentionsColumn, ResolvedPost } from '../../../model/resolved-post.
 
 // For each column that is read here, `IndexedHydrationCache.apply` must handle the events that change it.
 
-export async function readCounts(db: Queryable, ids: readonly PostId[]): Promise<Map<PostId, PostCounts>> {
-  const found = await db.query<PostCountColumns & { id: PostId }>({
+export interface CachedCounts extends PostCounts {
+  /** Includes quotes that the viewer may not see. */
+  readonly quoteCount: number;
+}
+
+export async function readCounts(db: Queryable, ids: readonly PostId[]): Promise<Map<PostId, CachedCounts>> {
+  const found = await db.query<PostCountColumns & { id: PostId; quote_count: number }>({
     name: 'known-counts',
-    text: `select id, ${postCountColumns} from ${live}.posts post where id = any($1::uuid[])`,
+    text: `select id, quote_count::int, ${postCountColumns} from ${live}.posts post where id = any($1::uuid[])`,
     values: [plainArray(ids)],
   });
-  return new Map(found.map((columns) => [columns.id, postCounts(columns)]));
+  return new Map(found.map((columns) => [columns.id, { quoteCount: columns.quote_count, ...postCounts(columns) }]));
 }
 
 export async function readPosts(db: Queryable, logId: LogId, ids: readonly PostId[]): Promise<Map<PostId, CachedPost>> {
@@ -87,20 +92,6 @@ export async function readRecentReactions(db: Queryable, ids: readonly UserId[])
     values: [plainArray(ids)],
   });
   return new Map(found.map(({ id, ...reactions }) => [id, reactions]));
-}
-
-export interface QuoteCount {
-  readonly count: number;
-}
-
-/** Omits posts without quotes. */
-export async function readQuoteCounts(db: Queryable, ids: readonly PostId[]): Promise<Map<PostId, QuoteCount>> {
-  const found = await db.query<QuoteCount & { id: PostId }>({
-    name: 'known-quote-counts',
-    text: `select quoted_id as id, count(*)::int from ${live}.quotes where quoted_id = any($1::uuid[]) group by quoted_id`,
-    values: [plainArray(ids)],
-  });
-  return new Map(found.map(({ id, count }) => [id, { count }]));
 }
 
 export interface ViewerSummary {
