@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { readFile, readdir } from 'node:fs/promises';
-import { candidatesTable } from './balancing/candidates.ts';
 import { transferOwnership } from './owner.ts';
 import type { Database, Queryable } from './postgres/database.ts';
 
@@ -42,6 +41,19 @@ const initialBuilds: StateTableSql = {
   sql: 'alter table starling.checkpoints add column if not exists is_building boolean not null default false',
 };
 
+const projectionCandidates: StateTableSql = {
+  name: 'candidates for projections',
+  schema: 'starling',
+  sql: `create table if not exists starling.projection_candidates (
+    projection text not null,
+    node_id text not null,
+    version integer not null,
+    weight integer not null,
+    available_since timestamptz not null default now(),
+    renewed_at timestamptz not null default now(),
+    primary key (projection, node_id))`,
+};
+
 /**
  * Migrates the shared `starling` schema in one transaction, one process at a time.
  * @throws {Error} if a newer Starling has migrated the database, or an applied migration has a different checksum.
@@ -77,7 +89,7 @@ export async function migrate(database: Database, stateMigrations: readonly Stat
         );
       }
     }
-    await applyStateMigrations(db, [sessionDetails, sessionApps, initialBuilds, candidatesTable, ...stateMigrations]);
+    await applyStateMigrations(db, [sessionDetails, sessionApps, initialBuilds, projectionCandidates, ...stateMigrations]);
     if (newest < known) await transferOwnership(db, 'starling');
   });
 }

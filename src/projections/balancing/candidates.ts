@@ -1,4 +1,3 @@
-import type { StateTableSql } from '../migrate.ts';
 import type { Queryable } from '../postgres/database.ts';
 import type { Projection } from '../projection.ts';
 import { isReplayLockedSql } from '../runner/checkpoints.ts';
@@ -10,19 +9,6 @@ import type { Placement } from './next-move.ts';
 
 /** A node takes its share once it has been available for this long, so that a node that keeps failing takes nothing. */
 const settleMs = 5_000;
-
-export const candidatesTable: StateTableSql = {
-  name: 'candidates for projections',
-  schema: 'starling',
-  sql: `create table if not exists starling.projection_candidates (
-    projection text not null,
-    node_id text not null,
-    version integer not null,
-    weight integer not null,
-    available_since timestamptz not null default now(),
-    renewed_at timestamptz not null default now(),
-    primary key (projection, node_id))`,
-};
 
 /** A renewal far in the future was written while the server's clock was ahead. */
 const isAvailable = (row: string): string =>
