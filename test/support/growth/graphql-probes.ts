@@ -58,6 +58,7 @@ export const graphqlProbes: readonly Probe[] = [
   fieldPages('Post.likedBy', 'reader', ofPost(`likedBy($page) ${users}`)),
   fieldPages('Post.repostedBy', 'reader', ofPost(`repostedBy($page) ${users}`)),
   fieldPages('Post.replies', 'reader', ofPost(`replies($page) ${posts}`)),
+  // `skip` is an offset, so only limits.threadWalkStepsMax bounds the cost of a deep page.
   fieldPages('Post.thread', 'reader', ofPost(`thread($page) { ${post} }`), { share: 0 }),
   fieldPages('Post.linesBelow', 'reader', ofPost(`linesBelow($page) { cursor: id viewerMayHide post { ${post} } }`)),
   fieldPages('Post.quotes', 'reader', ofPost(`quotes($page) ${posts}`, '<quoted>')),

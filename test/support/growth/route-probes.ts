@@ -37,7 +37,9 @@ export const routeProbes: readonly Probe[] = [
   route(...v1('statuses/:id', 'reader', 'post')),
   route(...v1('statuses/:id, many quotes', 'reader', 'quoted')),
   route(...v1('statuses?id[]=:id', 'reader', 'post')),
-  route(...v1('statuses/:id/context', 'reader', 'post')),
+  route(...v1('statuses/:id/context', 'reader', 'post'), {
+    exemption: 'It has no pages, and returns up to limits.contextDescendantsMax replies.',
+  }),
   routePages(...v1('statuses/:id/favourited_by', 'reader', 'post')),
   routePages(...v1('statuses/:id/reblogged_by', 'reader', 'post')),
   routePages(...v1('statuses/:id/quotes', 'reader', 'quoted')),

@@ -1,0 +1,60 @@
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { live } from '../../../../src/network/model/live-schema.ts';
+import type { AnyData } from '../../../support/graphql-client.ts';
+import { signUp } from '../../../support/user-client.ts';
+import { startWholeSystem } from '../../../support/whole-system.ts';
+import type { WholeSystem } from '../../../support/whole-system.ts';
+
+let system: WholeSystem;
+
+beforeAll(async () => {
+  system = await startWholeSystem({ timelineMemory: '0' });
+});
+afterAll(() => system.stop());
+
+it('blocks and mutes apply to a viewer who hides more users than a query preloads', async () => {
+  const [viewer, blocker, ...others] = await signUp(system.urls[0], 'viewer', 'blocker', 'blocked', 'muted', 'welcome');
+  for (const author of [blocker, ...others]) await author.post('Hello @viewer #birds');
+  await system.caughtUp();
+  // These rows come first in every index.
+  await system.services.database.query({
+    text: `insert into ${live}.blocks (blocker, blocked, place)
+      select id, lpad(number::text, 32, '0')::uuid, number from ${live}.users, generate_series(1, 150) number where handle = 'viewer'`,
+  });
+  await blocker.act('block', 'handle: "viewer"');
+  await viewer.act('block', 'handle: "blocked"');
+  await viewer.act('mute', 'handle: "muted"');
+  await viewer.act('followTag', 'tag: "birds"');
+  await system.caughtUp();
+
+  const posts = '{ edges { node { ... on Post { author { handle } } } } }';
+  const lists = await viewer.ask(`{
+    notifications { edges { node { author: actor { handle } } } }
+    homeTimeline ${posts} publicTimeline ${posts} hashtagTimeline(tag: "birds") ${posts} search(type: POSTS, text: "hello") ${posts}
+  }`);
+  for (const [name, list] of Object.entries(lists)) expect(list, name).toEqual({ edges: [{ node: { author: { handle: 'welcome' } } }] });
+});
+
+it('a renewed follow request is listed once, behind first requests and repeated ones', async () => {
+  const handles = Array.from({ length: 7 }, (_, index) => `asker${index}`);
+  const [owner, returning, ...askers] = await signUp(system.urls[0], 'owner', 'returning', ...handles);
+  async function act(users: typeof askers, ...mutations: string[]): Promise<void> {
+    for (const user of users) for (const mutation of mutations) expect(await user.act(mutation, 'handle: "owner"')).toBeUndefined();
+    await system.caughtUp();
+  }
+  async function readAll(after?: string): Promise<string[]> {
+    const document = 'query ($after: String) { notifications(first: 2, after: $after) { edges { cursor node { actor { handle } } } } }';
+    const { edges } = (await owner.ask(document, { after })).notifications;
+    return edges.length === 0 ? [] : [...edges.map(({ node }: AnyData) => node.actor.handle), ...(await readAll(edges.at(-1).cursor))];
+  }
+  await act([returning], 'follow', 'unfollow');
+  await owner.act('lockAccount');
+  await act([...askers, returning], 'follow');
+  // A repeated request is newer than the renewed one, but its notification keeps its position.
+  await act(askers, 'unfollow', 'follow');
+  const late = await signUp(system.urls[0], ...handles.map((handle) => `late_${handle}`));
+  await act(late, 'follow');
+
+  expect(await readAll()).toEqual([...askers, returning, ...late].map(({ handle }) => handle).toReversed());
+  expect(await owner.ask('{ unreadNotifications }')).toEqual({ unreadNotifications: 15 });
+});
