@@ -47,6 +47,7 @@ const stopExplaining = 'set auto_explain.log_min_duration = -1';
 const polledTables = /^(leases|checkpoints|pg_\w+)$/;
 const backgroundStatements = [
   /\b(into|update|delete from) statistics\w*\./,
+  /\bstatistics\w*\.seconds\b/,
   /^update trackers\.sources source set reader/,
   /^select id from trackers\.trackers where exists/,
   /^select defined\.id as "trackerId"/,

@@ -9,7 +9,7 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
   ...because('limits.conversationPeopleMax', 'Conversation.others', 'Conversation.unavailableCount', 'Message.likeCount'),
   ...because('limits.trackersPerUserMax', 'Query.trackers'),
   ...because('limits.followedTagsMax', ...v1('followed_tags')),
-  ...because('limits.listsMax and limits.listMembersMax', ...v1('lists', 'lists/:id', 'accounts/:id/lists')),
+  ...because('limits.listsMax', ...v1('lists', 'lists/:id', 'accounts/:id/lists')),
   ...because(
     'limits.filtersMax and limits.filterKeywordsMax',
     ...v1('filters', 'filters/:id'),

@@ -69,7 +69,7 @@ async function requireList({ params, context }: Call): Promise<ListRow> {
 /** The numeric id uses the end of the UUID, which is its random part. */
 const toNumericListId = (id: ListId): string => hexToNumericId(id.slice(-15));
 
-function toList({ id, title, replyPolicy }: Omit<ListRow, 'memberCount'>) {
+function toList({ id, title, replyPolicy }: ListRow) {
   return { id: toNumericListId(id), title, replies_policy: replyPolicy, exclusive: false };
 }
 

@@ -13,7 +13,6 @@ export interface ListRow {
   readonly id: ListId;
   readonly title: string;
   readonly replyPolicy: ReplyPolicy;
-  readonly memberCount: number;
 }
 
 /**
@@ -32,8 +31,7 @@ export const activeMembersOf = (owner: UserSql, list: string): string =>
 export function findLists(db: Queryable, owner: UserId, only: { readonly id?: ListId; readonly member?: UserId } = {}) {
   return db.query<ListRow>({
     name: 'lists',
-    text: `select id, title, reply_policy as "replyPolicy",
-        (select count(*)::int ${activeMembersOf('$1', 'lists.id')}) as "memberCount" from ${live}.lists
+    text: `select id, title, reply_policy as "replyPolicy" from ${live}.lists
       where owner_id = $1 and ($2::uuid is null or id = $2)
         and ($3::uuid is null or exists (select ${activeMembersOf('$1', 'lists.id')} and member_id = $3))
       order by place`,
@@ -47,7 +45,7 @@ export interface OwnedLists {
   readonly readAt: string;
 }
 
-/** Has an entry for every owner. Unlike `findLists`, it reads no members. */
+/** Has an entry for every owner. */
 export async function findOwnedLists(db: Queryable, owners: readonly UserId[]): Promise<Map<UserId, OwnedLists>> {
   const found = await db.query<OwnedLists & { id: UserId }>({
     name: 'owned-lists',
@@ -68,6 +66,17 @@ export async function findMemberIds(db: Queryable, lists: readonly { owner: User
     values: [plainArray(lists.map(({ owner }) => owner)), plainArray(lists.map(({ id }) => id))],
   });
   return found.map(({ ids }) => ids);
+}
+
+/** Returns one count per list, in the same order. */
+export async function readMemberCounts(db: Queryable, owner: UserId, lists: readonly ListId[]): Promise<number[]> {
+  const found = await db.query<{ count: number }>({
+    name: 'list-member-counts',
+    text: `select (select count(*)::int ${activeMembersOf('$1', 'list.id')}) as count
+      from unnest($2::uuid[]) with ordinality as list (id, number) order by number`,
+    values: [owner, plainArray(lists)],
+  });
+  return found.map(({ count }) => count);
 }
 
 const members: List = {

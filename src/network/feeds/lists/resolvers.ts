@@ -7,7 +7,7 @@ import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { ListId } from './events.ts';
 import type { ListRow } from './queries.ts';
 import { addToList, createList, deleteList, removeFromList, renameList, setListReplyPolicy } from './service/manage.ts';
-import { getList, getListTimeline, getLists, listMembers, watchListTimeline } from './service/read.ts';
+import { countMembers, getList, getListTimeline, getLists, listMembers, watchListTimeline } from './service/read.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -40,6 +40,7 @@ export const resolvers = {
 
   List: {
     replyPolicy: ({ replyPolicy }) => toEnum(replyPolicy),
+    memberCount: (list, _, context) => countMembers(context, list),
     async members(list, args, context) {
       const [kind, { logId }] = [`members/${list.id}`, context.services];
       const page = await listMembers(context, list, pageRange(args, kind, logId));

@@ -1,3 +1,4 @@
+import DataLoader from 'dataloader';
 import { userIdOf } from '../../../../events/ids.ts';
 import { pageRange } from '../../../../gateway/connections.ts';
 import { resumePosition } from '../../../../gateway/cursors.ts';
@@ -19,7 +20,7 @@ import type { PostItem } from '../../timelines/subscriptions/post-item.ts';
 import { listErrors } from '../errors.ts';
 import { parseListId } from '../events.ts';
 import type { ListId } from '../events.ts';
-import { findLists, findOwnedLists, readMembers } from '../queries.ts';
+import { findLists, findOwnedLists, readMemberCounts, readMembers } from '../queries.ts';
 import type { ListRow, OwnedLists } from '../queries.ts';
 import type { CountsOption } from '../../timelines/service.ts';
 
@@ -39,7 +40,7 @@ export async function getList(context: Context, rawId: string, atLeast?: AtLeast
   return (id && (await findLists(context.services.database, viewerId, { id }))[0]) ?? null;
 }
 
-/** Finds one of the viewer's lists without counting its members. */
+/** Finds one of the viewer's lists, usually in the gateway's cache. */
 export async function findListId(context: Context, matches: (id: ListId) => boolean): Promise<ListId | undefined> {
   const { database, timelinePages } = context.services;
   const viewerId = viewerOf(context);
@@ -70,6 +71,12 @@ export async function watchListTimeline(
   const { services } = context;
   const listId = await requireList(args.id, context);
   return services.liveFeed.listTimeline(viewerOf(context), listId, resumePosition(args, 'home', services), withCounts);
+}
+
+export function countMembers(context: Context, { id }: ListRow): Promise<number> {
+  const read = (ids: readonly ListId[]) => readMemberCounts(context.services.database, viewerOf(context), ids);
+  // One request can change a list several times, so the counts are batched but not cached.
+  return context.loaders.once('member counts of lists', () => new DataLoader(read, { cache: false })).load(id);
 }
 
 export function listMembers(context: Context, { id }: ListRow, range: PageRange): Promise<Page<RelatedUserRow>> {
