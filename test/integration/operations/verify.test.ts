@@ -342,10 +342,10 @@ describe('read models', () => {
   test('reports the table, row and column of a difference in any table, without user content', async () => {
     const { log, database } = await projected();
     const post = postIdOf(50);
-    await database.query({ text: `delete from network5.hashtags; update network5.entries set reposted = true where post_id = '${post}'` });
+    await database.query({ text: `delete from network5.hashtags; update network5.entries set ended = 1 where post_id = '${post}'` });
     expect(examplesOf(await verify(log, database, { sample: emptySample }))).toEqual([
       `network5.hashtags (post_id ${post}, tag …): missing`,
-      `network5.entries (post_id ${post}, place ${64 * 1024}): differs from the log in reposted`,
+      expect.stringMatching(`^network5.entries \\(post_id ${post}, .*, place ${64 * 1024}\\): differs from the log in ended$`),
     ]);
   });
 
