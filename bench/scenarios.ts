@@ -6,6 +6,7 @@ import { measureErasure } from './scenarios/erasure.ts';
 import { measureEvents } from './scenarios/events.ts';
 import { measureFanOut } from './scenarios/fan-out.ts';
 import { measureApps } from './scenarios/apps.ts';
+import { measureWorstGrowth } from './scenarios/growth.ts';
 import { measureHome } from './scenarios/home.ts';
 import { measureImport } from './scenarios/import.ts';
 import { measureLatency } from './scenarios/latency.ts';
@@ -45,6 +46,7 @@ const scenarios = {
   million: measureMillion,
   cores: measureCores,
   cluster: measureCluster,
+  growth: measureWorstGrowth,
   erasure: measureErasure,
   compare: measureAgainstCheckout,
   tracing: measureTracing,

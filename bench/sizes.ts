@@ -54,7 +54,7 @@ export interface Sizes {
 }
 
 export const fullSizes: Sizes = {
-  schedule: { warmUpRoundMs: 500, warmUpRoundsMax: 8, roundMs: 700, rounds: 5 },
+  schedule: { warmUpRoundMs: 500, warmUpRoundsMax: 8, roundMs: 700, rounds: 4 },
   longSchedule: { warmUpRoundMs: 1_000, warmUpRoundsMax: 12, roundMs: 2_000, rounds: 5 },
   jobRounds: 3,
   primeMsMax: 15_000,

@@ -2,23 +2,26 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { eventually } from '../../test/support/wait-for.ts';
 import { cpuSecondsOf } from '../cpu.ts';
+import { expected, searchPosts } from '../documents.ts';
 import { atMost, interleave, median, ratioResult } from '../harness.ts';
 import type { Result, Round } from '../harness.ts';
 import { readProcess } from '../processes.ts';
 import { startNode, startProgram } from '../program.ts';
 import { figure } from '../table.ts';
-import type { Testbed } from '../testbed.ts';
+import type { Testbed, UserSession } from '../testbed.ts';
 
-const stepWithinMs = 10 * 60_000;
+const stepWithinMs = 3 * 60_000;
 
 interface Cost {
   readonly seconds: number;
   readonly cpuSeconds: number;
+  readonly usedSnapshot: boolean;
 }
 
 /** Compares `starling restore` and the first start from backups with and without a snapshot of the read models. */
 export async function measureRestore(testbed: Testbed): Promise<readonly Result[]> {
   const system = await testbed.loaded();
+  const [session] = await system.call('openSessions', { usersMax: 1 });
   testbed.progress('restore: creating backups');
   const [withSnapshot, logOnly] = [join(testbed.folder, 'snapshot.tar.gz'), join(testbed.folder, 'log-only.tar.gz')];
   await runCommand(testbed, 'backup', withSnapshot, '--data', system.directory);
@@ -26,9 +29,10 @@ export async function measureRestore(testbed: Testbed): Promise<readonly Result[
   testbed.progress('restore: with and without a snapshot');
   const rounds = await interleave(
     testbed.sizes.jobRounds,
-    () => restore(testbed, logOnly),
-    () => restore(testbed, withSnapshot),
+    () => restore(testbed, logOnly, session!),
+    () => restore(testbed, withSnapshot, session!),
   );
+  if (rounds.some(({ subject }) => !subject.usedSnapshot)) throw new Error('the restored node ignored the snapshot');
   const commits = await system.call('eventCount', undefined);
   const secondsOf = (side: keyof Round) => figure(median(rounds.map((round) => round[side].seconds)));
   return [
@@ -38,7 +42,7 @@ export async function measureRestore(testbed: Testbed): Promise<readonly Result[
         title: 'restore and first start with a snapshot vs. without, CPU',
         target: atMost(0.3),
         unit: 's',
-        baselineDescription: 'the same from a backup without read models',
+        baselineDescription: 'the same from a backup without read models, which uses the bulk loader',
         notes: [`${commits.toLocaleString('en-US')} commits; ready after ${secondsOf('subject')} s vs. ${secondsOf('baseline')} s`],
       },
       rounds.map(({ baseline, subject }) => ({ baseline: baseline.cpuSeconds, subject: subject.cpuSeconds })),
@@ -46,20 +50,31 @@ export async function measureRestore(testbed: Testbed): Promise<readonly Result[
   ];
 }
 
-async function restore(testbed: Testbed, backup: string): Promise<Cost> {
+async function restore(testbed: Testbed, backup: string, session: UserSession): Promise<Cost> {
   const directory = join(testbed.folder, 'restored');
   const startedAt = performance.now();
   const unpacking = await runCommand(testbed, 'restore', backup, '--data', directory);
-  const node = await startNode(directory, `${directory}.log`, ['--cores', '1']);
+  const node = await startNode(directory, `${directory}.log`, ['--cores', '1', '--log-level', 'info']);
   try {
-    const isReady = async () => (await fetch(`${node.url}/readyz`)).ok;
-    await eventually(() => !node.isRunning() || isReady(), 'the restored node is ready', stepWithinMs, 100);
+    await eventually(() => !node.isRunning() || isReady(node.url, session), 'the restored node is ready', stepWithinMs, 100);
     if (!node.isRunning()) throw new Error(`the restored node exited: ${node.output()}`);
-    return { seconds: (performance.now() - startedAt) / 1_000, cpuSeconds: unpacking + cpuSecondsOf(node.pid) };
+    return {
+      seconds: (performance.now() - startedAt) / 1_000,
+      cpuSeconds: unpacking + cpuSecondsOf(node.pid),
+      usedSnapshot: node.output().includes('"source":"snapshot"'),
+    };
   } finally {
     await node.stop();
     await rm(directory, { recursive: true });
   }
+}
+
+/** `/readyz` does not wait for the search index, but a search fails until the index has caught up. */
+async function isReady(url: string, { token }: UserSession): Promise<boolean> {
+  if (!(await fetch(`${url}/readyz`)).ok) return false;
+  const headers = { 'content-type': 'application/json', authorization: `Bearer ${token}` };
+  const response = await fetch(`${url}/graphql`, { method: 'POST', headers, body: searchPosts('coffee') });
+  return (await response.text()).includes(expected.searchPosts);
 }
 
 /** Returns the command's CPU time in seconds. */
