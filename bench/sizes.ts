@@ -16,8 +16,10 @@ export interface Sizes {
   readonly schedule: Schedule;
   /** For the main comparisons: those with the peers, durable posts and the Mastodon API. */
   readonly longSchedule: Schedule;
-  /** The rounds of jobs that run once, such as an import or a replay. */
+  /** The rounds of jobs that run once, such as a replay. */
   readonly jobRounds: number;
+  /** The rounds of imports and restores, each of which needs a new system. */
+  readonly setupRounds: number;
   /** Priming sends one request per user, up to this time limit. */
   readonly primeMsMax: number;
   readonly connections: number;
@@ -57,6 +59,7 @@ export const fullSizes: Sizes = {
   schedule: { warmUpRoundMs: 500, warmUpRoundsMax: 8, roundMs: 700, rounds: 4 },
   longSchedule: { warmUpRoundMs: 1_000, warmUpRoundsMax: 12, roundMs: 2_000, rounds: 5 },
   jobRounds: 3,
+  setupRounds: 2,
   primeMsMax: 15_000,
   connections: 64,
   commandsInFlight: 64,
@@ -81,6 +84,7 @@ export const quickSizes: Sizes = {
   schedule: quickSchedule,
   longSchedule: quickSchedule,
   jobRounds: 1,
+  setupRounds: 1,
   primeMsMax: 1_000,
   connections: 16,
   commandsInFlight: 64,

@@ -5,8 +5,8 @@ import type { Side, Work } from './sides.ts';
 
 export type Requests = Pick<LoadPlan, 'tokens' | 'bodies' | 'expect' | 'path'> & Partial<Pick<LoadPlan, 'port' | 'connections'>>;
 
-/** A closed-loop load that cycles through the users. Priming sends one request for each of them. */
-export function httpSide(testbed: Testbed, server: HttpServer, requests: Requests): Side {
+/** A closed-loop load that cycles through the users. By default, priming sends one request for each of them. */
+export function httpSide(testbed: Testbed, server: HttpServer, requests: Requests, primeRequests = requests.tokens.length): Side {
   const plan = { port: server.port, connections: testbed.sizes.connections, ...requests };
   let from = 0;
 
@@ -18,7 +18,7 @@ export function httpSide(testbed: Testbed, server: HttpServer, requests: Request
   return {
     server,
     async prime() {
-      await send({ forMs: testbed.sizes.primeMsMax, requestsMax: plan.tokens.length });
+      await send({ forMs: testbed.sizes.primeMsMax, requestsMax: primeRequests });
     },
     run: (forMs) => send({ forMs }),
   };

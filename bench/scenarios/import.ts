@@ -10,10 +10,10 @@ import type { Testbed } from '../testbed.ts';
  * last one is reused by later scenarios.
  */
 export async function measureImport(testbed: Testbed): Promise<readonly Result[]> {
-  const { jobRounds, commandsInFlight } = testbed.sizes;
+  const { setupRounds, commandsInFlight } = testbed.sizes;
   const rounds: Round<Sample, Sample>[] = [];
-  for (let round = 1; round <= jobRounds; round++) {
-    testbed.progress(`import: round ${round} of ${jobRounds}`);
+  for (let round = 1; round <= setupRounds; round++) {
+    testbed.progress(`import: round ${round} of ${setupRounds}`);
     const system = await testbed.startSystem(`import-${round}`);
     await untilIdle([system]);
     const before = system.cpuSeconds();
@@ -22,7 +22,7 @@ export async function measureImport(testbed: Testbed): Promise<readonly Result[]
     const subject = { operations: commands, seconds, cpuSeconds: system.cpuSeconds() - before };
     await system.settle();
     rounds.push({ subject, baseline: await system.call('logBaseline', { folder: testbed.folder, inFlight: commandsInFlight }) });
-    if (round === jobRounds) await testbed.setLoaded(system);
+    if (round === setupRounds) await testbed.setLoaded(system);
     else await system.stop();
   }
   return [

@@ -1,5 +1,5 @@
 import { rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { eventually } from '../../test/support/wait-for.ts';
 import { cpuSecondsOf } from '../cpu.ts';
 import { expected, searchPosts } from '../documents.ts';
@@ -26,9 +26,8 @@ export async function measureRestore(testbed: Testbed): Promise<readonly Result[
   const [withSnapshot, logOnly] = [join(testbed.folder, 'snapshot.tar.gz'), join(testbed.folder, 'log-only.tar.gz')];
   await runCommand(testbed, 'backup', withSnapshot, '--data', system.directory);
   await runCommand(testbed, 'backup', logOnly, '--data', system.directory, '--without-read-models');
-  testbed.progress('restore: with and without a snapshot');
   const rounds = await interleave(
-    testbed.sizes.jobRounds,
+    testbed.sizes.setupRounds,
     () => restore(testbed, logOnly, session!),
     () => restore(testbed, withSnapshot, session!),
   );
@@ -51,6 +50,7 @@ export async function measureRestore(testbed: Testbed): Promise<readonly Result[
 }
 
 async function restore(testbed: Testbed, backup: string, session: UserSession): Promise<Cost> {
+  testbed.progress(`restore: ${basename(backup)}`);
   const directory = join(testbed.folder, 'restored');
   const startedAt = performance.now();
   const unpacking = await runCommand(testbed, 'restore', backup, '--data', directory);

@@ -52,9 +52,11 @@ export async function* measureScaling(testbed: Testbed): AsyncGenerator<Result> 
 }
 
 function loadsOn(testbed: Testbed, { system, sessions, resuming }: SizedSystem): Record<string, Side> {
-  const { connections } = testbed.sizes.scaling;
+  const { connections, sessionsMax } = testbed.sizes.scaling;
   const [tokens, handles] = [sessions.map(({ token }) => token), sessions.map(({ handle }) => handle)];
-  const load = (bodies: readonly string[], expect: string) => httpSide(testbed, system, { connections, tokens, bodies, expect });
+  // Both networks are primed with the same number of requests, so that the small one is not colder.
+  const load = (bodies: readonly string[], expect: string) =>
+    httpSide(testbed, system, { connections, tokens, bodies, expect }, sessionsMax);
   return {
     'home timeline': load([homeTimeline], expected.homeTimeline),
     'user timeline': load(handles.map(userTimeline), expected.userTimeline),
