@@ -45,7 +45,7 @@ beforeAll(async () => {
   writer = createWriter(system.node.log);
   owners = await signUp(system.urls[0], ...Object.keys(shapes));
   await addSenders(0, 200);
-  small = await measure();
+  small = await measure('user_2');
   await addSenders(200, 2_000);
 }, 240_000);
 afterAll(() => system?.stop());
@@ -56,7 +56,7 @@ const newMessageId = () => postIdOf(++messages) as string as MessageId;
 const messageTo = (user: UserId): DomainEvent => ({ type: 'MessageSent', messageId: newMessageId(), to: [user], text: 'hello' });
 
 test('reads and writes cost about the same with 200 and 2,000 conversations', { timeout: 120_000 }, async () => {
-  for (const [name, large] of await measure()) {
+  for (const [name, large] of await measure('user_0')) {
     for (const unit of ['statements', 'buffers', 'rows'] as const)
       expect
         .soft(large[unit], `${unit} of ${name}: ${JSON.stringify(large.details[0]?.scans)}`)
@@ -99,17 +99,18 @@ async function addSender(sender: number): Promise<void> {
   }
 }
 
-async function measure(): Promise<Map<string, DatabaseCost>> {
+/** The writes concern `partner`, whom every owner follows. */
+async function measure(partner: string): Promise<Map<string, DatabaseCost>> {
   const costs = new Map<string, DatabaseCost>();
   for (const owner of owners)
-    for (const [name, action] of Object.entries(actionsOf(owner))) {
+    for (const [name, action] of Object.entries(actionsOf(owner, partner))) {
       await action();
       costs.set(`${name} (${owner.handle})`, await measureDatabaseCost(system, action));
     }
   return costs;
 }
 
-function actionsOf(owner: UserClient): Record<string, () => Promise<unknown>> {
+function actionsOf(owner: UserClient, partner: string): Record<string, () => Promise<unknown>> {
   const app = appAt(system.urls[0], owner.token);
   const routes = ['conversations', 'timelines/direct', 'notifications', 'notifications/unread_count'];
   const list = (requests: boolean) => () =>
@@ -127,11 +128,11 @@ function actionsOf(owner: UserClient): Record<string, () => Promise<unknown>> {
     requests: list(true),
     ...Object.fromEntries(routes.map((path) => [`GET ${path}`, () => app.get(path)])),
     async 'send and delete'() {
-      const { sendMessage } = await owner.ask('mutation { sendMessage(input: { to: ["user_2"], text: "hi" }) { message { id } } }');
+      const { sendMessage } = await owner.ask(`mutation { sendMessage(input: { to: ["${partner}"], text: "hi" }) { message { id } } }`);
       await act('deleteMessage', `id: "${sendMessage.message.id}"`);
     },
     async 'block and follow'() {
-      for (const mutation of ['unfollow', 'block', 'unblock', 'follow']) await act(mutation, 'handle: "user_2"');
+      for (const mutation of ['unfollow', 'block', 'unblock', 'follow']) await act(mutation, `handle: "${partner}"`);
     },
   };
 }
