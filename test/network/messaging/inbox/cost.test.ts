@@ -105,10 +105,7 @@ async function measure(partner: string): Promise<Map<string, DatabaseCost>> {
   for (const owner of owners)
     for (const [name, action] of Object.entries(actionsOf(owner, partner))) {
       await action();
-      const cost = await measureDatabaseCost(system, action);
-      // The statistics projection reads more rows the longer the test has run.
-      const rows = cost.details.reduce((sum, each) => sum + (each.text.includes('from statistics') ? 0 : each.rows), 0);
-      costs.set(`${name} (${owner.handle})`, { ...cost, rows });
+      costs.set(`${name} (${owner.handle})`, await measureDatabaseCost(system, action));
     }
   return costs;
 }
