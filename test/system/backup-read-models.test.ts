@@ -88,7 +88,7 @@ test('without a snapshot, the first start uses the bulk loader, even after kill 
   await killWhileLoading(data);
   const { output } = await startUntilReady(data, '--cores', '4');
   expect(output()).toContain('"projection":"network","source":"log"');
-  expect(await succeed('replay', 'network', '--data', data)).toContain('the rows are equal');
+  expect(await succeed('replay', 'network', '--data', data)).toMatch(/network: the rows are equal[^]*search: the rows are equal/);
 });
 
 /** The offset of the last gzip member, which holds the snapshots. */

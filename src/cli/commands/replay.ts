@@ -12,7 +12,11 @@ export const spec: CommandSpec = {
   name: 'replay',
   summary: 'Rebuild the read models from the event log, compare them with the live read models row by row, and swap them in.',
   positionals: [
-    { name: 'PROJECTION', optional: true, description: `the projection to rebuild: ${projectionNames.join(', ')} (default: all)` },
+    {
+      name: 'PROJECTION',
+      optional: true,
+      description: `the projection to rebuild: ${projectionNames.join(', ')} (default: all); network includes search`,
+    },
   ],
   options: {
     force: { description: 'swap the rebuilt tables in even if their rows differ from the live tables' },

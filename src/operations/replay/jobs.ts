@@ -44,7 +44,8 @@ export const rollbackJob = defineJob('rollback', { projection: projectionArg }, 
 
 function buildReplayOptions(node: Node, only: string | undefined, { signal }: JobContext) {
   const { projections, database } = requireReadSide(node);
-  const chosen = projections.filter(({ name }) => only === undefined || name === only);
+  // Scripts that were written for 0.2.0 rely on "replay network" to repair the search index too.
+  const chosen = projections.filter(({ name }) => only === undefined || name === only || (only === 'network' && name === 'search'));
   if (chosen.length === 0)
     throw new JobFailed(
       'BAD_REQUEST',
