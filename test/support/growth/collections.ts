@@ -43,6 +43,9 @@ export async function createOwners(site: Site): Promise<void> {
   ids['tracker'] = (await site.mutate('root', 'launchTracker', { track: ['sunrise'] }, 'tracker { id }')).tracker.id;
   const { message } = await site.mutate('star', 'sendMessage', { to: ['reader'], text: 'Hello' }, 'message { conversation { id } }');
   ids['conversation'] = message.conversation.id;
+  // A deep page of Mastodon notifications examines a fixed number of older messages, which must exist at both sizes.
+  for (let count = 0; count < 70; count += 1)
+    for (const handle of ['reader', 'private']) await site.mutate('star', 'sendMessage', { to: [handle], text: 'Hello' });
   await site.caughtUp();
 
   for (const handle of accounts) {
