@@ -56,7 +56,11 @@ async function restore(testbed: Testbed, backup: string, session: UserSession): 
   const unpacking = await runCommand(testbed, 'restore', backup, '--data', directory);
   const node = await startNode(directory, `${directory}.log`, ['--cores', '1', '--log-level', 'info']);
   try {
-    await eventually(() => !node.isRunning() || isReady(node.url, session), 'the restored node is ready', stepWithinMs, 100);
+    await eventually(() => !node.isRunning() || isReady(node.url, session), 'the restored node is ready', stepWithinMs, 100).catch(
+      (cause: unknown) => {
+        throw new Error(`the restored node did not become ready:\n${node.output()}`, { cause });
+      },
+    );
     if (!node.isRunning()) throw new Error(`the restored node exited: ${node.output()}`);
     return {
       seconds: (performance.now() - startedAt) / 1_000,
