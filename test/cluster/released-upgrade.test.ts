@@ -127,10 +127,11 @@ test.for<Release>(['second', 'last'])(
       expectTiming(load.longestWaitMs(), name).toBeLessThan(waitMsMax);
     };
     const [seeker] = await signUp(nodes[2]!.url, 'seeker');
-    await seeker.post('kingfisher');
+    const post = (text: string) => seeker.ask(`mutation { createPost(input: { text: "${text}" }) { position } }`);
+    await post('kingfisher');
     await replace(0, 'present');
     // Each version searches its own index.
-    await seeker.post('another kingfisher');
+    await post('another kingfisher');
     const search = '{ search(type: POSTS, text: "kingfisher") { edges { cursor } } }';
     for (const node of nodes.slice(0, 2))
       await eventually(async () => (await gql(node.url, search)).search.edges.length === 2, 'both posts are found', 30_000);
