@@ -72,7 +72,7 @@ export async function measureDatabaseCost(system: { caughtUp(): Promise<void> },
     await action();
     await system.caughtUp();
   } finally {
-    stop();
+    await stop();
   }
   return totalCost(details);
 }
@@ -87,9 +87,10 @@ export function totalCost(details: readonly StatementCost[]): DatabaseCost {
 }
 
 /** Turns auto_explain on for each connection while it is borrowed from a pool, until the returned function is called. */
-function explainStatements(onPlan: (text: string, plan: PlanNode) => void): () => void {
+function explainStatements(onPlan: (text: string, plan: PlanNode) => void): () => Promise<void> {
   const pools = pg.Pool.prototype as { connect: (this: pg.Pool) => Promise<pg.PoolClient> };
   const { connect } = pools;
+  const releases: Promise<void>[] = [];
   const onNotice = ({ message = '' }: { readonly message?: string | undefined }) => {
     if (!message.startsWith('duration:')) return;
     const explained = JSON.parse(message.slice(message.indexOf('{')));
@@ -103,13 +104,22 @@ function explainStatements(onPlan: (text: string, plan: PlanNode) => void): () =
       throw cause;
     });
     client.on('notice', onNotice);
-    client.release = (failure) => {
-      client.off('notice', onNotice);
-      client.query(stopExplaining).then(() => release(failure), release);
-    };
+    releases.push(
+      new Promise((resolve) => {
+        client.release = (failure) => {
+          client.off('notice', onNotice);
+          client.query(stopExplaining).then(() => release(failure), release);
+          resolve();
+        };
+      }),
+    );
     return client;
   };
-  return () => void (pools.connect = connect);
+  return async () => {
+    pools.connect = connect;
+    // A checkpoint is announced on another connection, possibly before the plans of its transaction have been read.
+    await Promise.all(releases);
+  };
 }
 
 function costOf(text: string, nodes: readonly PlanNode[]): StatementCost {

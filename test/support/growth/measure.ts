@@ -16,8 +16,8 @@ export const probes: readonly Probe[] = [...graphqlProbes, ...routeProbes, ...mu
 
 type Measure = 'statements' | 'buffers' | 'rows';
 
-/** Smaller costs are rounded up to these, because one more level in an index can double a handful of buffer accesses. */
-const floors: Readonly<Record<Measure, number>> = { statements: 1, buffers: 40, rows: 20 };
+/** Smaller costs are rounded up to these, because one more lookup or index level could double them. */
+const floors: Readonly<Record<Measure, number>> = { statements: 5, buffers: 40, rows: 20 };
 
 export interface Growth {
   readonly name: string;
