@@ -120,11 +120,13 @@ export function createSessionTable(database: Database, isRevoked = 'false') {
 
     /**
      * Assigns the current log position to sessions created by the first release, which recorded none. Only later events can then revoke
-     * them.
+     * them. A read model that is still being built has an earlier position, at which the user may not even exist.
      */
     async backfillPositions(before: number): Promise<void> {
       await database.query({
-        text: 'update starling.sessions set place = (select max(place) from starling.checkpoints) where place is null and created_at < $1',
+        text: `update starling.sessions set place = built.place
+          from (select max(place) as place from starling.checkpoints where not is_building and projection !~ '_(shadow|old)$') built
+          where sessions.place is null and created_at < $1 and built.place is not null`,
         values: [before],
       });
     },

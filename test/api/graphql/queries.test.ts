@@ -281,7 +281,7 @@ describe('the number of SQL statements', () => {
     expect(user.b.edges).toEqual([{ node: { text: 'post 3' } }]);
     // The last page of a profile also looks for imported history.
     const statements = system.takeStatements();
-    expect(statements).toHaveLength(4);
+    expect(statements, statements.join()).toHaveLength(4);
     expect(statements).toContain('user-history true last');
   });
 

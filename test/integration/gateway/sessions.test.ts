@@ -21,6 +21,7 @@ import type { TestPostgres } from '../../support/postgres.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { isRevoked } from '../../../src/network/identity/accounts/ended-sessions.ts';
 import { expectTiming } from '../../support/timing.ts';
+import { createSessionTable } from '../../../src/gateway/sessions/session-table.ts';
 
 const userId = '5f0f3a52-7c7e-5d7a-9a5b-0f3a1c2d4e5f' as UserId;
 const logId = newLogId(systemRandom);
@@ -385,4 +386,19 @@ describe('login attempts', () => {
     expect(rows).toHaveLength(3);
     for (const { row } of rows) expect(row).not.toMatch(/ada_|lovelace|192\.0/);
   });
+});
+
+test('a session of the first release does not get its position from a partly built read model', async () => {
+  const database = databases[0]!;
+  await openSessions(database).open(userId);
+  const positionAfter = async (text: string) => {
+    await database.query({ text });
+    await createSessionTable(database).backfillPositions(Number.MAX_SAFE_INTEGER);
+    return (await database.query<{ place: string | null }>({ text: 'select place from starling.sessions' }))[0]!.place;
+  };
+  expect(await positionAfter('update starling.checkpoints set place = 1024')).toBeNull();
+  const addShadow = `insert into starling.checkpoints (projection, log_id, version, epoch, place)
+    select projection || '_shadow', log_id, version, 0, 2048 from starling.checkpoints`;
+  expect(await positionAfter(addShadow)).toBeNull();
+  expect(await positionAfter('update starling.checkpoints set place = 4096, is_building = false')).toBe('4096');
 });
