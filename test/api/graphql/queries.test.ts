@@ -280,9 +280,14 @@ describe('the number of SQL statements', () => {
     expect(user.a).toEqual(user.c);
     expect(user.b.edges).toEqual([{ node: { text: 'post 3' } }]);
     // The last page of a profile also looks for imported history.
-    const statements = system.takeStatements();
-    expect(statements, statements.join()).toHaveLength(4);
-    expect(statements).toContain('user-history true last');
+    expect(system.takeStatements()).toEqual([
+      'users-by-id',
+      // Each of the two ranges tries memory first.
+      'find-checkpoint',
+      'find-checkpoint',
+      expect.stringMatching(/^user-timelines .* last/),
+      'user-history true last',
+    ]);
   });
 
   test('does not grow with the number of users that are listed or looked up', async () => {
