@@ -263,7 +263,10 @@ describe('replay', () => {
       output: expect.stringContaining('network: ROWS DIFFER, swapped'),
     });
     expect(await name()).toBe('Ben Okoro');
-    expect(await replay('network', '--rollback')).toMatchObject({ exitCode: 0, output: expect.stringContaining('Rolled back: network.') });
+    expect(await replay('network', '--rollback')).toMatchObject({
+      exitCode: 0,
+      output: expect.stringContaining('Rolled back: network, search.'),
+    });
     expect(await name()).toBe('somebody else');
     await node.stop();
     // The command also works without a running node.
