@@ -33,6 +33,7 @@ import { findStorageWarnings } from './storage-warnings.ts';
 import { measureStorage, mediaFolderOf } from '../../node/storage.ts';
 import type { StoreFolders } from '../../node/storage.ts';
 import { findLocalCluster } from '../cluster/local-cluster.ts';
+import { findLagWarnings } from './lag-warnings.ts';
 
 /** The status of a cluster, read by a process that is not a member. */
 export interface ClusterReport extends Pick<
@@ -94,6 +95,7 @@ export async function readClusterStatus(
         ...(await outboundWarnings(log)),
         ...(await missingExtensionWarnings(log, members)),
         ...findReplicaWarnings(logStatus),
+        ...(database && statuses ? await findLagWarnings(statuses, { ...ports, log, database }) : []),
         ...findStorageWarnings(storage),
         ...(erasure?.warnings ?? []),
         ...findExtensionTableWarnings(extensionTables),

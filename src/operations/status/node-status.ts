@@ -30,6 +30,7 @@ import type { ErasureStatus } from './erasure-status.ts';
 import { findStorageWarnings } from './storage-warnings.ts';
 import { measureStorage, storeFoldersOf } from '../../node/storage.ts';
 import type { Storage } from '../../node/storage.ts';
+import { findLagWarnings } from './lag-warnings.ts';
 
 /** The sampling interval for the command rate. */
 const statusSampleMs = 250;
@@ -113,7 +114,8 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
   await clock.sleep(statusSampleMs, context.signal);
   const commandsPerSecond = ((await sum(metrics.commands)) - before) / ((clock.monotonicMs() - startMs) / 1000);
   const log = await readLogStatus(node.log);
-  const projections = node.readSide ? (await readStatuses(withoutOptional(node.readSide), node.log)).map(toReadModelStatus) : [];
+  const statuses = node.readSide ? await readStatuses(withoutOptional(node.readSide), node.log) : [];
+  const projections = statuses.map(toReadModelStatus);
   const extensionTables = await readExtensionTables(node.readSide?.database, node.log);
   const nodes = node.membership.members().map(toNodeStatus);
   // Only gateways use the store.
@@ -138,6 +140,7 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
       ...(await outboundWarnings(node.log)),
       ...(await missingExtensionWarnings(node.log, node.membership.members())),
       ...findReplicaWarnings(log),
+      ...(node.readSide ? await findLagWarnings(statuses, { ...node, ...node.readSide }) : []),
       ...findStorageWarnings(storage),
       ...(erasure?.warnings ?? []),
       ...findExtensionTableWarnings(extensionTables),

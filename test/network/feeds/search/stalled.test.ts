@@ -71,6 +71,7 @@ test('while the index is locked, only post searches wait, and they catch up afte
     expect(await (await fetch(`${system.urls[0]}/metrics`)).text()).toMatch(/lag_commits\{[^}]*projection="search"[^}]*\} 2/);
     expect(await system.runJob({ job: 'status', arguments: {} }, quiet)).toMatchObject({
       projections: [{ name: 'network', lagEvents: 0 }, { name: 'statistics' }, { name: 'search', lagEvents: 2 }],
+      warnings: [expect.stringMatching(/"search" is \d+ seconds behind.*PostgreSQL process \d+ has locked/)],
     });
 
     const found = search('owl', position);
