@@ -49,6 +49,7 @@ async function runScenarios(options: Options): Promise<boolean> {
   const run: Run = { machine: machine(), data: testbed.input.label, results };
   const failed: string[] = [];
   print(describeRun(run.machine, run.data));
+  if (options.quick) print('A quick run only checks that the scenarios work. Ignore its figures.', process.stderr);
   for (const name of options.scenarios) {
     const startedAt = performance.now();
     try {

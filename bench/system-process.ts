@@ -80,7 +80,8 @@ const handlers = {
             startedAt ||= performance.now();
             if (phase === 'posts' && done === total) finishedAt = performance.now();
           }
-          if (done % 8_192 === 0) reportProgress(`import: ${phase} ${done.toLocaleString('en-US')} of ${total.toLocaleString('en-US')}`);
+          if (total > 0 && done % 8_192 === 0)
+            reportProgress(`import: ${phase} ${done.toLocaleString('en-US')} of ${total.toLocaleString('en-US')}`);
         },
       },
     )) as { users: number; follows: number; posts: number };

@@ -15,7 +15,7 @@ const stores = [
     'The tables that queries read',
     'PostgreSQL',
     'Shared PostgreSQL',
-    'No',
+    'Yes, unless you pass `--without-read-models`',
     'Starling rebuilds them from the log.',
   ],
   [

@@ -44,11 +44,13 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
     pictures,
     lacking,
     unreadable,
+    readModels,
     skipped = [],
   } = await context.doJob(backupJob, { file, force: args.switches.has('force'), ...withoutMedia, ...withoutReadModels }, system);
   context.terminal.print(
     `Saved ${counted(commits, 'commit')}${pictures ? `, ${counted(pictures, 'image')}` : ''} and ${counted(sessions, 'session')} to ${file}.`,
   );
+  if (readModels) context.terminal.notice(`It includes snapshots of these read models: ${readModels.join(', ')}.`);
   if (lacking)
     context.terminal.print(`The media store is missing ${counted(lacking, 'image')}. Run "starling verify --media" for details.`);
   for (const { name, reason } of skipped)

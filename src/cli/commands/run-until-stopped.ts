@@ -42,15 +42,17 @@ export async function runUntilStopped(
   );
   try {
     // Without a terminal, the log shows the progress, and the banner gives a supervisor the URL to probe meanwhile.
-    if (terminal.motion) {
-      const { showInitialLoad } = await import('../output/initial-load.ts');
-      await showInitialLoad(running.node, terminal, stopping);
-    }
+    const { describeUnfinishedLoad, showInitialLoad } = await import('../output/initial-load.ts');
+    if (terminal.motion) await showInitialLoad(running.node, terminal, stopping);
     const demo =
       wantsDemo && !stopping.aborted
         ? await (await import('../../operations/demo/demo.ts')).startDemo(running.node, { signal: interrupts.signal, logger })
         : undefined;
-    const extraLines = [...(demo?.welcome ?? []), ...(await missingOperators(running.node, config))];
+    const extraLines = [
+      ...(demo?.welcome ?? []),
+      ...(await missingOperators(running.node, config)),
+      ...(await describeUnfinishedLoad(running.node)),
+    ];
     if (!stopping.aborted) printBanner(terminal, running.node, config, (clock.monotonicMs() - startedAt) / 1000, extraLines);
     await aborted(stopping);
     terminal.notice('Stopping Starling …');
