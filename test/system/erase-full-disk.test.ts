@@ -12,7 +12,6 @@ test.skipIf(!canMount())(
   { timeout: 900_000 },
   async () => {
     const disk = await mountDisk('size=600m');
-    const lowDisk = expect.stringContaining('the disk that holds');
     const filler = join(disk, 'filler');
     const node = await startErasingNode({ dataDirectory: await createFreshData(join(disk, 'data')) });
     onTestFinished(() => node.remove());
@@ -24,7 +23,7 @@ test.skipIf(!canMount())(
     await node.ready();
     const shortage = expect.stringMatching(/has [\d.]+ MB free.*free some space/);
     expect(await node.run('erase')).toEqual({ exitCode: 1, output: shortage });
-    expect((await node.status()).warnings).toEqual([lowDisk, shortage]);
+    expect((await node.status()).warnings).toEqual([shortage]);
     await rm(filler);
 
     const mainPhases = ['checking the copy', 'deleting the old log', 'cleaning PostgreSQL'];
@@ -34,7 +33,7 @@ test.skipIf(!canMount())(
       expect(error?.message, phase).toMatch(/space.* again/);
       await rm(filler);
       await node.ready();
-      expect((await node.status()).warnings, phase).toEqual([lowDisk, expect.stringMatching(/space|was interrupted/)]);
+      expect((await node.status()).warnings, phase).toEqual([expect.stringMatching(/space|was interrupted/)]);
       await scenario.eraseAndCheck();
     }
   },
