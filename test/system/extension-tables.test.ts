@@ -67,6 +67,7 @@ test('tables are built from history on four cores, and survive a replay, a resto
 
   await succeed(['restore', join(folder, 'backup.tar.gz'), '--data', join(folder, 'restored')]);
   const { url, output } = await start(join(folder, 'restored'), extension);
+  await eventually(async () => (await fetch(`${url}/readyz`)).ok, 'the read models are loaded', 60_000, 100);
   expect(await readTotal(url, (await register(url, 'grace')).position)).toBe(35);
   await expect.poll(output).toMatch(/"projection":"extension","source":"snapshot"/);
 });

@@ -23,5 +23,5 @@ export async function showInitialLoad({ readSide, clock }: Node, terminal: Termi
 /** Returns lines for a banner that is printed before the load has finished. */
 export async function describeUnfinishedLoad({ readSide }: Node): Promise<string[]> {
   const statuses = await Promise.all(readSide?.running.map((projection) => projection.status()) ?? []);
-  return describeLoad(statuses) ? ['', 'The read models are still loading. Requests can fail until /readyz returns 200.'] : [];
+  return describeLoad(statuses) ? ['The read models are still loading. Requests can fail until /readyz returns 200.'] : [];
 }

@@ -2,12 +2,12 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { fullSpeed } from '../../platform/throttle.ts';
-import { finishShadow } from '../replay/shadow.ts';
+import { finishSettingsSql } from '../replay/shadow.ts';
 import { hashDefinition, readHeader, rowsFile } from '../snapshot/format.ts';
 import type { SavedTable } from '../snapshot/format.ts';
 import { buildInShadow } from './build.ts';
 import type { LoadContext } from './build.ts';
+import { inSchema } from '../tables/table-sql.ts';
 
 /**
  * Fills an empty read model from its snapshot. If the snapshot was saved during an account's cleanup, the runner finishes that afterwards.
@@ -25,22 +25,26 @@ export async function loadFromSnapshot(folder: string, context: LoadContext): Pr
   let done = 0;
   const count = (bytes: number): void => context.report({ phase: 'loading the snapshot', done: (done += bytes), total, unit: 'bytes' });
   const projection = { ...context.projection, tables: tables.map((table) => ({ ...table, indexedAfterLoad: true })) };
-  await buildInShadow({ ...context, projection }, async (database, held) => {
-    for (const saved of header.tables) {
-      const table = tables.find((declared) => declared.name === saved.name)!;
-      const target = `${held.schema}.${table.name}`;
-      await database.transaction({ synchronousCommit: false }, async (db) => {
+  // One transaction is enough, because an interrupted load starts over anyway. One for each table and index would dominate a small load.
+  await buildInShadow({ ...context, projection }, (database, held) =>
+    database.transaction({ synchronousCommit: false }, async (db) => {
+      for (const saved of header.tables) {
+        const table = tables.find((declared) => declared.name === saved.name)!;
+        const target = `${held.schema}.${table.name}`;
         if (saved.definition !== (await hashDefinition(db, held.schema, table)))
           throw new Error(`its table "${table.name}" has a different definition`);
         // FREEZE allows index-only scans without a vacuum. It requires a table that was emptied in the same transaction.
         await db.query({ text: `truncate ${target}` });
         await db.copy!().from(`copy ${target} from stdin (format binary, freeze)`, readTable(path, done, saved, count));
-      });
-    }
-    context.report({ phase: 'building indexes', done: 0, total: 0, unit: 'tables' });
-    await finishShadow(database, { projection, held }, [], fullSpeed);
-    held.place = header.place;
-  });
+      }
+      await db.query({ text: finishSettingsSql });
+      for (const [index, table] of tables.entries()) {
+        context.report({ phase: 'building indexes', done: index, total: tables.length, unit: 'tables' });
+        await db.query({ text: inSchema([...table.indexes, table.key, `analyze schema.${table.name}`].join(';'), held.schema) });
+      }
+      held.place = header.place;
+    }),
+  );
 }
 
 function namesOf(tables: readonly { readonly name: string }[]): string {

@@ -27,6 +27,9 @@ import type { TableDigest } from './digest.ts';
  */
 const replayConnectionsPerProjection = 2;
 
+/** Finishing a load reads whole tables, and small samples are enough for their first statistics. */
+export const finishSettingsSql = 'set local enable_seqscan = on; set local default_statistics_target = 10';
+
 const singleCoreSql = 'set local max_parallel_maintenance_workers = 0; set local max_parallel_workers_per_gather = 0';
 
 /** A read model that is being rebuilt next to the live one, with the state of the live one when the replay began. */
@@ -148,9 +151,7 @@ export async function finishShadow(
 ): Promise<void> {
   const execute = (statements: readonly string[]) =>
     database.transaction({ synchronousCommit: false }, async (db) => {
-      await db.query({
-        text: 'set local enable_seqscan = on; set local default_statistics_target = 10',
-      });
+      await db.query({ text: finishSettingsSql });
       if (throttle.isThrottling()) await db.query({ text: singleCoreSql });
       for (const sql of statements) await db.query({ text: inSchema(sql, held.schema) });
     });
