@@ -16,7 +16,8 @@ test('after a burst, no statement keeps the plan that was made for empty tables'
   const writer = createWriter();
   const { database, reach } = await postgres.project(writer.log, [networkProjection]);
   await reach(await writer.register(0));
-  for (const { name } of networkProjection.tables) await database.query({ text: `alter table ${live}.${name} set (autovacuum_enabled = off)` });
+  for (const { name } of networkProjection.tables)
+    await database.query({ text: `alter table ${live}.${name} set (autovacuum_enabled = off)` });
   await database.query({ text: 'analyze' });
   const previous = (user: number) => ({ postId: postIdOf(user - 1), authorId: writer.userId(user - 1) });
   const append = (user: number, ...events: DomainEvent[]) => writer.append(userStreamOf(writer.userId(user)), events);
@@ -55,7 +56,8 @@ test('a table is analyzed once it has doubled, and a lock only postpones that', 
   const insert = (count: number) => database.query({ text: `insert into ${live}.numbers select generate_series(1, ${count})` });
   const knownRows = async () => {
     await analyze(limits.tableGrowthCheckEvents);
-    return (await database.query<{ reltuples: number }>({ text: `select reltuples from pg_class where relname = 'numbers'` }))[0]!.reltuples;
+    return (await database.query<{ reltuples: number }>({ text: `select reltuples from pg_class where relname = 'numbers'` }))[0]!
+      .reltuples;
   };
   await insert(5_000);
   expect(await knownRows()).toBe(5_000);

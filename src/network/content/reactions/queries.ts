@@ -18,7 +18,8 @@ export function findViewerReactions(db: Queryable, user: UserId, posts: readonly
   return readViewerReactions(db, { viewer: user, posts });
 }
 
-const viewerHasRowIn = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = post.id offset 0)`;
+const viewerHasRowIn = (table: string) =>
+  `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = post.id offset 0)`;
 
 const readViewerReactions = sharedStatement<ViewerReactions, 'posts'>(
   'marks',

@@ -27,9 +27,12 @@ export const notifications = readModelTable({
   },
   key: ['recipient', 'kind', 'actor', 'about'],
   uniqueIndexes: { notifications_by_place: '(recipient, place)' },
-  indexes: { notifications_about: '(about)', notifications_undone: '(actor) where undone',
-// Lists replies and quotes without skipping over likes.
-notifications_of_posts: `(recipient, place) where ${isAboutActorsPost}` },
+  indexes: {
+    notifications_about: '(about)',
+    notifications_undone: '(actor) where undone',
+    // Lists replies and quotes without skipping over likes.
+    notifications_of_posts: `(recipient, place) where ${isAboutActorsPost}`,
+  },
   addedBy: {
     UserFollowed: ({ followeeId }, { user, time }) => ({ notified_at: time, undone: false, ...keyOf(followeeId, 'FOLLOW', user, user) }),
     PostLiked: ({ postId, authorId }, { user, time }) =>

@@ -32,7 +32,8 @@ function* transitionStatements(schema: SchemaName, commits: readonly RecordedCom
   if (followed.size > 0)
     yield statement('demote follows', demoteNewFollows, plainArray([...followed]), String(packEventPosition(commits[0]!.commit, 0)));
   if (unlocked.size > 0) yield statement('promote all requests', promoteAllRequests, plainArray([...unlocked]));
-  if (accepted.followers.length > 0) yield statement('promote accepted requests', promoteAcceptedRequests, plainArray(accepted.followers), plainArray(accepted.followees));
+  if (accepted.followers.length > 0)
+    yield statement('promote accepted requests', promoteAcceptedRequests, plainArray(accepted.followers), plainArray(accepted.followees));
 }
 
 const isPending = `(exists (select from schema.locks where user_id = wanted.followee and locks.place < wanted.place and ended is null)
@@ -53,11 +54,12 @@ const demoteFollows = (condition: string) =>
 
 const demoteNewFollows = demoteFollows('followee = any($1::uuid[]) and place >= $2');
 
-const promoteRequests = (condition: string) => withCounts(
-  `moved as (delete from schema.follow_requests wanted where ${condition} and not ${isPending} returning *)`,
-  'insert into schema.follows select * from moved on conflict do nothing',
-  '+',
-);
+const promoteRequests = (condition: string) =>
+  withCounts(
+    `moved as (delete from schema.follow_requests wanted where ${condition} and not ${isPending} returning *)`,
+    'insert into schema.follows select * from moved on conflict do nothing',
+    '+',
+  );
 
 const promoteAllRequests = promoteRequests('followee = any($1::uuid[])');
 

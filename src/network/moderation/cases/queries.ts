@@ -19,7 +19,10 @@ export function readQueue(db: Queryable, viewer: UserId, count: number): Promise
 }
 
 export async function countCases(db: Queryable, viewer: UserId): Promise<number> {
-  const [found] = await db.query<{ count: string }>({ text: `select count(*) from (select ${openReports} group by user_id, post_id) cases`, values: [viewer] });
+  const [found] = await db.query<{ count: string }>({
+    text: `select count(*) from (select ${openReports} group by user_id, post_id) cases`,
+    values: [viewer],
+  });
   return Number(found!.count);
 }
 

@@ -150,4 +150,3 @@ test('an import does not approve a declined follow request, even if its notifica
   expect(await runImport(target, { posts: await exportsOf('uma', 'vic') })).toMatchObject({ follows: 1 });
   expect(await umaHere.ask('{ user(handle: "uma") { followerCount } }')).toEqual({ user: { followerCount: 0 } });
 });
-
