@@ -49,7 +49,11 @@ const withLinks = new RegExp([`(?<link>${link})`, ...patterns].join('|'), 'gu');
 export function textParts(text: string): TextPart[] {
   const parts: TextPart[] = [];
   let end = 0;
-  for (const { 0: found, index, groups } of text.matchAll(mayHaveLink.test(text) ? withLinks : withoutLinks)) {
+  const pattern = mayHaveLink.test(text) ? withLinks : withoutLinks;
+  // `matchAll` would copy this long pattern for every text, which costs more than matching it.
+  pattern.lastIndex = 0;
+  for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
+    const { 0: found, index, groups } = match;
     const part = toPart(found, groups!);
     if (!part) continue;
     if (index > end) parts.push({ type: 'text', text: text.slice(end, index) });
