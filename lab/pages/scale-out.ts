@@ -9,7 +9,7 @@ const servers = [parts.gateway, parts.actors, parts.projector, parts.nats, parts
 
 export const scaleOut: LabPage = {
   title: 'Scaling out',
-  command: 'mix --nodes 1,2,4 --cpu 10 --clients 40 --hosts 8 --rate 80 --duration 12',
+  command: 'mix --nodes 1,2,4 --cpu 10 --clients 40 --hosts 8 --rate 200 --duration 12',
   setting:
     'Forty users are served by one, two and then four pairs of a gateway and an actor node. Each of these is limited to a tenth of a core. The projection node, NATS and PostgreSQL have no limit, and their CPU use is compared with one core.',
   summary(results) {
