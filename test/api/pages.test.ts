@@ -152,7 +152,7 @@ test('missing and deleted pages return 404, as HTML for browsers and JSON for ot
 
 test('/.well-known/change-password redirects to the settings', async () => {
   const { status, headers } = await open('/.well-known/change-password');
-  expect([status, headers.get('location')]).toEqual([302, '../settings']);
+  expect([status, headers.get('location')]).toEqual([302, '../settings/account']);
 });
 
 test('a URL with a trailing slash redirects to the URL without it', async () => {

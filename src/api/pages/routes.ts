@@ -137,7 +137,7 @@ export async function addSiteRoutes(
     );
 
     // The well-known URL that password managers open.
-    site.get('/.well-known/change-password', (_, reply) => reply.redirect('../settings'));
+    site.get('/.well-known/change-password', (_, reply) => reply.redirect('../settings/account'));
 
     // Clients that do not ask for HTML get a JSON 404.
     site.get('/*', (request, reply) =>

@@ -101,6 +101,7 @@ export const appTexts = {
   'nav.main': { en: 'Main', de: 'Hauptmenü', es: 'Principal', fr: 'Menu principal', ja: 'メイン', ar: 'القائمة الرئيسية' },
   'nav.home': { en: 'Home', de: 'Startseite', es: 'Inicio', fr: 'Accueil', ja: 'ホーム', ar: 'الرئيسية' },
   'nav.everyone': { en: 'Everyone', de: 'Alle', es: 'Todos', fr: 'Tout le monde', ja: 'みんな', ar: 'الجميع' },
+  'nav.community': { en: 'Community', de: 'Gemeinschaft', es: 'Comunidad', fr: 'Communauté', ja: 'コミュニティ', ar: 'المجتمع' },
   'nav.newPost': { en: 'New post', de: 'Neuer Beitrag', es: 'Publicar', fr: 'Publier', ja: '投稿する', ar: 'منشور جديد' },
   'nav.unread': { en: 'unread', de: 'ungelesen', es: 'sin leer', fr: 'non lus', ja: '件の未読', ar: 'غير مقروءة' },
   'nav.sidebar': { en: 'Sidebar', de: 'Seitenleiste', es: 'Barra lateral', fr: 'Barre latérale', ja: 'サイドバー', ar: 'الشريط الجانبي' },

@@ -18,6 +18,7 @@ const Login = lazy(async () => (await import('../identity/accounts/login.tsx')).
 const ListPage = lazy(async () => (await import('../feeds/lists/list.tsx')).ListPage);
 const ModerationPage = lazy(async () => (await import('../moderation/cases/page.tsx')).ModerationPage);
 const AccountStatusPage = lazy(async () => (await import('../moderation/account-status/page.tsx')).AccountStatusPage);
+const Settings = lazy(async () => (await import('./settings/settings.tsx')).Settings);
 const Thread = lazy(async () => (await import('../content/threads/page.tsx')).Thread);
 const AccountLink = lazy(async () => (await import('../identity/email/account-link.tsx')).AccountLink);
 const FollowsPage = lazy(async () => (await import('../graph/follows/follows-page.tsx')).FollowsPage);
@@ -59,7 +60,12 @@ const loggedInRoutes: Routes = {
   '/settings/joining': lazy(async () => (await import('../identity/registration/manage.tsx')).RegistrationSettings),
   '/lists': lazy(async () => (await import('../feeds/lists/overview.tsx')).ListsOverview),
   '/likes': () => <Saved name="liked" title={t('posts.likes')} />,
-  '/settings': lazy(async () => (await import('./settings.tsx')).Settings),
+  '/settings': Settings,
+  '/settings/account': Settings,
+  '/settings/privacy': Settings,
+  '/settings/notifications': Settings,
+  '/settings/display': Settings,
+  '/settings/data': Settings,
 };
 
 registerRoutes(Object.keys({ ...publicRoutes, ...loggedInRoutes }));

@@ -9,16 +9,18 @@ import { goBack } from '../navigation/router.ts';
 interface PageHeaderProps {
   readonly title: string;
   readonly hasBack?: boolean;
+  /** Where Back leads if the user opened this page directly. */
+  readonly parentPath?: string;
   readonly children?: ComponentChildren;
 }
 
 /** The page header. It also sets the document title. */
-export function PageHeader({ title, hasBack = false, children }: PageHeaderProps) {
+export function PageHeader({ title, hasBack = false, parentPath, children }: PageHeaderProps) {
   useTitle(title);
   return (
     <header class="head">
       {hasBack && (
-        <button class="round-button" type="button" aria-label={t('common.back')} onClick={goBack}>
+        <button class="round-button" type="button" aria-label={t('common.back')} onClick={() => goBack(parentPath)}>
           <Icon name="back" />
         </button>
       )}

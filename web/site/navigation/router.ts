@@ -55,10 +55,10 @@ export function navigate(path: string, { replace = false } = {}): void {
   route.value = readRoute();
 }
 
-/** Goes to the home page if the user arrived from another site. */
-export function goBack(): void {
+/** Goes to `fallback` if the user arrived from another site. */
+export function goBack(fallback = '/'): void {
   if (route.peek().depth > 0) history.back();
-  else navigate('/');
+  else navigate(fallback);
 }
 
 addEventListener('popstate', () => {

@@ -35,13 +35,13 @@ function contentFor(change: SecurityChange, t: Translate, site: string, handle: 
       return {
         subject: t('mail.methodAdded.subject'),
         text: [t('mail.methodAdded.body')],
-        path: 'settings',
+        path: 'settings/account',
       };
     case 'method-removed':
       return {
         subject: t('mail.methodRemoved.subject'),
         text: [t('mail.methodRemoved.body', { handle }), advice],
-        path: 'settings',
+        path: 'settings/account',
       };
     case 'password-changed':
     case 'password-reset':
@@ -59,7 +59,7 @@ function contentFor(change: SecurityChange, t: Translate, site: string, handle: 
       return {
         subject: t('mail.appAuthorized.subject'),
         text: [t('mail.appAuthorized.body', { app: change.app, handle }), advice],
-        path: 'settings',
+        path: 'settings/account',
       };
   }
 }

@@ -5,6 +5,7 @@ import { outbox } from '../../model/outbox.ts';
 import { publicTimeline, getTimeline } from './timeline.ts';
 import type { Timeline } from './timeline.ts';
 import { viewer } from '../../model/viewer.ts';
+import { CommunityTabs } from '../../components/community-tabs.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { hasFollowedSuggestion } from '../suggestions/suggestions.ts';
 import { SuggestedUsers } from '../suggestions/suggested-users.tsx';
@@ -60,6 +61,7 @@ export function Everyone() {
   return (
     <>
       <PageHeader title={t('nav.everyone')} />
+      <CommunityTabs />
       <TimelineView label={t('timelines.public')} timeline={timeline} empty={<Empty title={t('timelines.empty')} />} />
     </>
   );

@@ -2,18 +2,12 @@ import { useEffect, useState } from 'preact/hooks';
 import { execute } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
-import { Dialog } from '../../../ui/dialog.tsx';
-import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutateOnce } from '../../model/mutate.ts';
-import { hasUnsentDrafts, discardAllDrafts } from '../../model/outbox.ts';
-import { logOut, logOutEverywhere } from './session.ts';
-import { viewer } from '../../model/viewer.ts';
 import { deviceName } from './device-name.ts';
-import { offerProviderLogout } from '../oidc/redirect.tsx';
+import { LogOut } from './log-out.tsx';
 import { describeScopes } from '../oauth/scopes.ts';
-import { navigate } from '../../navigation/router.ts';
 import type { SessionsQuery } from './operations.generated.ts';
 import { sessionsQuery, endSessionMutation } from './operations.generated.ts';
 
@@ -55,47 +49,7 @@ export function Sessions() {
           </li>
         ))}
       </ul>
-      <LogOut hasOtherSessions={sessions.length > 1} />
+      {sessions.length > 1 && <LogOut everywhere />}
     </section>
-  );
-}
-
-function LogOut({ hasOtherSessions }: { readonly hasOtherSessions: boolean }) {
-  const [confirming, setConfirming] = useState<{ readonly everywhere: boolean } | null>(null);
-  const { handle } = viewer.peek()!;
-  const leave = async (everywhere: boolean) => {
-    try {
-      if (everywhere) await logOutEverywhere();
-      else logOut();
-      discardAllDrafts(handle);
-      navigate('/');
-      offerProviderLogout();
-      if (everywhere) showToast(t('sessions.loggedOutEverywhere'));
-    } catch (error) {
-      showToast((error as ApiError).message);
-    }
-  };
-  const begin = (everywhere: boolean) => () => (hasUnsentDrafts(handle) ? setConfirming({ everywhere }) : void leave(everywhere));
-  return (
-    <div class="row">
-      <button class="button" type="button" onClick={begin(false)}>
-        <Icon name="leave" /> {t('sessions.logOut')}
-      </button>
-      {hasOtherSessions && (
-        <button class="button" type="button" onClick={begin(true)}>
-          {t('sessions.logOutEverywhere')}
-        </button>
-      )}
-      {confirming && (
-        <Dialog title={t('sessions.confirmLogOut')} onClose={() => setConfirming(null)}>
-          <div class="form">
-            <p>{t('sessions.draftsWarning')}</p>
-            <button class="button danger" type="button" onClick={() => void leave(confirming.everywhere)}>
-              {t('sessions.discardAndLogOut')}
-            </button>
-          </div>
-        </Dialog>
-      )}
-    </div>
   );
 }

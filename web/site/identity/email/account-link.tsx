@@ -62,7 +62,7 @@ function Reset({ handle, redeem }: StepProps) {
     session.value = result.token;
     // The attacker who changed the email address may also have added a passkey.
     const isUndone = route.peek().query.has('undone');
-    navigate(isUndone ? '/settings' : '/', { replace: true });
+    navigate(isUndone ? '/settings/account' : '/', { replace: true });
     if (isUndone) showToast(t('password.changedAfterUndo'));
     else showToast(t('password.changed'));
   };
@@ -119,7 +119,7 @@ function InvalidLink() {
   return (
     <StepPage title={t('email.invalidLink')}>
       <p>{t('email.invalidLinkHint')}</p>
-      <a class="button main" href={siteUrl(route.value.path === '/confirm' ? '/settings' : '/forgot')}>
+      <a class="button main" href={siteUrl(route.value.path === '/confirm' ? '/settings/account' : '/forgot')}>
         {t('email.newLink')}
       </a>
     </StepPage>

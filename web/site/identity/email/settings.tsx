@@ -77,7 +77,7 @@ function Address({ address, refused, state, children }: Email & { readonly state
   );
 }
 
-function useAddresses(): [Addresses | undefined, () => void] {
+export function useAddresses(): [Addresses | undefined, () => void] {
   const [addresses, setAddresses] = useState<Addresses>();
   const load = () => void execute(emailAddressesQuery).then(setAddresses, () => undefined);
   useEffect(() => {

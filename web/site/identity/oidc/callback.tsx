@@ -111,7 +111,7 @@ function Join({ redirect, newcomer, about }: SignUpData) {
         </Form>
       )}
       <p>
-        <a href={siteUrl('/settings')}>{t('oidc.haveAccount')}</a>
+        <a href={siteUrl('/settings/account')}>{t('oidc.haveAccount')}</a>
       </p>
     </LoginPage>
   );

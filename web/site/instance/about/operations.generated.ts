@@ -35,11 +35,6 @@ export const aboutQuery = (
   "{about{...About}viewerRole}" + aboutFragment
 ) as Operation<AboutQuery, Record<string, never>>;
 
-export type ViewerRoleQuery = { readonly viewerRole: Role | null };
-export const viewerRoleQuery = (
-  "{viewerRole}"
-) as Operation<ViewerRoleQuery, Record<string, never>>;
-
 export type DescribeSiteMutation = {
   readonly result: { readonly about: About; readonly userErrors: ReadonlyArray<UserError> };
 };

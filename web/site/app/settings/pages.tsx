@@ -1,0 +1,68 @@
+import { useState } from 'preact/hooks';
+import { t } from '../../../base/texts.ts';
+import { PushSettings } from '../../feeds/web-push/settings.tsx';
+import { MutedAndBlocked } from '../../graph/blocks/settings.tsx';
+import { FilterSettingsSection } from '../../graph/filters/settings.tsx';
+import { PrivateAccountSettings } from '../../graph/follow-requests/settings.tsx';
+import { DeleteAccount } from '../../identity/accounts/delete-account.tsx';
+import { LoginSettings } from '../../identity/accounts/login-settings.tsx';
+import { Sessions } from '../../identity/accounts/sessions.tsx';
+import { EmailSettings } from '../../identity/email/settings.tsx';
+import { ExportData } from '../../reporting/export/export.tsx';
+import { Appearance, Language, Shortcuts } from './appearance.tsx';
+
+/** The pages below `/settings`. Each consists of `<section>` elements that the features provide. */
+export const settingsPages = [
+  { path: '/settings/account', icon: 'person', title: t('settings.account'), hint: t('settings.accountHint'), View: AccountPage },
+  { path: '/settings/privacy', icon: 'lock', title: t('settings.privacy'), hint: t('settings.privacyHint'), View: PrivacyPage },
+  {
+    path: '/settings/notifications',
+    icon: 'bell',
+    title: t('notifications.title'),
+    hint: t('settings.notificationsHint'),
+    View: NotificationsPage,
+  },
+  { path: '/settings/display', icon: 'globe', title: t('settings.display'), hint: t('settings.displayHint'), View: DisplayPage },
+  { path: '/settings/data', icon: 'down', title: t('settings.data'), hint: t('settings.dataHint'), View: DataPage },
+] as const;
+
+function AccountPage() {
+  /** Counts changes to login methods. They can end sessions, so the session list must reload. */
+  const [changes, setChanges] = useState(0);
+  return (
+    <>
+      <EmailSettings />
+      <LoginSettings onChanged={() => setChanges(changes + 1)} />
+      <Sessions key={changes} />
+      <DeleteAccount />
+    </>
+  );
+}
+
+function PrivacyPage() {
+  return (
+    <>
+      <PrivateAccountSettings />
+      <FilterSettingsSection />
+      <MutedAndBlocked />
+    </>
+  );
+}
+
+function NotificationsPage() {
+  return <PushSettings />;
+}
+
+function DisplayPage() {
+  return (
+    <>
+      <Appearance />
+      <Language />
+      <Shortcuts />
+    </>
+  );
+}
+
+function DataPage() {
+  return <ExportData />;
+}

@@ -1,0 +1,19 @@
+import { t } from '../../base/texts.ts';
+import { navigate, route } from '../navigation/router.ts';
+
+/** The pages about the whole community. On phones, they share one item of the navigation bar. */
+export const communityPages: readonly { readonly path: string; readonly title: string }[] = [
+  { path: '/everyone', title: t('nav.everyone') },
+];
+
+export function CommunityTabs() {
+  return (
+    <div class="tabs community-tabs" role="group" aria-label={t('nav.community')}>
+      {communityPages.map(({ path, title }) => (
+        <button key={path} type="button" aria-pressed={path === route.value.path} onClick={() => navigate(path, { replace: true })}>
+          {title}
+        </button>
+      ))}
+    </div>
+  );
+}
