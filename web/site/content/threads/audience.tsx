@@ -2,7 +2,7 @@ import { useEffect } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { draftOf, saveDraft } from '../../model/drafts.ts';
-import { isForFollowers } from '../posts/composer/visibility.tsx';
+import { isForFollowers } from '../posts/composer/visibility.ts';
 import { loadParticipation, participationOf } from './participation.ts';
 import type { WhoMayAnswer } from './participation.generated.ts';
 import './audience.css';

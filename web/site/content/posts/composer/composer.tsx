@@ -11,13 +11,14 @@ import { publishDraft } from '../publish.ts';
 import type { Attachment } from '../../../model/drafts.ts';
 import { cachedPost } from '../../../model/posts.ts';
 import { viewer } from '../../../model/viewer.ts';
-import { isForFollowers, VisibilityPicker, VisibilityNote } from './visibility.tsx';
+import { AudienceControl } from './audience.tsx';
+import { visibilityOf } from './visibility.ts';
 import { Attachments, isPostable } from '../../../instance/media/attachments.tsx';
 import { FilePicker, handlePastedFiles, useDrop } from '../../../instance/media/file-picker.tsx';
 import { UserAvatar } from '../../../components/user-avatar.tsx';
 import { withoutEmptyOptions, isValidPoll, DraftPoll, PollToggle } from '../../polls/draft.tsx';
 import { DraftQuote } from '../../quotes/draft.tsx';
-import { Addressees, ReplyControlPicker, replyControlLabels } from '../../threads/audience.tsx';
+import { Addressees, replyControlLabels } from '../../threads/audience.tsx';
 import { participationOf } from '../../threads/participation.ts';
 import { guessLanguage } from './language.ts';
 import './composer.css';
@@ -35,7 +36,7 @@ interface ComposerProps {
 
 /** The form for writing a post. It saves a draft on every keystroke, and submits through the outbox, which retries. */
 export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused = false, onPosted, onDetach }: ComposerProps) {
-  const { text, further = [], warning, isUnlisted, pictures = [], whoMayAnswer = 'EVERYBODY', without = [] } = draftOf(draftKey);
+  const { text, further = [], warning, pictures = [], whoMayAnswer = 'EVERYBODY', without = [] } = draftOf(draftKey);
   const { quote, poll } = draftOf(draftKey);
   const participation = inReplyTo === undefined ? undefined : participationOf(inReplyTo);
   const isReplyForbidden = participation?.viewerMayAnswer === false;
@@ -69,7 +70,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
     const language = guessLanguage(text, navigator.languages);
     publishDraft(draftKey, {
       text: text.trim(),
-      visibility: isForFollowers(draftKey) ? 'FOLLOWERS' : isUnlisted ? 'UNLISTED' : 'PUBLIC',
+      visibility: visibilityOf(draftKey),
       ...(inReplyTo !== undefined && { inReplyTo }),
       ...(inReplyTo !== undefined && without.length > 0 && { without }),
       ...(inReplyTo === undefined && whoMayAnswer !== 'EVERYBODY' && { whoMayAnswer }),
@@ -158,6 +159,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
             )}
           </p>
         )}
+        <AudienceControl draftKey={draftKey} isReply={inReplyTo !== undefined} />
         <footer>
           <FilePicker class="round-button" label={t('media.add')} from="many" onFiles={onFiles}>
             <Icon name="image" />
@@ -166,23 +168,21 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
             <Icon name="camera" />
           </FilePicker>
           <PollToggle draftKey={draftKey} />
-          <Toggle icon="warning" label={t('composer.warning')} isOn={warning !== null} onClick={toggleWarning} />
-          <Toggle
-            icon="quiet"
-            label={t('composer.unlisted')}
-            isOn={isUnlisted}
-            onClick={() => saveDraft(draftKey, { isUnlisted: !isUnlisted })}
-          />
+          <button
+            class="round-button"
+            type="button"
+            aria-label={t('composer.warning')}
+            title={t('composer.warning')}
+            aria-pressed={warning !== null}
+            onClick={toggleWarning}
+          >
+            <Icon name="warning" />
+          </button>
           <Counter id={`${id}-left`} text={text} />
           <button class="button main small" type="submit" aria-disabled={!canPost}>
             {further.length > 0 ? t('composer.postAll') : inReplyTo === undefined ? t('composer.post') : t('posts.reply')}
           </button>
         </footer>
-        <VisibilityPicker draftKey={draftKey} />
-        {inReplyTo === undefined && (hasContent || whoMayAnswer !== 'EVERYBODY') && (
-          <ReplyControlPicker rule={whoMayAnswer} onChange={(rule) => saveDraft(draftKey, { whoMayAnswer: rule })} />
-        )}
-        <VisibilityNote draftKey={draftKey} />
       </div>
     </form>
   );
@@ -191,24 +191,4 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
 /** Focuses an empty field that appears while the form has focus. */
 function focusIfEmpty(field: HTMLInputElement | null): void {
   if (field?.value === '' && field.closest('form')!.contains(document.activeElement)) field.focus();
-}
-
-function Toggle(props: {
-  readonly icon: 'warning' | 'quiet';
-  readonly label: string;
-  readonly isOn: boolean;
-  readonly onClick: () => void;
-}) {
-  return (
-    <button
-      class="round-button"
-      type="button"
-      aria-label={props.label}
-      title={props.label}
-      aria-pressed={props.isOn}
-      onClick={props.onClick}
-    >
-      <Icon name={props.icon} />
-    </button>
-  );
 }

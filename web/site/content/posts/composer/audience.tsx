@@ -1,0 +1,78 @@
+import { useEffect, useId, useState } from 'preact/hooks';
+import { t } from '../../../../base/texts.ts';
+import { Icon } from '../../../../ui/icon.tsx';
+import { draftOf, isDraftEmpty, saveDraft } from '../../../model/drafts.ts';
+import { viewer } from '../../../model/viewer.ts';
+import { ReplyControlPicker } from '../../threads/audience.tsx';
+import { visibilityOf } from './visibility.ts';
+import './audience.css';
+
+const visibilities = {
+  PUBLIC: { icon: 'globe', name: t('composer.public'), hint: t('composer.publicHint') },
+  UNLISTED: { icon: 'quiet', name: t('posts.unlisted'), hint: t('composer.unlistedHint') },
+  FOLLOWERS: { icon: 'lock', name: t('posts.followersOnly'), hint: t('composer.followersOnlyHint') },
+} as const;
+
+/** A button that states who can see a draft and reply to it, and expands to change that. A reply follows its thread's reply control. */
+export function AudienceControl({ draftKey, isReply }: { readonly draftKey: string; readonly isReply: boolean }) {
+  const [isOpen, setOpen] = useState(false);
+  const { whoMayAnswer = 'EVERYBODY' } = draftOf(draftKey);
+  const visibility = visibilityOf(draftKey);
+  const isFollowersOnly = visibility === 'FOLLOWERS';
+  const hasContent = !isDraftEmpty(draftOf(draftKey));
+  // Store the choice, so that the draft stays followers-only if its parent is deleted.
+  useEffect(
+    () => void (isFollowersOnly && hasContent && saveDraft(draftKey, { isForFollowers: true })),
+    [draftKey, isFollowersOnly, hasContent],
+  );
+  // The panel closes when the draft is posted.
+  useEffect(() => (hasContent ? () => setOpen(false) : undefined), [hasContent]);
+  const { icon, name, hint } = visibilities[visibility];
+  const isReplyLimited = !isReply && whoMayAnswer !== 'EVERYBODY';
+  const summary = isReplyLimited ? `${name} · ${t('composer.repliesLimited')}` : name;
+  return (
+    <div class="audience">
+      <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        <Icon name={icon} />
+        <span>{t('composer.audience', { summary })}</span>
+      </button>
+      {isOpen && (
+        <div class="audience-panel">
+          <VisibilityChoices draftKey={draftKey} />
+          {!isReply && (
+            <label class="audience-field">
+              {t('threads.whoCanReply')}
+              <ReplyControlPicker rule={whoMayAnswer} onChange={(rule) => saveDraft(draftKey, { whoMayAnswer: rule })} />
+            </label>
+          )}
+        </div>
+      )}
+      {isFollowersOnly && hasContent && (
+        <small>
+          {!isOpen && hint} {!viewer.value?.locked && t('privateAccount.off')}
+        </small>
+      )}
+    </div>
+  );
+}
+
+function VisibilityChoices({ draftKey }: { readonly draftKey: string }) {
+  const group = useId();
+  return (
+    <div role="radiogroup" aria-label={t('composer.visibility')}>
+      {Object.entries(visibilities).map(([value, { name, hint }]) => (
+        <label key={value} class="check">
+          <input
+            type="radio"
+            name={group}
+            checked={value === visibilityOf(draftKey)}
+            onChange={() => saveDraft(draftKey, { isForFollowers: value === 'FOLLOWERS', isUnlisted: value === 'UNLISTED' })}
+          />
+          <span>
+            {name} <small>{hint}</small>
+          </span>
+        </label>
+      ))}
+    </div>
+  );
+}
