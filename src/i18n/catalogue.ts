@@ -11,6 +11,7 @@ import { emailTexts } from './catalogue/email.ts';
 import { exportTexts } from './catalogue/export.ts';
 import { filtersTexts } from './catalogue/filters.ts';
 import { followsTexts } from './catalogue/follows.ts';
+import { linkPreviewsTexts } from './catalogue/link-previews.ts';
 import { listsTexts } from './catalogue/lists.ts';
 import { loginTexts } from './catalogue/login.ts';
 import { mailTexts } from './catalogue/mail.ts';
@@ -52,6 +53,7 @@ export const catalogue = {
   ...exportTexts,
   ...filtersTexts,
   ...followsTexts,
+  ...linkPreviewsTexts,
   ...listsTexts,
   ...loginTexts,
   ...mailTexts,

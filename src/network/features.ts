@@ -30,6 +30,7 @@ export { privateNotesFeature } from './graph/private-notes/feature.ts';
 export { relationshipsFeature } from './graph/relationships/feature.ts';
 
 export { editsFeature } from './content/edits/feature.ts';
+export { linkPreviewsFeature } from './content/link-previews/feature.ts';
 export { pinsFeature } from './content/pins/feature.ts';
 export { pollsFeature } from './content/polls/feature.ts';
 export { postsFeature } from './content/posts/feature.ts';

@@ -8,6 +8,7 @@ import { invitationStreamOf } from '../../network/identity/registration/invitati
 import { registrationStream } from '../../network/identity/registration/events.ts';
 import { webhookStream } from '../../network/reporting/webhooks/events.ts';
 import type { Handle } from '../../platform/handle.ts';
+import { linkPreviewsStream } from '../../network/content/link-previews/events.ts';
 import type { RunId, StreamName, UserId } from '../../events/ids.ts';
 import type { DomainEvent, UserEvent } from '../../events/event-types.ts';
 import { unpackCommitNumber, packEventPosition } from '../../events/position.ts';
@@ -48,6 +49,7 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
     }
     if (isErasureEvent(event)) return stream !== erasureStreams[event.type] && 'is outside its erasure stream';
     if (event.type === 'WebhookCheckpointed') return stream !== webhookStream && 'is outside the webhook stream';
+    if (event.type === 'LinkPreviewsSet') return stream !== linkPreviewsStream && 'is outside the link-previews stream';
     if (event.type === 'OutboundBlocked' || event.type === 'OutboundAllowed')
       return stream !== outboundStream && 'is outside the outbound stream';
     if (event.type === 'UpgradeExemptionSet') return stream !== upgradeExemptionStream && 'is outside the rate-limits stream';

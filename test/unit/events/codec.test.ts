@@ -9,6 +9,7 @@ import { registrationStream } from '../../../src/network/identity/registration/e
 import { webhookStream } from '../../../src/network/reporting/webhooks/events.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import type { DomainEvent, EventType } from '../../../src/events/event-types.ts';
+import { linkPreviewsStream } from '../../../src/network/content/link-previews/events.ts';
 import type { CommandId, RunId, StreamName, UserId } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
@@ -187,6 +188,10 @@ const version1: Record<
   OutboundBlocked: [
     `[1,"outbound",3,8,1763700000123,null,[["OutboundBlocked",1]]]`,
     { ...recordedOf({ type: 'OutboundBlocked' }), stream: outboundStream },
+  ],
+  LinkPreviewsSet: [
+    `[1,"link-previews",3,8,1763700000123,null,[["LinkPreviewsSet",1,true]]]`,
+    { ...recordedOf({ type: 'LinkPreviewsSet', enabled: true }), stream: linkPreviewsStream },
   ],
   OutboundAllowed: [
     `[1,"outbound",3,8,1763700000123,null,[["OutboundAllowed",1]]]`,
@@ -756,6 +761,7 @@ describe('the codec', () => {
       RequiredExtensionChanged: [],
       OutboundBlocked: [],
       OutboundAllowed: [],
+      LinkPreviewsSet: [],
       PrivacyChosen: [],
       PostCreated: ['text', 'details'],
       PostDeleted: [],

@@ -513,6 +513,7 @@ export interface ObjectTypes {
     readonly erasedWithinDays?: number | null;
     readonly joining: Joining;
     readonly language: string;
+    readonly linkPreviews: boolean;
     readonly name: string;
     readonly privacy: string;
     readonly rules: ReadonlyArray<string>;
@@ -791,6 +792,9 @@ export interface ObjectTypes {
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
     readonly viewer?: Source<'User'> | null;
   };
+  LinkPreviewsPayload: {
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
   List: {
     readonly id: string;
     readonly memberCount: number;
@@ -1015,6 +1019,7 @@ export interface ObjectTypes {
     readonly sendMessage: Source<'MessagePayload'>;
     readonly setEmailLanguage: Source<'MailPayload'>;
     readonly setJoining: Source<'JoiningPayload'>;
+    readonly setLinkPreviews: Source<'LinkPreviewsPayload'>;
     readonly setListReplyPolicy: Source<'ListPayload'>;
     readonly setModerator: Source<'ModerationPayload'>;
     readonly setPrivateNote: Source<'PrivateNotePayload'>;
@@ -1886,6 +1891,9 @@ export interface FieldArguments {
   };
   'Mutation.setJoining': {
     readonly way: Joining;
+  };
+  'Mutation.setLinkPreviews': {
+    readonly enabled: boolean;
   };
   'Mutation.setListReplyPolicy': {
     readonly input: SetListReplyPolicyInput;

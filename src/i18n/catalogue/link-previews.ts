@@ -1,0 +1,20 @@
+import type { Texts } from '../text.ts';
+
+export const linkPreviewsTexts = {
+  'linkPreviews.enable': {
+    en: 'Show link previews',
+    de: 'Linkvorschauen anzeigen',
+    es: 'Mostrar vistas previas de enlaces',
+    fr: 'Afficher les aperçus des liens',
+    ja: 'リンクのプレビューを表示',
+    ar: 'عرض معاينات الروابط',
+  },
+  'linkPreviews.enableHint': {
+    en: 'This server fetches the title and image of pages that new posts link to. Those websites see the server’s IP address. Links in direct messages are never fetched.',
+    de: 'Dieser Server lädt Titel und Bild der Seiten, auf die neue Beiträge verlinken. Diese Websites sehen die IP-Adresse des Servers. Links in Direktnachrichten werden nie abgerufen.',
+    es: 'Este servidor obtiene el título y la imagen de las páginas enlazadas en las publicaciones nuevas. Esos sitios ven la dirección IP del servidor. Los enlaces de los mensajes directos nunca se consultan.',
+    fr: 'Ce serveur récupère le titre et l’image des pages liées dans les nouvelles publications. Ces sites voient l’adresse IP du serveur. Les liens des messages privés ne sont jamais consultés.',
+    ja: 'このサーバーは、新しい投稿のリンク先からタイトルと画像を取得します。リンク先のサイトにはサーバーのIPアドレスが伝わります。ダイレクトメッセージ内のリンクは取得しません。',
+    ar: 'يجلب هذا الخادم عنوان وصورة الصفحات التي تشير إليها المنشورات الجديدة. ترى تلك المواقع عنوان IP الخاص بالخادم. لا تُجلب روابط الرسائل الخاصة أبدًا.',
+  },
+} as const satisfies Texts;

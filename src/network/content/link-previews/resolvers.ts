@@ -1,0 +1,14 @@
+import { rethrowAsApiError } from '../../model/append-failure.ts';
+import { toPayload } from '../../model/graphql/payload.ts';
+import type { Resolvers } from '../../model/graphql/resolvers.ts';
+import { areLinkPreviewsEnabled, setLinkPreviews } from './setting.ts';
+
+export const resolvers = {
+  Mutation: {
+    setLinkPreviews: (_, { enabled }, context) => toPayload(setLinkPreviews(context, enabled)),
+  },
+
+  About: {
+    linkPreviews: (_, __, { services }) => areLinkPreviewsEnabled(services.systemStreams.log).catch(rethrowAsApiError),
+  },
+} satisfies Resolvers;
