@@ -9,6 +9,7 @@ import { postErrorTexts } from './catalogue/server/post-errors.ts';
 import { rateLimitErrorTexts } from './catalogue/server/rate-limit-errors.ts';
 import { relationshipErrorTexts } from './catalogue/server/relationship-errors.ts';
 import type { ValuesOf } from './text.ts';
+import { scheduledPostErrorTexts } from './catalogue/server/scheduled-post-errors.ts';
 
 /** The messages that the APIs send in English and that clients translate. Their ids and parameter names are public, so never change them. */
 export const serverTexts = {
@@ -20,6 +21,7 @@ export const serverTexts = {
   ...moderationErrorTexts,
   ...nodeEventTexts,
   ...postErrorTexts,
+  ...scheduledPostErrorTexts,
   ...rateLimitErrorTexts,
   ...relationshipErrorTexts,
 };

@@ -37,6 +37,7 @@ export { postsFeature } from './content/posts/feature.ts';
 export { quotesFeature } from './content/quotes/feature.ts';
 export { reactionsFeature } from './content/reactions/feature.ts';
 export { recordsFeature } from './content/records/feature.ts';
+export { scheduledPostsFeature } from './content/scheduled-posts/feature.ts';
 export { threadsFeature } from './content/threads/feature.ts';
 
 export { conversationSettingsFeature } from './messaging/conversation-settings/feature.ts';

@@ -9,6 +9,7 @@ import { noSiblings } from '../gateway/siblings.ts';
 import { subscribeActivity } from '../meters/activity-reports.ts';
 import { decider } from '../network/commands.ts';
 import { startPollExpiry } from '../network/content/polls/expiry.ts';
+import { Publisher } from '../network/content/scheduled-posts/publisher.ts';
 import { ThreadWatchers } from '../network/content/threads/watchers.ts';
 import type { LoadedExtension } from '../network/extension/module/load.ts';
 import { createPostRule } from '../network/extension/rule/post-rule.ts';
@@ -172,6 +173,7 @@ async function start(
     if (extension) stack.push('required extension', await registerRule(extension, { ...ports, projections }));
     stack.push('migration of legacy rows', startRowMigrations(services));
     stack.push('ends of mutes', startMuteExpiry(services));
+    stack.push('scheduled posts', new Publisher(services, outbound).start());
     stack.push('ends of polls', startPollExpiry(services));
     stack.push('ends of measures', startMeasureExpiry(services));
   }

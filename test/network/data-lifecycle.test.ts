@@ -108,6 +108,7 @@ async function inspect(system: WholeSystem, token: string | undefined) {
   expect(looked).toHaveProperty('read models');
   const query = `{ about { name } email { address } mutedWords { word } filters { title keywords { keyword } } followedTags lists { title } standing { history { kind words } }
     user(handle: "${friend}") { privateNote }
+    scheduledPosts { text scheduledAt failure { code } }
     homeTimeline { edges { node { text visibility } } } notifications { edges { node { kind } } } }`;
   return { faults: faults.flatMap(({ examples }) => examples), seen: await gql(system.urls[1], query, {}, token) };
 }
@@ -162,6 +163,12 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
   await execute('SetListReplyPolicy', { ...list, replyPolicy: 'none' });
   for (const type of ['RenameList', 'AddToList', 'RemoveFromList', 'DeleteList'] as const) await execute(type, { ...list, title: secret });
   await execute('CreateList', { listId: newId(), title: secret });
+
+  for (const type of ['CancelScheduledPost', 'FailScheduledPost', 'PublishScheduledPost'] as const) {
+    const scheduled = { scheduleId: newId(), postId: newId(), scheduledAt: later, isPast: false, text: secret };
+    await execute('SchedulePost', scheduled);
+    await execute(type, { ...scheduled, text: publicText, revision: 1, code: 'post-not-found' });
+  }
 
   const poll = { options: ['yes', 'no'], seconds: 3_600, endsAt: later };
   const question = await say(friend, 'Well, @june_moves?', { poll });

@@ -20,6 +20,8 @@ const filters = api.paths['/api/v1/filters']?.get.responses[200].content['applic
 if (filters) filters.schema = { type: 'array', items: filters.schema };
 // It also gives a push subscription a string id, where Mastodon sends a number.
 if (hasMastodonSchema) api.components.schemas.WebPushSubscription.properties.id = { type: 'integer' };
+// This is the only status id that Mastodon sends as a number. Starling sends a string, which loses no digits.
+if (hasMastodonSchema) api.components.schemas.ScheduledStatus.properties.params.properties.in_reply_to_id = { type: ['string', 'null'] };
 
 const ajv = formats.default(new Ajv2020({ strict: false, validateSchema: false, logger: false, code: { optimize: false } }));
 // Mastodon's own list also has three-letter codes and the regions of Chinese.

@@ -75,9 +75,12 @@ export function parseBound(name: string, { params, context: { services } }: Call
   return parseNumericId(services.logId, /^[1-9]\d{18}/.test(bound) ? '9'.repeat(18) : bound) ?? startOfLog(services.logId);
 }
 
-function linkTo({ request, context }: Call, relation: string, name: string, position: Position): string {
+const linkTo = (call: Call, relation: string, name: string, position: Position) => linkToId(call, relation, name, toNumericId(position));
+
+/** Returns one entry of a `Link` header. */
+export function linkToId({ request, context }: Call, relation: string, name: string, id: string): string {
   const { pathname, searchParams } = new URL(request.url, 'http://localhost');
   for (const other of ['max_id', 'min_id', 'since_id', 'access_token']) searchParams.delete(other);
-  searchParams.set(name, toNumericId(position));
+  searchParams.set(name, id);
   return `<${context.clientInfo.publicUrl}${pathname}?${searchParams.toString()}>; rel="${relation}"`;
 }

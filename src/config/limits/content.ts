@@ -24,6 +24,10 @@ export const contentLimits = {
   filterKeywordsMax: 400,
   /** Followed hashtags per user. */
   followedTagsMax: 100,
+  /** Scheduled posts per user. This matches Mastodon. */
+  scheduledPostsMax: 300,
+  /** Years that a post can be scheduled ahead. A later date is probably a typing error. */
+  scheduleYearsMax: 5,
   /** Private notes per user. */
   privateNotesMax: 10_000,
   /** Graphemes in a private note. This matches Mastodon. */

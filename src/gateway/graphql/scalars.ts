@@ -4,6 +4,7 @@ import { LRUCache } from 'lru-cache';
 import { formatPosition, parsePosition } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { badUserInput } from '../errors.ts';
+import { parseIsoTime } from '../../platform/iso-time.ts';
 
 type Scalar<Internal, External> = Pick<GraphQLScalarTypeConfig<Internal, External>, 'serialize' | 'parseValue' | 'parseLiteral'>;
 
@@ -15,8 +16,8 @@ const dates = new LRUCache<number, string>({ max: cachedDatesMax, memoMethod: (m
 /** Represented internally as epoch milliseconds. Output only. */
 const dateTime: Scalar<number, string> = {
   serialize: (value) => dates.memo(value as number),
-  parseValue: notAnInput('DateTime'),
-  parseLiteral: notAnInput('DateTime'),
+  parseValue: (value) => timeFrom(value),
+  parseLiteral: (node) => timeFrom(node.kind === Kind.STRING ? node.value : undefined),
 };
 
 /** Resolvers must check that the position belongs to this log. */
@@ -36,6 +37,12 @@ const long: Scalar<number, number> = {
 };
 
 export const scalars = { DateTime: dateTime, Position: position, Long: long };
+
+function timeFrom(value: unknown): number {
+  const time = typeof value === 'string' ? parseIsoTime(value) : undefined;
+  if (time === undefined) throw badUserInput('Invalid time. Use RFC 3339 with a UTC offset, such as "2030-01-31T12:00:00Z".');
+  return time;
+}
 
 function positionFrom(value: unknown): Position {
   const parsed = typeof value === 'string' ? parsePosition(value) : undefined;

@@ -17,6 +17,7 @@ const untitled = 'Untitled';
 export const repairs: { readonly [Type in EventType]?: Repairs<Extract<DomainEvent, { type: Type }>> } = {
   PostCreated: { text: (post) => isErasedPost(post) && { type: 'PostDeleted', postId: post.postId } },
   PostEdited: { text: (post) => isErasedPost(post) && { type: 'PostDeleted', postId: post.postId } },
+  PostScheduled: { text: (post) => isErasedPost(post) && { type: 'ScheduledPostCanceled', scheduleId: post.scheduleId } },
   MessageSent: {
     text: ({ messageId, text, media = [] }) => text === '' && media.every(isErasedImage) && { type: 'MessageDeleted', messageId },
   },

@@ -339,6 +339,15 @@ describe('writing', () => {
     expect([await bea.get('lists'), await bea.get('tags/owls')]).toMatchObject([[], { following: false }]);
   });
 
+  it('a status is scheduled, rescheduled and canceled', async () => {
+    const [tomorrow, later] = [1, 2].map((days) => new Date(Date.now() + days * 86_400_000).toISOString());
+    const scheduled = await bea.post('statuses', { status: 'soon', scheduled_at: tomorrow });
+    const path = `scheduled_statuses/${scheduled.id}`;
+    expect([await bea.get(path), await bea.get('scheduled_statuses')]).toEqual([scheduled, [scheduled]]);
+    expect(await bea.put(path, { scheduled_at: later })).toEqual({ ...scheduled, scheduled_at: later });
+    expect([await bea.delete(path), await bea.get('scheduled_statuses')]).toEqual([{}, []]);
+  });
+
   it('serves muted words through the v1 and v2 filter APIs', async () => {
     const words = async () => (await gql(url, '{ mutedWords { word } }', {}, bea.token)).mutedWords.flatMap(Object.values);
     const status = await postStatus(amy, 'Plums again');
@@ -381,7 +390,7 @@ describe('errors and edge cases', () => {
     ['POST statuses', { status: 'a', spoiler_text: 'a'.repeat(501) }, /^422 .*content warning/],
     ['POST statuses', { status: 'a', visibility: 'mutuals' }, /^422 .*visibility/],
     ['POST statuses', { status: 'a', visibility: ['private'] }, /^400 .*a single value/],
-    ['POST statuses', { status: 'a', scheduled_at: '2031-01-01' }, /^422 This server does not support scheduled posts/],
+    ['POST statuses', { status: 'a', scheduled_at: '2031-01-01' }, /^422 .*must be a date and time/],
     ['POST statuses', { status: 'a', ...direct }, /^422 .*Mention at least one/],
     ['POST statuses', { status: '@amy @nobody', ...direct }, /^422 .*no @nobody/],
     ['POST statuses', { status: '@amy', poll: { options: ['a', 'b'] }, ...direct }, /^422 This server does not support polls/],

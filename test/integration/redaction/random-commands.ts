@@ -124,6 +124,11 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   CreatePost: newPost,
   ImportPost: (turn) => ({ ...newPost(turn), history: turn.pick([{}, { editedAt: 1_000 }]) }),
   EditPost: newEdit,
+  SchedulePost: (turn) => ({ ...newPost(turn), scheduleId: turn.id(), scheduledAt: turn.time }),
+  UpdateScheduledPost: (turn) => ({ ...turn.own('PostScheduled'), postId: turn.id(), text: turn.marker() }),
+  CancelScheduledPost: ({ own }) => own('PostScheduled'),
+  PublishScheduledPost: ({ own, id }) => ({ ...own('PostScheduled'), postId: id() }),
+  FailScheduledPost: ({ own }) => ({ ...own('PostScheduled'), code: 'post-not-found' }),
   DeletePost: ownPost,
   PinPost: ownPost,
   UnpinPost: ({ own }) => own('PostPinned'),
@@ -230,4 +235,5 @@ export const weights: Partial<Record<Command['type'], number>> = {
   UpdateFilter: 15,
   CreateRecord: 15,
   SetPrivateNote: 10,
+  SchedulePost: 15,
 };

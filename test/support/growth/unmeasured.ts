@@ -8,6 +8,7 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
   ...because('limits.pinsMax', 'User.pinnedPosts'),
   ...because('limits.conversationPeopleMax', 'Conversation.others', 'Conversation.unavailableCount', 'Message.likeCount'),
   ...because('limits.trackersPerUserMax', 'Query.trackers'),
+  ...because('limits.scheduledPostsMax', ...v1('scheduled_statuses')),
   ...because('limits.followedTagsMax', ...v1('followed_tags')),
   ...because('limits.listsMax', ...v1('lists', 'lists/:id', 'accounts/:id/lists')),
   ...because(

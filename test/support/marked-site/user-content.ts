@@ -4,6 +4,7 @@ import { gqlAs, serverKey } from '../server-api.ts';
 import { eventually } from '../wait-for.ts';
 import { clientOf, password, toLiteral } from './site.ts';
 import type { Client, Site } from './site.ts';
+import { gql } from '../graphql-client.ts';
 
 export interface MarkedUser extends Client {
   readonly handle: string;
@@ -37,6 +38,19 @@ export const writers: Readonly<Record<string, Writer>> = {
     const input = { text: markPermanent('first version'), media: [{ id: await upload('edited-out image') }] };
     const { id } = (await send('createPost', input, 'post { id } position')).post;
     return () => send('editPost', { id, media: [] });
+  },
+
+  async scheduledPost({ token, send, mark, upload }, site) {
+    const input = {
+      text: mark('scheduled post'),
+      contentWarning: mark('scheduled warning'),
+      media: [{ id: await upload('scheduled image') }],
+    };
+    const time = new Date(Date.now() + 86_400_000).toISOString();
+    const { schedulePost } = await gql(site.url, 
+      `mutation { schedulePost(input: ${toLiteral(input)}, scheduledAt: "${time}") { scheduledPost { id } } }`, {}, token,
+    );
+    return () => send('cancelScheduledPost', schedulePost.scheduledPost);
   },
 
   async poll({ send, mark }) {

@@ -14,6 +14,7 @@ import { profileRoutes } from './profile.ts';
 import { reactionRoutes } from './reactions.ts';
 import { relationshipRoutes } from './relationships.ts';
 import { reportRoutes } from './reports.ts';
+import { scheduledStatusRoutes } from './scheduled-statuses.ts';
 import { searchRoutes } from './search.ts';
 import { statusRoutes } from './statuses.ts';
 import { tagRoutes } from './tags.ts';
@@ -35,6 +36,7 @@ export const endpoints: readonly Route[] = [
   ...reactionRoutes,
   ...relationshipRoutes,
   ...reportRoutes,
+  ...scheduledStatusRoutes,
   ...searchRoutes,
   ...statusRoutes,
   ...tagRoutes,

@@ -11,6 +11,7 @@ import { orNotFound, invalid, unsupported, notFound } from '../transport/errors.
 import { deriveCommandId, completeWrite } from '../complete-write.ts';
 import { resolveMedia } from './media.ts';
 import { getPostingDefaults } from '../../../network/identity/posting-defaults/service.ts';
+import { scheduleStatus } from './scheduled-statuses.ts';
 import { sendDirect } from './send-direct.ts';
 import { editPost } from '../../../network/content/edits/service/edit.ts';
 import type { EditPostInput } from '../../../network/content/edits/service/edit.ts';
@@ -29,12 +30,14 @@ export const postingRoutes = [route('POST statuses', 'write:statuses', create), 
 
 async function create(call: Call) {
   const { params, context } = call;
-  if (params.has('scheduled_at')) throw unsupported('scheduled posts');
   const [repliedTo, quoted] = [params.text('in_reply_to_id'), params.text('quoted_status_id')];
   const parent = repliedTo
     ? orNotFound((await findPostByNumericId(repliedTo, context)) ?? (await findMessageByNumericId(repliedTo, context)))
     : undefined;
-  if (params.text('visibility') === 'direct' || (parent && 'sender' in parent)) return sendDirect(call, parseContent(params).text, parent);
+  if (params.text('visibility') === 'direct' || (parent && 'sender' in parent)) {
+    if (params.has('scheduled_at')) throw unsupported('scheduling direct messages');
+    return sendDirect(call, parseContent(params).text, parent);
+  }
   const input: CreatePostInput = {
     ...parseContent(params),
     inReplyTo: parent?.id ?? null,
@@ -44,6 +47,7 @@ async function create(call: Call) {
     poll: parsePoll(params),
     commandId: deriveCommandId(call),
   };
+  if (params.has('scheduled_at')) return scheduleStatus(call, input);
   const { postId, position, isLate } = await completeWrite(context, createPost(context, input));
   const post = await (isLate && position ? getOwnPostFromLog(context, position) : context.loaders.posts.load(postId));
   return toPostStatus(orNotFound(post), context);

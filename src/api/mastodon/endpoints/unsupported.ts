@@ -15,7 +15,6 @@ const emptyLists = [
   'featured_tags/suggestions',
   '/api/v2/filters/:id/statuses',
   'notifications/requests',
-  'scheduled_statuses',
   'trends',
   'trends/links',
   'trends/statuses',
@@ -29,7 +28,6 @@ const routesByFeature: Readonly<Record<string, readonly Parameters<typeof route>
   'domain blocks, because it does not federate': ['POST domain_blocks', 'DELETE domain_blocks'],
   'filtering individual posts. Mute the thread or a word instead': ['POST /api/v2/filters/:id/statuses'],
   'quote policies. You can revoke individual quotes instead': ['PUT statuses/:id/interaction_policy'],
-  'scheduled posts': ['PUT scheduled_statuses/:id', 'DELETE scheduled_statuses/:id'],
   translations: ['POST statuses/:id/translate'],
   'dismissing suggestions. Mute an account to stop it from being suggested': ['DELETE suggestions/:id'],
 };

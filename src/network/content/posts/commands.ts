@@ -55,7 +55,7 @@ type PostCommandDefinition<Command extends { readonly type: string }> = CommandD
   (typeof rejections)[number]
 >;
 
-const createPost: PostCommandDefinition<CreatePost> = {
+export const createPost: PostCommandDefinition<CreatePost> = {
   type: 'CreatePost',
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 3,

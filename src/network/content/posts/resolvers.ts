@@ -12,12 +12,18 @@ import { attachmentsOf, postUrl, visibilityOf } from './presentation.ts';
 import { createPost } from './service/create.ts';
 import { deletePost } from './service/delete.ts';
 import { getPost, getPostByUrl, getPosts, listMentionedUsers } from './service/read.ts';
+import type { CreatePostInput } from './service/create.ts';
+import type { CreatePostInput as SchemaInput } from '../../model/graphql/schema.generated.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
     PostEdge: Connection<PostRow>['edges'][number];
     PostPayload: Payload & { readonly postId?: PostId };
   }
+}
+
+export function toCreatePostInput(input: SchemaInput): CreatePostInput {
+  return { replyRule: input.whoMayAnswer && replyRuleByName[input.whoMayAnswer], ...input };
 }
 
 export const resolvers = {
@@ -28,8 +34,7 @@ export const resolvers = {
   },
 
   Mutation: {
-    createPost: (_, { input }, context) =>
-      toPayload(createPost(context, { replyRule: input.whoMayAnswer && replyRuleByName[input.whoMayAnswer], ...input })),
+    createPost: (_, { input }, context) => toPayload(createPost(context, toCreatePostInput(input))),
     deletePost: (_, { input }, context) => toPayload(deletePost(context, input)),
   },
 

@@ -6,6 +6,7 @@ import type { Result } from '../../model/result.ts';
 import type { EditPost } from '../edits/commands.ts';
 import type { CreatePost } from './commands.ts';
 import type { PostDetails } from './details.ts';
+import type { Command } from '../../../actors/decider.ts';
 
 /** A post as it would be published. For an edit, this includes the fields that stay unchanged. */
 export interface PostDraft {
@@ -26,7 +27,7 @@ declare module '../../model/context.ts' {
 }
 
 /**
- * Sends a new post or an edit, subject to the product's rule. Every API writes posts through this function. Imports do not.
+ * Sends a new or scheduled post, or an edit, subject to the product's rule. Every API writes posts through this function. Imports do not.
  *
  * The retry of an accepted post must succeed even if the rule has changed or is failing, and only the actor can recognize a retry. So a
  * refused command is still sent, with a flag that keeps the actor from recording it.
@@ -35,7 +36,7 @@ declare module '../../model/context.ts' {
  */
 export async function sendPostCommand(
   context: Context,
-  command: CreatePost | EditPost,
+  command: Command & (Omit<CreatePost, 'type'> | EditPost),
   draft: PostDraft | undefined,
   commandId: string | null | undefined,
 ): Promise<Result<{ readonly outcome: CommandResult }>> {

@@ -129,7 +129,7 @@ export const imageUses = readModelTable({
     place: 'bigint not null',
     ended: 'bigint',
     owner: 'uuid not null',
-    // The id of the post, the direct message or, for an avatar or header image, the user.
+    // The id of the post, the scheduled post, the direct message or, for an avatar or header image, the user.
     shown_by: 'uuid not null',
     purpose: 'text not null',
     open: 'boolean not null',
@@ -139,6 +139,8 @@ export const imageUses = readModelTable({
   addedBy: {
     PostCreated: toImageRows,
     PostEdited: toImageRows,
+    PostScheduled: ({ scheduleId, details }, { user }) =>
+      details?.media?.map(({ id }) => ({ id, ended: null, owner: user, shown_by: scheduleId, purpose: 'scheduled', open: false })) ?? [],
     ProfileChanged: (event, { user }) =>
       profileImageKinds.flatMap((purpose) =>
         event[purpose] ? { id: event[purpose].id, ended: null, owner: user, shown_by: user, purpose, open: true } : [],
@@ -147,12 +149,15 @@ export const imageUses = readModelTable({
       media.map(({ id }) => ({ id, ended: null, owner: user, shown_by: messageId, purpose: 'message', open: false })),
   },
   removedBy: {
+    PostScheduled: ({ scheduleId }, { user }) => ({ shown_by: scheduleId, owner: user }),
+    ScheduledPostCanceled: ({ scheduleId }, { user }) => ({ shown_by: scheduleId, owner: user }),
+    ScheduledPostPublished: ({ scheduleId }, { user }) => ({ shown_by: scheduleId, owner: user }),
     PostEdited: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
     PostDeleted: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
     ProfileChanged: (event, { user }) =>
       profileImageKinds.filter((kind) => event[kind] !== undefined).map((purpose) => ({ shown_by: user, purpose })),
     MessageDeleted: ({ messageId }, { user }) => ({ shown_by: messageId, owner: user }),
-    AccountDeleted: (_, { user }) => [{ shown_by: user }, { owner: user, purpose: 'message' }],
+    AccountDeleted: (_, { user }) => [{ shown_by: user }, { owner: user, purpose: 'message' }, { owner: user, purpose: 'scheduled' }],
   },
   keepsRemovedIn: 'ended',
   onAccountDeletion: 'by-feature',

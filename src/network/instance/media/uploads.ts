@@ -42,7 +42,7 @@ export const wasUsed = `exists (select from ${live}.picture_uses where picture_u
 
 /** SQL that recreates lost rows for the images whose row in `picture_uses` meets the condition. */
 export const insertMissingUploads = (condition: string): string => `insert into starling.uploads (id, owner, purpose, state)
-  select id, owner, case purpose when 'message' then 'post' else purpose end, 'claimed' from ${live}.picture_uses
+  select id, owner, case when purpose in ('message', 'scheduled') then 'post' else purpose end, 'claimed' from ${live}.picture_uses
   where ${condition} and not exists (select from starling.uploads where uploads.id = picture_uses.id) order by id on conflict do nothing`;
 
 /**

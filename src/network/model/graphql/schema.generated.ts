@@ -90,6 +90,11 @@ export interface BookmarkInput {
   readonly commandId?: string | null;
 }
 
+export interface CancelScheduledPostInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
 export interface ChangeEmailInput {
   readonly address: string;
   readonly language?: string | null;
@@ -482,6 +487,13 @@ export interface UpdateProfileInput {
   readonly commandId?: string | null;
   readonly avatar?: string | null;
   readonly header?: string | null;
+}
+
+export interface UpdateScheduledPostInput {
+  readonly id: string;
+  readonly scheduledAt?: number | null;
+  readonly text?: string | null;
+  readonly commandId?: string | null;
 }
 
 export interface VoteInput {
@@ -942,6 +954,7 @@ export interface ObjectTypes {
     readonly block: Source<'BlockPayload'>;
     readonly bookmark: Source<'BookmarkPayload'>;
     readonly cancelEmailChange: Source<'MailPayload'>;
+    readonly cancelScheduledPost: Source<'ScheduledPostPayload'>;
     readonly changeEmail: Source<'MailPayload'>;
     readonly changePassword: Source<'SessionPayload'>;
     readonly changePrivacy: Source<'ChangePrivacyPayload'>;
@@ -1016,6 +1029,7 @@ export interface ObjectTypes {
     readonly resetPassword: Source<'SessionPayload'>;
     readonly revokeHiddenQuotes: Source<'RevokeHiddenQuotesPayload'>;
     readonly revokeQuote: Source<'PostPayload'>;
+    readonly schedulePost: Source<'ScheduledPostPayload'>;
     readonly sendMessage: Source<'MessagePayload'>;
     readonly setEmailLanguage: Source<'MailPayload'>;
     readonly setJoining: Source<'JoiningPayload'>;
@@ -1042,6 +1056,7 @@ export interface ObjectTypes {
     readonly unsubscribeWebPush: Source<'LogoutPayload'>;
     readonly updateFilter: Source<'FilterPayload'>;
     readonly updateProfile: Source<'UserPayload'>;
+    readonly updateScheduledPost: Source<'ScheduledPostPayload'>;
     readonly vote: Source<'PostPayload'>;
   };
   MutePayload: {
@@ -1275,6 +1290,7 @@ export interface ObjectTypes {
     readonly privacy: Source<'Privacy'>;
     readonly publicTimeline: Source<'PostConnection'>;
     readonly registrationOpen: boolean;
+    readonly scheduledPosts: ReadonlyArray<Source<'ScheduledPost'>>;
     readonly search: Source<'SearchConnection'>;
     readonly sendsMail: boolean;
     readonly sessions: ReadonlyArray<Source<'Session'>>;
@@ -1382,6 +1398,24 @@ export interface ObjectTypes {
   RunEdge: {
     readonly cursor: string;
     readonly node: Source<'Run'>;
+  };
+  ScheduledPost: {
+    readonly contentWarning?: string | null;
+    readonly failure?: Source<'UserError'> | null;
+    readonly id: string;
+    readonly inReplyTo?: Source<'Post'> | null;
+    readonly media: ReadonlyArray<Source<'Media'>>;
+    readonly pollOptions: ReadonlyArray<string>;
+    readonly quotedPost?: Source<'Post'> | null;
+    readonly scheduledAt: number;
+    readonly text: string;
+    readonly visibility: PostVisibility;
+  };
+  ScheduledPostPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly scheduledPost?: Source<'ScheduledPost'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
   SearchConnection: {
     readonly edges: ReadonlyArray<Source<'SearchEdge'>>;
@@ -1677,6 +1711,9 @@ export interface FieldArguments {
   'Mutation.bookmark': {
     readonly input: BookmarkInput;
   };
+  'Mutation.cancelScheduledPost': {
+    readonly input: CancelScheduledPostInput;
+  };
   'Mutation.changeEmail': {
     readonly input: ChangeEmailInput;
   };
@@ -1883,6 +1920,10 @@ export interface FieldArguments {
   'Mutation.revokeQuote': {
     readonly input: RevokeQuoteInput;
   };
+  'Mutation.schedulePost': {
+    readonly input: CreatePostInput;
+    readonly scheduledAt: number;
+  };
   'Mutation.sendMessage': {
     readonly input: SendMessageInput;
   };
@@ -1954,6 +1995,9 @@ export interface FieldArguments {
   };
   'Mutation.updateProfile': {
     readonly input: UpdateProfileInput;
+  };
+  'Mutation.updateScheduledPost': {
+    readonly input: UpdateScheduledPostInput;
   };
   'Mutation.vote': {
     readonly input: VoteInput;
@@ -2130,6 +2174,9 @@ export interface FieldArguments {
     readonly after?: string | null;
     readonly last?: number | null;
     readonly before?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.scheduledPosts': {
     readonly atLeast?: Position | null;
   };
   'Query.search': {

@@ -5,7 +5,7 @@ import type { MediaInput } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
 import { newPostId } from '../../../model/post-id.ts';
 import { toResult } from '../../../model/result.ts';
-import type { IdempotentInput } from '../../../model/result.ts';
+import type { Failure, IdempotentInput, Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { parsePoll } from '../../polls/input.ts';
 import type { PollInput } from '../../polls/input.ts';
@@ -16,6 +16,7 @@ import { normalizeText, parsePostData, parsePostOptions } from '../input.ts';
 import type { PostOptions } from '../input.ts';
 import type { PostResult } from '../result.ts';
 import { sendPostCommand } from '../rule.ts';
+import type { PostDraft } from '../rule.ts';
 import { resolveQuoteTarget, resolveReplyTarget } from '../targets.ts';
 
 export interface CreatePostInput extends PostOptions, IdempotentInput {
@@ -37,13 +38,35 @@ export interface CreatePostInput extends PostOptions, IdempotentInput {
 /**
  * Publishes a post as the viewer.
  *
- * An actor knows only its own user, so this function looks up everything else that the post refers to and puts it into the command.
+ * An actor knows only its own user, so `preparePost` looks up everything else that the post refers to and puts it into the command.
  * `sendPostCommand` applies the product's rule and the rate limits. The author's actor then checks the text and records
  * `PostCreated` (see `../commands.ts`).
  *
  * @throws UNAUTHENTICATED, FORBIDDEN, BAD_USER_INPUT, RATE_LIMITED
  */
 export async function createPost(context: Context, input: CreatePostInput): Promise<PostResult> {
+  const prepared = await preparePost(context, input);
+  if (!prepared.ok) return prepared;
+  const { command, draft, targetFailure } = prepared;
+  const sent = await sendPostCommand(context, command, draft, input.commandId);
+  if (!sent.ok) return sent;
+  const { outcome } = sent;
+  if (targetFailure && !outcome.accepted && outcome.rejection === 'post-not-found')
+    return { ...targetFailure, commandId: outcome.commandId };
+  // For a retry, the actor returns the id of the original post.
+  const { postId = command.postId } = outcome.accepted ? outcome : command;
+  return toResult(outcome, 'text', { postId });
+}
+
+export interface PreparedPost {
+  readonly command: CreatePost;
+  /** Undefined if there is a `targetFailure`. */
+  readonly draft: PostDraft | undefined;
+  /** Set if the parent or the quoted post is unavailable, so that the actor accepts only a retry. */
+  readonly targetFailure?: Failure | undefined;
+}
+
+export async function preparePost(context: Context, input: CreatePostInput): Promise<Result<PreparedPost>> {
   viewerOf(context);
   const { clock, random } = context.services;
 
@@ -83,14 +106,7 @@ export async function createPost(context: Context, input: CreatePostInput): Prom
 
   const targetFailure = parent.failureUnlessRetry ?? quoted.failureUnlessRetry;
   const draft = targetFailure ? undefined : { id: null, inReplyTo: parent.reference?.postId ?? null, text, details };
-  const sent = await sendPostCommand(context, command, draft, input.commandId);
-  if (!sent.ok) return sent;
-  const { outcome } = sent;
-  if (targetFailure && !outcome.accepted && outcome.rejection === 'post-not-found')
-    return { ...targetFailure, commandId: outcome.commandId };
-  // For a retry, the actor returns the id of the original post.
-  const { postId = command.postId } = outcome.accepted ? outcome : command;
-  return toResult(outcome, 'text', { postId });
+  return { ok: true, command, draft, targetFailure };
 }
 
 function parseReplyRestriction({ replyRule, inReplyTo }: CreatePostInput): PostDetails['answers'] {

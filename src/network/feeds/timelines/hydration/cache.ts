@@ -269,6 +269,7 @@ const ignoredEventTypes: ReadonlySet<EventType> = new Set([
   ...(['ConversationMuted', 'ConversationUnmuted', 'ConversationArchived', 'ConversationUnarchived'] as const),
   ...(['DefaultVisibilityChosen', 'DefaultSensitivityChosen', 'DefaultLanguageChosen', 'TrackerLaunched', 'TrackerStopped'] as const),
   ...(['TagFollowed', 'TagUnfollowed', 'ListCreated', 'ListRenamed', 'ListDeleted', 'ListMemberAdded', 'ListMemberRemoved'] as const),
+  ...(['PostScheduled', 'ScheduledPostCanceled', 'ScheduledPostPublished', 'ScheduledPostFailed'] as const),
   ...(['PollVoted', 'PollEnded', 'PostPinned', 'PostUnpinned', 'AnswerRuleChanged', 'ThreadLeft', 'ThreadRejoined'] as const),
   ...([
     'MessageSent',

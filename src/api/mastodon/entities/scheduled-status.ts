@@ -1,0 +1,45 @@
+import { toNumericId } from '../../../events/position.ts';
+import { visibilityNameOf } from '../../../network/content/posts/details.ts';
+import type { ScheduledPost } from '../../../network/content/scheduled-posts/queries.ts';
+import type { Context } from '../../../network/model/context.ts';
+import type { PostId } from '../../../network/model/post-id.ts';
+import { toMastodonLanguage } from '../languages.ts';
+import { toAttachment } from './attachment.ts';
+import { formatTime } from './time.ts';
+
+const visibilities = { PUBLIC: 'public', UNLISTED: 'unlisted', FOLLOWERS: 'private' } as const;
+
+/** Combines the UUID's timestamp with 20 of its random bits, so that ids are ordered and fit in a signed 64-bit integer. */
+export const scheduledStatusId = ({ id }: Pick<ScheduledPost, 'id'>): bigint =>
+  BigInt(`0x${id.slice(0, 8)}${id.slice(9, 13)}${id.slice(-5)}`);
+
+export async function toScheduledStatus(post: Omit<ScheduledPost, 'revision' | 'authorId'>, context: Context): Promise<object> {
+  const { media = [], poll, quote, contentWarning = '', sensitive = false, language = null } = post.details;
+  const attachments = media.map((image) => toAttachment({ ...image, signed: true }, context));
+  return {
+    id: String(scheduledStatusId(post)),
+    scheduled_at: formatTime(post.scheduledAt),
+    params: {
+      text: post.text,
+      spoiler_text: contentWarning,
+      sensitive,
+      visibility: visibilities[visibilityNameOf(post.details)],
+      language: toMastodonLanguage(language),
+      media_ids: attachments.map(({ id }) => id),
+      poll: poll ? { options: poll.options, expires_in: poll.seconds, multiple: !!poll.multiple, hide_totals: !!poll.hidesTotals } : null,
+      // A string, like every other id, because a JSON number of this size loses digits in JavaScript.
+      in_reply_to_id: await statusIdOf(post.parentId, context),
+      quoted_status_id: await statusIdOf(quote?.postId, context),
+      scheduled_at: null,
+      idempotency: null,
+      application_id: 0,
+      with_rate_limit: false,
+    },
+    media_attachments: attachments,
+  };
+}
+
+async function statusIdOf(id: PostId | null | undefined, { loaders }: Context): Promise<string | null> {
+  const post = id && (await loaders.posts.load(id));
+  return post ? toNumericId(post.position) : null;
+}

@@ -1,0 +1,39 @@
+import type { UserId } from '../../../events/ids.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
+import { live } from '../../model/live-schema.ts';
+import type { PostId } from '../../model/post-id.ts';
+import type { UserErrorCode } from '../../model/user-errors.ts';
+import type { PostDetails } from '../posts/details.ts';
+import type { ScheduleId } from './schedule-id.ts';
+
+export interface ScheduledPost {
+  readonly id: ScheduleId;
+  readonly authorId: UserId;
+  readonly revision: number;
+  /** Milliseconds since the epoch. */
+  readonly scheduledAt: number;
+  readonly text: string;
+  readonly parentId: PostId | null;
+  readonly details: PostDetails;
+  readonly failure: UserErrorCode | null;
+}
+
+const select = `select id, author_id as "authorId", revision, scheduled_at::float8 as "scheduledAt", text, parent_id as "parentId",
+  details::json, failure from ${live}.scheduled_posts`;
+
+export function selectByAuthor(db: Queryable, author: UserId): Promise<readonly ScheduledPost[]> {
+  return db.query<ScheduledPost>({ text: `${select} where author_id = $1 order by scheduled_at, id`, values: [author] });
+}
+
+export async function selectById(db: Queryable, author: UserId, id: ScheduleId): Promise<ScheduledPost | undefined> {
+  return (await db.query<ScheduledPost>({ text: `${select} where author_id = $1 and id = $2`, values: [author, id] }))[0];
+}
+
+/** Returns the next posts to publish up to the time `until`, earliest first. */
+export function selectUpcoming(db: Queryable, until: number, exceptAuthors: readonly UserId[]): Promise<readonly ScheduledPost[]> {
+  return db.query<ScheduledPost>({
+    text: `${select} where failure is null and scheduled_at <= $1 and author_id <> all($2::uuid[]) order by scheduled_at, id limit 100`,
+    values: [Math.floor(until), plainArray(exceptAuthors)],
+  });
+}

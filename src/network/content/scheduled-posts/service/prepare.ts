@@ -1,0 +1,39 @@
+import type { Context } from '../../../model/context.ts';
+import { newPostId } from '../../../model/post-id.ts';
+import type { Result } from '../../../model/result.ts';
+import { parseDuration } from '../../polls/input.ts';
+import type { CreatePost } from '../../posts/commands.ts';
+import type { PostDetails } from '../../posts/details.ts';
+import type { PreparedPost } from '../../posts/service/create.ts';
+import { resolveQuoteTarget, resolveReplyTarget } from '../../posts/targets.ts';
+import type { ScheduledPost } from '../queries.ts';
+
+/** Builds the post as it would be published now. Its parent or quoted post may have become unavailable since it was scheduled. */
+export async function prepareScheduledPost(context: Context, scheduled: ScheduledPost): Promise<Result<PreparedPost>> {
+  const { clock, random } = context.services;
+  const { text, parentId } = scheduled;
+  const { to: chosenAddressees = [], poll, ...unchanged } = scheduled.details;
+
+  const parent = await resolveReplyTarget(context, { inReplyTo: parentId }, text);
+  if (!parent.ok) return parent;
+  const quoted = await resolveQuoteTarget(context, unchanged.quote?.postId);
+  if (!quoted.ok) return quoted;
+  if (quoted.failureUnlessRetry) return quoted.failureUnlessRetry;
+
+  const to = chosenAddressees.filter((user) => parent.addressees?.includes(user));
+  const details: PostDetails = {
+    ...unchanged,
+    ...(to.length > 0 && { to }),
+    ...(poll && { poll: { ...poll, ...parseDuration(poll.seconds!, clock.now()) } }),
+  };
+  const command: CreatePost = {
+    type: 'CreatePost',
+    postId: newPostId(clock, random),
+    text,
+    // The account's default visibility was applied when the post was scheduled.
+    closed: false,
+    ...(parent.reference && { inReplyTo: parent.reference }),
+    ...(Object.keys(details).length > 0 && { details }),
+  };
+  return { ok: true, command, draft: { id: null, inReplyTo: parentId, text, details } };
+}

@@ -1,0 +1,26 @@
+import { sendCommand } from '../../../../gateway/send-command.ts';
+import type { Context } from '../../../model/context.ts';
+import { toResult } from '../../../model/result.ts';
+import type { Result } from '../../../model/result.ts';
+import { sendPostCommand } from '../../posts/rule.ts';
+import type { ScheduledPost } from '../queries.ts';
+import { prepareScheduledPost } from './prepare.ts';
+
+/**
+ * Publishes one of the viewer's scheduled posts, or records why it is no longer allowed.
+ * @throws if the problem is temporary, such as a rate limit or an unavailable node. It is safe to try again.
+ */
+export async function publishScheduledPost(context: Context, scheduled: ScheduledPost): Promise<void> {
+  const result = await tryToPublish(context, scheduled);
+  if (result.ok || result.error.code === 'scheduled-post-not-found') return;
+  const { id: scheduleId, revision } = scheduled;
+  await sendCommand(context, { type: 'FailScheduledPost', scheduleId, revision, code: result.error.code, byOperator: true }, null);
+}
+
+async function tryToPublish(context: Context, scheduled: ScheduledPost): Promise<Result> {
+  const prepared = await prepareScheduledPost(context, scheduled);
+  if (!prepared.ok) return prepared;
+  const command = { ...prepared.command, type: 'PublishScheduledPost', scheduleId: scheduled.id, revision: scheduled.revision } as const;
+  const sent = await sendPostCommand(context, command, prepared.draft, null);
+  return sent.ok ? toResult(sent.outcome, 'text') : sent;
+}

@@ -1,0 +1,205 @@
+import { join } from 'node:path';
+import { createRestAPIClient } from 'masto';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { defaultRates } from '../../../../src/config/rate-settings.ts';
+import { Publisher } from '../../../../src/network/content/scheduled-posts/publisher.ts';
+import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
+import type { NetworkServices } from '../../../../src/network/model/context.ts';
+import { joinWithApp } from '../../../support/app-users.ts';
+import type { AppUser } from '../../../support/app-users.ts';
+import { quiet } from '../../../support/archives.ts';
+import { download, upload } from '../../../support/images.ts';
+import { tempDir } from '../../../support/temp-dir.ts';
+import { startWholeSystem } from '../../../support/whole-system.ts';
+import type { WholeSystem } from '../../../support/whole-system.ts';
+import { readZip } from '../../../support/zip.ts';
+import { gql } from '../../../support/graphql-client.ts';
+
+const hourMs = 3_600_000;
+const start = Date.now();
+const inHours = (hours: number) => new Date(start + hours * hourMs).toISOString();
+
+let system: WholeSystem;
+let author: AppUser, reader: AppUser;
+let pairs = 0;
+
+beforeAll(async () => {
+  system = await startWholeSystem();
+});
+afterAll(() => system.stop());
+
+beforeEach(async () => {
+  pairs += 1;
+  [author, reader] = await Promise.all([joinWithApp(system.urls[0], `author${pairs}`), joinWithApp(system.urls[1], `reader${pairs}`)]);
+});
+
+const payload = '{ scheduledPost { id text scheduledAt media { url } } userErrors { code } }';
+
+async function schedule(input: object = {}, at = inHours(1), user = author) {
+  const mutation = `mutation ($input: CreatePostInput!, $at: DateTime!) { schedulePost(input: $input, scheduledAt: $at) ${payload} }`;
+  const { scheduledPost, userErrors } = (await user.gql(mutation, { input: { text: 'later', ...input }, at })).schedulePost;
+  return scheduledPost ?? userErrors[0].code;
+}
+
+async function change(action: 'update' | 'cancel', input: string, user = author) {
+  const { scheduledPost, userErrors } = (await user.gql(`mutation { it: ${action}ScheduledPost(input: { ${input} }) ${payload} }`)).it;
+  return scheduledPost ?? userErrors[0]?.code;
+}
+
+/** Runs a publisher as if the hours had passed. */
+async function publishAt(hours: number, overrides: Partial<NetworkServices> = {}, isOpen = true): Promise<void> {
+  await system.caughtUp();
+  const publisher = new Publisher({ ...system.services, ...overrides }, { isOpen: async () => isOpen });
+  while ((await publisher.publishDue(start + hours * hourMs)) === 0);
+}
+
+const waiting = async (user = author) => (await user.gql('{ scheduledPosts { text failure { code } } }')).scheduledPosts;
+const published = (user = author) => user.all(`accounts/${user.id}/statuses`);
+const operate = (job: 'suspend-user' | 'restore-user') => system.runJob({ job, arguments: { handle: author.handle } }, quiet);
+
+describe('publishing', () => {
+  test('a post stays private until it is due, and competing gateways publish it once', async () => {
+    await schedule({ text: `hi @${reader.handle}`, contentWarning: 'careful', poll: { options: ['a', 'b'], seconds: 600 } });
+    await publishAt(0.999);
+    expect([await published(), await waiting(reader), await reader.get('notifications')]).toEqual([[], [], []]);
+
+    const before = Date.now();
+    await Promise.all([publishAt(1), publishAt(1), publishAt(1)]);
+    const posts = await published();
+    expect(posts).toMatchObject([{ spoiler_text: 'careful', visibility: 'public' }]);
+    expect(Date.parse(posts[0].poll.expires_at)).toBeGreaterThanOrEqual(before + 600_000);
+    expect(await reader.get('notifications')).toMatchObject([{ type: 'mention' }]);
+    expect(await waiting()).toEqual([]);
+  });
+
+  test('making the account public does not widen the audience', async () => {
+    await author.patch('accounts/update_credentials', { locked: true });
+    await schedule();
+    await author.patch('accounts/update_credentials', { locked: false });
+    await publishAt(1);
+    expect(await published()).toMatchObject([{ visibility: 'private' }]);
+  });
+
+  test('an image stays private, outlives its upload lease and is exported', async () => {
+    const { id } = await upload(system.urls[0], author.token);
+    const [{ url }] = (await schedule({ media: [{ id }] })).media;
+    const unsigned = url.split('?')[0];
+    await system.services.database.query({ text: `update starling.uploads set lease_ends = now() - interval '1 day'` });
+    await sweep({ ...system.services, log: system.node.log });
+    expect([(await download(url)).status, (await download(unsigned)).status]).toEqual([200, 404]);
+
+    const file = join(await tempDir('scheduled'), 'export.zip');
+    await system.runJob({ job: 'export-user', arguments: { handle: author.handle, file } }, quiet);
+    expect(JSON.parse(await readZip(file, 'scheduled_posts.json'))).toMatchObject([{ text: 'later', media: [{ type: 'Image' }] }]);
+
+    await publishAt(1);
+    expect((await download(unsigned)).status).toBe(200);
+  });
+
+  test('a post that was due during a suspension waits for its author', async () => {
+    const { id } = await schedule();
+    await operate('suspend-user');
+    await publishAt(1);
+    await operate('restore-user');
+    await publishAt(1);
+    expect(await reader.get(`accounts/${author.id}/statuses`)).toEqual([]);
+
+    const user = { ...author, ...(await logInAgain()) };
+    expect(await waiting(user)).toEqual([{ text: 'later', failure: { code: 'account-suspended' } }]);
+    await change('update', `id: "${id}" scheduledAt: "${inHours(2)}"`, user);
+    await publishAt(2);
+    expect(await reader.get(`accounts/${author.id}/statuses`)).toHaveLength(1);
+  });
+
+  test.each([
+    ['in_reply_to_id', 'blocks the author'],
+    ['in_reply_to_id', 'deletes it'],
+    ['quoted_status_id', 'blocks the author'],
+    ['quoted_status_id', 'deletes it'],
+  ])('the draft is kept if the owner of its %s %s', async (field, action) => {
+    const { id } = await reader.say('original');
+    await author.say('later', { [field]: id, scheduled_at: inHours(1) });
+    await (action === 'deletes it' ? reader.delete(`statuses/${id}`) : reader.post(`accounts/${author.id}/block`));
+    await publishAt(1);
+    expect([await published(), await waiting()]).toEqual([[], [{ text: 'later', failure: { code: 'post-not-found' } }]]);
+  });
+
+  test("the product's rule is applied again, and its outage only delays a post", async () => {
+    await schedule();
+    await publishAt(1, { postRule: () => Promise.reject(new Error('unavailable')) });
+    expect(await waiting()).toEqual([{ text: 'later', failure: null }]);
+    await publishAt(1, { postRule: async () => 'No.' });
+    expect(await waiting()).toEqual([{ text: 'later', failure: { code: 'post-rejected' } }]);
+  });
+
+  test("posts over the rate limit wait, and delay nobody else's", async () => {
+    const allowed = defaultRates.perHour.posts[1];
+    for (let count = 0; count <= allowed; count += 1) await schedule();
+    await schedule({}, inHours(2), reader);
+    await publishAt(2);
+    expect(await published()).toHaveLength(allowed);
+    expect(await waiting()).toEqual([{ text: 'later', failure: null }]);
+    expect(await published(reader)).toHaveLength(1);
+  });
+
+  test('a recovered copy publishes nothing', async () => {
+    await schedule();
+    await publishAt(1, {}, false);
+    expect(await published()).toEqual([]);
+  });
+});
+
+async function logInAgain(): Promise<Pick<AppUser, 'gql'>> {
+  const { login } = await gql(
+    system.urls[0],
+    `mutation { login(input: { handle: "${author.handle}", password: "correct horse battery" }) { token } }`,
+  );
+  return { gql: (document, variables) => gql(system.urls[0], document, variables, login.token) };
+}
+
+describe('managing', () => {
+  test('bad input names its cause', async () => {
+    expect(await schedule({}, inHours(-1))).toBe('schedule-in-past');
+    expect(await schedule({}, '9999-01-01T00:00:00Z')).toBe('schedule-too-distant');
+    expect(await schedule({ text: ' ' })).toBe('post-empty');
+    for (const time of ['tomorrow', '2030-02-30T12:00:00Z', '2030-01-01T12:00:00', '2030-01-01T25:00:00Z'])
+      await expect(schedule({}, time)).rejects.toThrow('Invalid time');
+    expect(await author.refusal('POST', 'statuses', { status: 'a', scheduled_at: inHours(-1) })).toMatch(/^422 .*has passed/);
+    expect(await author.refusal('POST', 'statuses', { status: 'a', scheduled_at: inHours(1), visibility: 'direct' })).toMatch(
+      /^422 .*scheduling direct/,
+    );
+    expect([await waiting(), await published()]).toEqual([[], []]);
+  });
+
+  test('a retry schedules nothing twice', async () => {
+    expect(await schedule({ commandId: 'one' })).toEqual(await schedule({ commandId: 'one' }));
+    expect(await schedule({ commandId: 'one' }, inHours(2))).toBe('command-id-reused');
+    expect(await waiting()).toHaveLength(1);
+  });
+
+  test('only the author can change or cancel a post', async () => {
+    const [kept, canceled] = [await schedule(), await schedule()];
+    for (const action of ['update', 'cancel'] as const)
+      expect(await change(action, `id: "${kept.id}"`, reader)).toBe('scheduled-post-not-found');
+    expect(await change('update', `id: "${kept.id}" text: "changed"`)).toEqual({ ...kept, text: 'changed' });
+    expect(await change('cancel', `id: "${canceled.id}"`)).toBeUndefined();
+    await publishAt(1);
+    expect(await published()).toMatchObject([{ content: '<p>changed</p>' }]);
+    expect(await change('cancel', `id: "${kept.id}"`)).toBe('scheduled-post-not-found');
+  });
+
+  test('masto.js schedules, pages, reschedules and cancels', async () => {
+    const { statuses, scheduledStatuses } = createRestAPIClient({ url: system.urls[0], accessToken: author.token }).v1;
+    const { id } = await statuses.create({ status: 'a', scheduledAt: inHours(1) });
+    for (const status of ['b', 'c']) await statuses.create({ status, scheduledAt: inHours(1) });
+    const pages = [];
+    for await (const page of scheduledStatuses.list({ limit: 2 })) pages.push(page.map(({ params }) => params.text));
+    expect(pages).toEqual([['c', 'b'], ['a']]);
+
+    const moved = await scheduledStatuses.$select(id).update({ scheduledAt: inHours(5).replace('Z', '+02:00') });
+    expect(moved).toMatchObject({ id, scheduledAt: inHours(3) });
+    expect(await reader.refusal('GET', `scheduled_statuses/${id}`)).toMatch(/^404/);
+    await scheduledStatuses.$select(id).remove();
+    expect(await waiting()).toHaveLength(2);
+  });
+});
