@@ -39,6 +39,7 @@ export const commands: Readonly<Record<string, { readonly summary: string; load(
     load: async () => (await import('./commands/report.ts')).group,
   },
   registration: { summary: 'set who can sign up', load: () => import('./commands/registration.ts') },
+  'members-only': { summary: 'set whether only members can read the site', load: () => import('./commands/members-only.ts') },
   invitation: {
     summary: 'create, list and revoke invitation links',
     load: async () => (await import('./commands/invitation.ts')).group,

@@ -16,6 +16,7 @@ import { listsTexts } from './catalogue/lists.ts';
 import { loginTexts } from './catalogue/login.ts';
 import { mailTexts } from './catalogue/mail.ts';
 import { mediaTexts } from './catalogue/media.ts';
+import { membersOnlyTexts } from './catalogue/members-only.ts';
 import { moderationTexts } from './catalogue/moderation.ts';
 import { notificationsTexts } from './catalogue/notifications.ts';
 import { oauthTexts } from './catalogue/oauth.ts';
@@ -58,6 +59,7 @@ export const catalogue = {
   ...loginTexts,
   ...mailTexts,
   ...mediaTexts,
+  ...membersOnlyTexts,
   ...moderationTexts,
   ...notificationsTexts,
   ...oauthTexts,

@@ -6,6 +6,7 @@ export { erasureFeature } from './instance/erasure/feature.ts';
 export { healthFeature } from './instance/health/feature.ts';
 export { mailFeature } from './instance/mail/feature.ts';
 export { mediaFeature } from './instance/media/feature.ts';
+export { membersOnlyFeature } from './instance/members-only/feature.ts';
 export { outboundFeature } from './instance/outbound/feature.ts';
 export { rateLimitsFeature } from './instance/rate-limits/feature.ts';
 

@@ -36,6 +36,7 @@ import { startMail } from '../network/instance/mail/mail.ts';
 import { startImages } from '../network/instance/media/images.ts';
 import { startRebuildingUploads } from '../network/instance/media/rebuild-uploads.ts';
 import { startSweeper } from '../network/instance/media/sweeper.ts';
+import { MembersOnlyWatcher } from '../network/instance/members-only/watcher.ts';
 import { createOutboundGate } from '../network/instance/outbound/gate.ts';
 import { startRateLimiter } from '../network/instance/rate-limits/limiter.ts';
 import { MessageWatchers } from '../network/messaging/direct-messages/watchers.ts';
@@ -93,6 +94,7 @@ async function start(
   const messageWatchers = new MessageWatchers(ports);
   stack.push('watchers of messages', () => messageWatchers.close());
   const requirement = new RequirementWatcher(ports, extension?.name);
+  const membersOnly = await watchMembersOnly(ports, stack);
   const bytesPerGateway = (megabytes: number) => Math.floor((megabytes * 1024 ** 2) / siblings.count);
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
@@ -103,7 +105,7 @@ async function start(
     throughput,
     sessions,
     posts: dashboard.posts,
-    follower: requirement,
+    followers: [requirement, membersOnly],
   });
   stack.push('timelines', close);
   const outbound = createOutboundGate(ports.log);
@@ -121,6 +123,7 @@ async function start(
     about,
     actAs: (externalId) => actAs(services, externalId),
     backendOnly: config.backendOnly,
+    membersOnly,
     registrationMode: createRegistrationModeStore({ ...ports, projections }),
     systemStreams: { ...ports, projections },
     outboxRelay: createOutboxRelay({ ...ports, ...engineServices, projections }),
@@ -193,6 +196,16 @@ async function start(
       return { ready: false, details: { ...details, problems, liveFeed: 'stopped' } };
     },
   };
+}
+
+async function watchMembersOnly(ports: GatewayPorts, stack: ShutdownStack): Promise<MembersOnlyWatcher> {
+  const watcher = new MembersOnlyWatcher(ports);
+  // If the log is unavailable, the gateway starts as members-only, and keeps trying.
+  await watcher.load().catch(() => undefined);
+  const stopping = new AbortController();
+  void watcher.poll(stopping.signal);
+  stack.push('members-only setting', async () => stopping.abort());
+  return watcher;
 }
 
 function startDashboard(ports: GatewayPorts, stack: ShutdownStack): Dashboard {

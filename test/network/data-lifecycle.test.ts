@@ -53,6 +53,7 @@ test('data from every feature stays consistent through a backup, a restore and l
     `mutation { register(input: { handle: "guest", password: "correct horse", invitation: "${code}" }) { token } }`,
   );
   await system.runJob({ job: 'end-invitation', arguments: { code } }, quiet);
+  for (const enabled of [true, false]) await system.runJob({ job: 'members-only', arguments: { enabled } }, quiet);
   await system.runJob({ job: 'seek-webhook', arguments: { to: 'now' } }, quiet);
   await system.node.log.append(upgradeExemptionStream, 'no-stream', {
     time: Date.now(),

@@ -8,6 +8,9 @@ export const identity = signal({
   description: metaContent('name="site-description"') ?? '',
 });
 
+/** Whether only logged-in users can read the site. */
+export const isMembersOnly = signal(metaContent('name="members-only"') !== undefined);
+
 export const site = {
   /** With `--backend-only`, visitors can only log in. */
   isBackendOnly: metaContent('name="backend-only"') !== undefined,

@@ -140,6 +140,8 @@ export const apiLimits = {
   sitePrivacyLengthMax: 20_000,
   /** Site rules. */
   siteRulesMax: 30,
+  /** The longest delay before a gateway whose read models lag notices that the site has become members-only. */
+  membersOnlyPollMs: 1_000,
   /** Concurrent data exports per node. Each user can run one at a time. */
   exportsAtOnceMax: 32,
 

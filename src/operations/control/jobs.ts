@@ -13,6 +13,7 @@ const jobs: Readonly<Record<JobName, () => Promise<Job<unknown>>>> = {
   erase: async () => (await import('../erase/jobs.ts')).eraseJob,
   'preview-erasure': async () => (await import('../erase/jobs.ts')).previewErasureJob,
   'schedule-erasure': async () => (await import('../erase/jobs.ts')).scheduleErasureJob,
+  'members-only': async () => (await import('../admin/members-only.ts')).membersOnlyJob,
   registration: async () => (await import('../admin/registration.ts')).registrationJob,
   'create-invitation': async () => (await import('../admin/registration.ts')).createInvitationJob,
   'list-invitations': async () => (await import('../admin/registration.ts')).listInvitationsJob,

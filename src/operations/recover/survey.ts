@@ -10,6 +10,7 @@ import { generationOf } from '../../events/codec.ts';
 import { eventTypes } from '../../network/events.ts';
 import { migrationGeneration } from '../../network/model/row-migration/row-migration.ts';
 import { imagesInEvent } from '../../network/instance/media/images-in-event.ts';
+import { membersOnlyStream } from '../../network/instance/members-only/events.ts';
 import { isErasedImage } from '../../network/model/image.ts';
 import type { Handle } from '../../platform/handle.ts';
 import type { JobContext } from '../jobs/context.ts';
@@ -50,6 +51,8 @@ interface Omitted {
   readonly trackers: Set<string>;
   /** True if an upgrade moved settings from the state tables into these commits. */
   hasMigration: boolean;
+  /** True if these commits leave the site members-only. */
+  isMembersOnly: boolean;
 }
 
 /** Their migration has no command id by which to recognize it. */
@@ -70,6 +73,7 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
     loggedOut: new Set(),
     trackers: new Set(),
     hasMigration: false,
+    isMembersOnly: false,
   };
   const digest = createRedactionDigest();
   let isUpgraded = false;
@@ -93,6 +97,7 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
     if (!exceeds(commit, bounds)) omitted.backdated += 1;
     if (commit.metadata?.commandId.startsWith('Migrate') || (!isUpgraded && migratedSettings.has(commit.events[0].type)))
       omitted.hasMigration = true;
+    if (commit.stream === membersOnlyStream) omitted.isMembersOnly = commit.events[0].type === 'MembersOnlyEnabled';
     erased.omit(commit);
     if (streamOwner(commit.stream) !== undefined && !accounts.has(commit.stream)) return;
     for (const event of commit.events) {

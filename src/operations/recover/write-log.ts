@@ -5,6 +5,7 @@ import { newLogId } from '../../events/ids.ts';
 import type { StreamName } from '../../events/ids.ts';
 import { openLmdbImport, openLmdbLog } from '../../events/lmdb/log.ts';
 import { eventTypes } from '../../network/events.ts';
+import { membersOnlyStream } from '../../network/instance/members-only/events.ts';
 import { outboundStream } from '../../network/instance/outbound/events.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
@@ -32,6 +33,8 @@ export async function writeLog(source: EventLog, survey: Survey, directory: stri
 
   try {
     await append(outboundStream, [{ type: 'OutboundBlocked' }]);
+    // Going back in time must not publish a site that is private today.
+    if (survey.omitted.isMembersOnly) await append(membersOnlyStream, [{ type: 'MembersOnlyEnabled' }]);
     for (const [stream, repairs] of survey.repairs) {
       const name = survey.accounts.get(stream) ?? '';
       const events = repairs.filter((repair) => repair !== 'password');

@@ -8,6 +8,7 @@ import { invitationStreamOf } from '../../network/identity/registration/invitati
 import { registrationStream } from '../../network/identity/registration/events.ts';
 import { webhookStream } from '../../network/reporting/webhooks/events.ts';
 import type { Handle } from '../../platform/handle.ts';
+import { membersOnlyStream } from '../../network/instance/members-only/events.ts';
 import { linkPreviewsStream } from '../../network/content/link-previews/events.ts';
 import type { RunId, StreamName, UserId } from '../../events/ids.ts';
 import type { DomainEvent, UserEvent } from '../../events/event-types.ts';
@@ -55,6 +56,8 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
     if (event.type === 'UpgradeExemptionSet') return stream !== upgradeExemptionStream && 'is outside the rate-limits stream';
     if (event.type === 'SiteDescribed') return stream !== siteStream && 'is outside the site stream';
     if (event.type === 'RegistrationModeChanged') return stream !== registrationStream && 'is outside the registration stream';
+    if (event.type === 'MembersOnlyEnabled' || event.type === 'MembersOnlyDisabled')
+      return stream !== membersOnlyStream && 'is outside the members-only stream';
     if (event.type === 'AppAuthorized') return stream !== appStreamOf(event.appId) && "is outside its app's stream";
     if ('invitationId' in event) return stream !== invitationStreamOf(event.invitationId) && "is outside its invitation's stream";
     if (event.type === 'RequiredExtensionChanged') return stream !== extensionStream && 'is outside the extension stream';

@@ -38,6 +38,7 @@ export function createNetworkModel(namespace: string, findings: Findings): Netwo
         if (event.type === 'OutboundBlocked' || event.type === 'OutboundAllowed') continue;
         if (event.type === 'LinkPreviewsSet') continue;
         if (event.type === 'AppAuthorized' || 'invitationId' in event) continue;
+        if (event.type === 'MembersOnlyEnabled' || event.type === 'MembersOnlyDisabled') continue;
         // The statistics model checks these.
         if (event.type === 'RunStarted' || event.type === 'RunEnded') continue;
         const place = packPosition({ logId: '' as never, commit: commit.commit, index }).toString();

@@ -9,6 +9,7 @@ import { registrationStream } from '../../../src/network/identity/registration/e
 import { webhookStream } from '../../../src/network/reporting/webhooks/events.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import type { DomainEvent, EventType } from '../../../src/events/event-types.ts';
+import { membersOnlyStream } from '../../../src/network/instance/members-only/events.ts';
 import { linkPreviewsStream } from '../../../src/network/content/link-previews/events.ts';
 import type { CommandId, RunId, StreamName, UserId } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
@@ -192,6 +193,14 @@ const version1: Record<
   LinkPreviewsSet: [
     `[1,"link-previews",3,8,1763700000123,null,[["LinkPreviewsSet",1,true]]]`,
     { ...recordedOf({ type: 'LinkPreviewsSet', enabled: true }), stream: linkPreviewsStream },
+  ],
+  MembersOnlyEnabled: [
+    `[1,"members-only",3,8,1763700000123,null,[["MembersOnlyEnabled",1]]]`,
+    { ...recordedOf({ type: 'MembersOnlyEnabled' }), stream: membersOnlyStream },
+  ],
+  MembersOnlyDisabled: [
+    `[1,"members-only",3,8,1763700000123,null,[["MembersOnlyDisabled",1]]]`,
+    { ...recordedOf({ type: 'MembersOnlyDisabled' }), stream: membersOnlyStream },
   ],
   OutboundAllowed: [
     `[1,"outbound",3,8,1763700000123,null,[["OutboundAllowed",1]]]`,
@@ -776,6 +785,8 @@ describe('the codec', () => {
       RegistrationModeChanged: [],
       RequiredExtensionChanged: [],
       OutboundBlocked: [],
+      MembersOnlyEnabled: [],
+      MembersOnlyDisabled: [],
       OutboundAllowed: [],
       LinkPreviewsSet: [],
       PrivacyChosen: [],

@@ -526,6 +526,7 @@ export interface ObjectTypes {
     readonly joining: Joining;
     readonly language: string;
     readonly linkPreviews: boolean;
+    readonly membersOnly: boolean;
     readonly name: string;
     readonly privacy: string;
     readonly rules: ReadonlyArray<string>;
@@ -870,6 +871,9 @@ export interface ObjectTypes {
     readonly url: string;
     readonly width: number;
   };
+  MembersOnlyPayload: {
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
   Message: {
     readonly contentWarning?: string | null;
     readonly conversation: Source<'Conversation'>;
@@ -1035,6 +1039,7 @@ export interface ObjectTypes {
     readonly setJoining: Source<'JoiningPayload'>;
     readonly setLinkPreviews: Source<'LinkPreviewsPayload'>;
     readonly setListReplyPolicy: Source<'ListPayload'>;
+    readonly setMembersOnly: Source<'MembersOnlyPayload'>;
     readonly setModerator: Source<'ModerationPayload'>;
     readonly setPrivateNote: Source<'PrivateNotePayload'>;
     readonly setWhoMayAnswer: Source<'PostPayload'>;
@@ -1938,6 +1943,9 @@ export interface FieldArguments {
   };
   'Mutation.setListReplyPolicy': {
     readonly input: SetListReplyPolicyInput;
+  };
+  'Mutation.setMembersOnly': {
+    readonly enabled: boolean;
   };
   'Mutation.setModerator': {
     readonly input: SetModeratorInput;

@@ -8,6 +8,7 @@ import { PageHeader } from '../../components/page-header.tsx';
 import { copyToClipboard } from '../../components/clipboard.ts';
 import { reportOutcome } from './actions.ts';
 import { Applications } from './applications.tsx';
+import { MembersOnlySettings } from './members-only-settings.tsx';
 import { registrationModeTexts } from '../../instance/about/registration-modes.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import type { RegistrationSettingsQuery, Joining } from './operations.generated.ts';
@@ -39,7 +40,13 @@ export function RegistrationSettings() {
   );
 }
 
-function Sections({ viewerRole, about: { joining }, invitations, applicationCount, onChange }: RegistrationSettingsQuery & Changing) {
+function Sections({
+  viewerRole,
+  about: { joining, membersOnly },
+  invitations,
+  applicationCount,
+  onChange,
+}: RegistrationSettingsQuery & Changing) {
   const [chosen, choose] = useState(joining);
   useLayoutEffect(() => choose(joining), [joining]);
   const invite = async ({ note, uses, days }: FormValues) => {
@@ -65,6 +72,12 @@ function Sections({ viewerRole, about: { joining }, invitations, applicationCoun
           <p>{registrationModeTexts[joining]}</p>
         )}
       </section>
+      <MembersOnlySettings
+        isOn={membersOnly}
+        canChange={viewerRole === 'OPERATOR'}
+        isRegistrationOpen={chosen === 'OPEN' || joining === 'OPEN'}
+        onChange={onChange}
+      />
       <section>
         <h2>{t('invitations.title')}</h2>
         {joining === 'CLOSED' && <p class="registration-note">{t('invitations.whileClosed')}</p>}

@@ -35,7 +35,7 @@ export const signUpQuery = (
 
 export type RegistrationSettingsQuery = {
   readonly viewerRole: Role | null;
-  readonly about: { readonly joining: Joining };
+  readonly about: { readonly joining: Joining; readonly membersOnly: boolean };
   readonly invitations: ReadonlyArray<{
     readonly code: string;
     readonly url: string;
@@ -48,7 +48,7 @@ export type RegistrationSettingsQuery = {
   readonly applicationCount: number;
 };
 export const registrationSettingsQuery = (
-  "{viewerRole about{joining}invitations{code url note uses used expiresAt createdBy}applicationCount}"
+  "{viewerRole about{joining membersOnly}invitations{code url note uses used expiresAt createdBy}applicationCount}"
 ) as Operation<RegistrationSettingsQuery, Record<string, never>>;
 
 export type ApplicationsQuery = {

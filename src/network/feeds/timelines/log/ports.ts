@@ -17,7 +17,7 @@ export interface TimelinePorts {
   readonly throughput?: Pick<Throughput, 'countCommits' | 'fail'>;
   readonly sessions?: Pick<Sessions, 'revalidate'>;
   readonly mutedWords?: MutedWords;
-  readonly follower?: LogFollower;
+  readonly followers?: readonly LogFollower[];
   /** The memory limit for the index. 0 disables it. */
   readonly indexBytesMax: number;
   /** How much of that limit entries may use. */

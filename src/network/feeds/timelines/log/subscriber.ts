@@ -62,7 +62,7 @@ export class LogSubscriber {
 
   /** Resolves once the starting position is known. The subscriber then runs in the background until `close` is called. */
   start(feed: Feed): Promise<void> {
-    const { log, sessions, mutedWords, follower } = this.#ports;
+    const { log, sessions, mutedWords, followers = [] } = this.#ports;
     const started = this.reader.retry('find the end of the log', async () => {
       this.#position = (await log.tail())?.position ?? this.#position;
       feed.begin(this.#position);
@@ -75,7 +75,7 @@ export class LogSubscriber {
         this.reader
           .waitForReadModel(this.#position)
           .then(() => this.reader.retry('load muted words', async () => mutedWords?.load(this.#position))),
-        follower && this.reader.retry('read settings from the log', () => follower.load()),
+        ...followers.map((follower) => this.reader.retry('read settings from the log', () => follower.load())),
         this.reader.retry('subscribe to the log', () => this.#consumeLog(feed)),
       ]),
     );
@@ -95,11 +95,11 @@ export class LogSubscriber {
    * caller retries.
    */
   async #consumeLog(feed: Feed): Promise<void> {
-    const { log, throughput, follower, logger } = this.#ports;
+    const { log, throughput, followers = [], logger } = this.#ports;
     try {
       for await (const commits of log.subscribe(this.#position.commit === 0 ? 'start' : this.#position, this.#closing.signal)) {
         throughput?.countCommits(commits);
-        follower?.apply(commits);
+        for (const follower of followers) follower.apply(commits);
         if (commits.length > 0) await this.#processBatch(commits, feed);
         if (this.reader.isClosed) return;
       }
