@@ -48,6 +48,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     readModel: {} as ReadModel,
     mail: {} as NetworkServices['mail'],
     about: {} as NetworkServices['about'],
+    membersOnly: {} as NetworkServices['membersOnly'],
     outboxRelay: {} as NetworkServices['outboxRelay'],
     registrationMode: {} as NetworkServices['registrationMode'],
     Loaders,

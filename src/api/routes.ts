@@ -1,5 +1,6 @@
 import type { Routes } from '../gateway/http/server.ts';
 import type { NetworkServices } from '../network/model/context.ts';
+import { guardRoutes } from './access/routes.ts';
 import { eventRoutes } from './events/routes.ts';
 import { exportRoutes } from './export/routes.ts';
 import { oauthRoutes } from './oauth/routes.ts';
@@ -19,6 +20,7 @@ import { mediaRoutes } from './media/routes.ts';
 export function networkRoutes(services: NetworkServices, site?: string, mediaUrl?: string): Routes {
   return async (app, gateway) => {
     const { clientInfoOf } = gateway;
+    guardRoutes(app, services);
     let schemaText: string | undefined;
     app.get('/graphql/schema.graphql', (_, reply) =>
       reply.type('text/plain; charset=utf-8').send((schemaText ??= readSchemaText(services.extension))),

@@ -1,8 +1,9 @@
 import type { Translate } from './catalogue.ts';
 
 /** The standard paragraphs of the privacy page, which follow the operators' own text. */
-export function privacyParagraphs(t: Translate, erasedWithinDays: number | null): string[] {
+export function privacyParagraphs(t: Translate, erasedWithinDays: number | null, isMembersOnly: boolean): string[] {
   return [
+    ...(isMembersOnly ? [t('membersOnly.privacy')] : []),
     t('privacy.public'),
     t('privacy.followersOnly'),
     t('privacy.messages'),

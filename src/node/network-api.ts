@@ -56,7 +56,7 @@ import { createSiteKey } from '../platform/site-key.ts';
 import type { ApiModule, GatewayPorts, StartedApi } from './application.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import { actAs } from '../network/identity/external-users/service/sessions.ts';
-import { withoutAnonymousAccess } from '../api/backend-only.ts';
+import { guardFields } from '../api/access/fields.ts';
 
 /** The build output of the web client. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
@@ -68,7 +68,7 @@ export async function loadNetworkApiModule(extension?: LoadedExtension): Promise
     isSessionEnded: isRevoked,
     start: async (services, ports, config, stack) => ({
       ...(await start(services, ports, config, stack, extension)),
-      ...(config.backendOnly && { api: withoutAnonymousAccess(api) }),
+      api: guardFields(api, config.backendOnly),
     }),
   };
 }

@@ -1,6 +1,6 @@
 import type { GraphqlError } from '../../client/src/error.ts';
 import { apiUrl } from './urls.ts';
-import { site } from './site.ts';
+import { isMembersOnly, site } from './site.ts';
 import { storedSignal } from './storage.ts';
 import { loadAllTexts, t, translateServerMessage } from './texts.ts';
 import type { Operation, NoVariables } from './operation.ts';
@@ -68,6 +68,8 @@ export async function execute<T>(query: string, variables: unknown = {}, signal?
 export function toApiError(error?: GraphqlError): ApiError {
   // While a cluster is upgraded, a gateway may be older than this page.
   if (error?.message.startsWith('Cannot query field')) return new ApiError(t('connection.upgrading', { site: site.name }), 'UPGRADING');
+  // The setting may have changed since the page was loaded.
+  if (error?.extensions?.['messageId'] === 'error.membersOnly') isMembersOnly.value = true;
   const { code = 'INTERNAL', retryAfterMs } = error?.extensions ?? {};
   return new ApiError(error ? { ...error.extensions, message: error.message } : t('connection.noResponse'), code, retryAfterMs);
 }

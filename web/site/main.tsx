@@ -13,6 +13,17 @@ import './moderation/account-status/live.ts';
 
 theme.subscribe((chosen) => void (document.documentElement.dataset['theme'] = chosen));
 
+// Load errors do not bubble, so this listener uses the capture phase.
+addEventListener(
+  'error',
+  ({ target }) => {
+    const { src } = target as Partial<HTMLImageElement>;
+    if (src?.includes('/media/') && navigator.onLine)
+      import('./instance/members-only/expired-media.ts').then(({ handleMediaError }) => handleMediaError(src)).catch(() => undefined);
+  },
+  true,
+);
+
 // Remove the server-rendered content that was shown while the scripts loaded.
 document.querySelector('.plain')?.remove();
 const root = document.getElementById('app')!;

@@ -4,6 +4,7 @@ import type { Routes } from '../../gateway/http/server.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
 import { endpoints } from './endpoints/all.ts';
 import type { Route } from './route.ts';
+import { findScopedSession } from '../../gateway/sessions/find-session.ts';
 import { authenticate } from './transport/access.ts';
 import { readBody } from './transport/body.ts';
 import { Params } from './transport/params.ts';
@@ -56,17 +57,25 @@ function addRoute(app: FastifyInstance, route: Route, services: NetworkServices,
   const { method, onFile, isLongLived } = route;
 
   async function handler(request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
-    const query = new URLSearchParams(/\?.*/s.exec(request.url)?.[0]);
-    const token = query.get('access_token');
-    const session = await authenticate(services, route, request.headers.authorization ?? (token ? `Bearer ${token}` : undefined));
+    const query = queryOf(request);
+    const session = await authenticate(services, route, authorizationOf(request));
     const context = createNetworkContext(services, session, clientInfoOf(request.raw));
     const body = await readBody(request.raw, onFile && ((name, file) => onFile(name, file, context)));
     const params = new Params([...query, ...body, ...Object.entries(request.params as Record<string, string>)]);
     return route.run({ context, params, request, reply });
   }
 
-  const options = onFile ? { config: { slowBody: true } } : isLongLived ? {} : { onRequest: admit };
+  const hasCredentials = async (request: FastifyRequest) => (await findScopedSession(services.sessions, authorizationOf(request))) !== null;
+  const options = { config: { hasCredentials, ...(onFile && { slowBody: true }) }, ...(!onFile && !isLongLived && { onRequest: admit }) };
   for (const url of pathVariants(route)) app.route({ method, url, handler, exposeHeadRoute: false, ...options });
+}
+
+const queryOf = ({ url }: FastifyRequest): URLSearchParams => new URLSearchParams(/\?.*/s.exec(url)?.[0]);
+
+function authorizationOf(request: FastifyRequest): string | undefined {
+  if (request.headers.authorization !== undefined) return request.headers.authorization;
+  const token = queryOf(request).get('access_token');
+  return token ? `Bearer ${token}` : undefined;
 }
 
 function pathVariants({ path }: Route): string[] {

@@ -21,6 +21,17 @@ export function frontPage({ name, description, language }: About): PageContent {
   };
 }
 
+/** Replaces every profile and post page, whether or not it exists. */
+export function membersOnlyPage({ name, language }: About): PageContent {
+  const description = translatorOf(language)('membersOnly.logInToSee');
+  return {
+    title: name,
+    description,
+    body: html`<h1>${name}</h1>
+      <p>${description}</p>`,
+  };
+}
+
 export function aboutPage(about: About): PageContent {
   const t = translatorOf(about.language);
   const title = t('about.title', { site: about.name });
@@ -43,9 +54,9 @@ export function aboutPage(about: About): PageContent {
   };
 }
 
-export function privacyPage(about: About, erasedWithinDays: number | null): PageContent {
+export function privacyPage(about: About, erasedWithinDays: number | null, isMembersOnly: boolean): PageContent {
   const t = translatorOf(about.language);
-  const policy = privacyParagraphs(t, erasedWithinDays).map((text) => paragraph(text));
+  const policy = privacyParagraphs(t, erasedWithinDays, isMembersOnly).map((text) => paragraph(text));
   return {
     title: `${t('privacy.title')} · ${about.name}`,
     body: html`<h1>${t('privacy.title')}</h1>

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { FastifyInstance } from 'fastify';
+import { staticRoute } from '../access/routes.ts';
 
 /** The build copies GraphiQL's assets here, so the page loads nothing from third parties. */
 const folder = new URL('../../../dist/graphiql/', import.meta.url);
@@ -16,11 +17,13 @@ const types: Readonly<Record<string, string>> = {
 export function addGraphiqlRoutes(app: FastifyInstance): void {
   const page = readFileSync(new URL('graphiql.html', import.meta.url), 'utf8');
   const policy = contentSecurityPolicy(page);
-  app.get('/graphiql', (_, reply) => reply.header('content-security-policy', policy).type('text/html; charset=utf-8').send(page));
+  app.get('/graphiql', staticRoute, (_, reply) =>
+    reply.header('content-security-policy', policy).type('text/html; charset=utf-8').send(page),
+  );
   for (const [name, type] of Object.entries(types)) {
     // Loaded on first request, because most nodes never serve it.
     let content: Buffer | undefined;
-    app.get(`/graphiql/${name}`, (_, reply) => {
+    app.get(`/graphiql/${name}`, staticRoute, (_, reply) => {
       content ??= readFileSync(new URL(name, folder));
       return reply.type(`${type}; charset=utf-8`).header('cache-control', 'public, max-age=3600').send(content);
     });

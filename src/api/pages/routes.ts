@@ -7,7 +7,9 @@ import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { translatorOf } from '../../i18n/catalogue.ts';
 import { languageOfTag } from '../../i18n/text.ts';
 import type { About } from '../../network/instance/about/about.ts';
-import { aboutPage, frontPage, privacyPage } from './about.ts';
+import { aboutPage, frontPage, membersOnlyPage, privacyPage } from './about.ts';
+import { requiresCredentials } from '../access/policy.ts';
+import { staticRoute } from '../access/routes.ts';
 import { html } from '../../platform/html.ts';
 import { createSitePage } from './site-page.ts';
 import type { PageContent } from './site-page.ts';
@@ -82,12 +84,12 @@ export async function addSiteRoutes(
   { admit, clientInfoOf }: Parameters<Routes>[1],
   { folder = '', mediaUrl }: SiteOptions,
 ): Promise<void> {
-  const { about, publicUrl, maskError, backendOnly = false } = services;
+  const { about, publicUrl, maskError, membersOnly, backendOnly = false } = services;
   const policy = contentSecurityPolicy(mediaUrl ?? publicUrl);
   const hasSite = existsSync(join(folder, 'index.html'));
   // Crawlers that run scripts need `/graphql`, as the pages do.
-  const robots = `User-agent: *\nDisallow: ${backendOnly ? '/' : '/rest'}\n`;
-  app.get('/robots.txt', (_, reply) => reply.type('text/plain; charset=utf-8').send(robots));
+  const robots = (): string => `User-agent: *\nDisallow: ${requiresCredentials(services) ? '/' : '/rest'}\n`;
+  app.get('/robots.txt', (_, reply) => reply.type('text/plain; charset=utf-8').header('cache-control', 'no-cache').send(robots()));
   app.get('/', (request, reply) => {
     // Keep old `/?query=` links working. The redirect is relative, so it works behind a path prefix.
     const { search } = new URL(request.url, 'http://localhost');
@@ -97,37 +99,25 @@ export async function addSiteRoutes(
   if (!hasSite) return;
 
   const renderPage = createSitePage(readFileSync(join(folder, 'index.html'), 'utf8'), backendOnly);
-  await app.register(fastifyStatic, {
-    root: resolve(folder),
-    // Register only the files that exist at startup, which rules out path traversal.
-    wildcard: false,
-    index: false,
-    globIgnore: ['**/*.{html,br,gz}'],
-    preCompressed: true,
-    cacheControl: false,
-    decorateReply: false,
-    // Asset file names contain a content hash.
-    setHeaders: (reply, path) =>
-      void reply.header('cache-control', dirname(path).endsWith('assets') ? 'public, max-age=31536000, immutable' : 'no-cache'),
-  });
+  await app.register((files) => addStaticFiles(files, folder));
   // Standalone HTML pages, separate from the main app.
   for (const page of readdirSync(folder)) {
     const [, name] = /^([\w-]+)\.html$/.exec(page) ?? [];
     if (name === undefined || name === 'index') continue;
     const text = readFileSync(join(folder, page), 'utf8');
-    app.get(`/${name}`, (_, reply) => sendPage(reply, 200, text, policy));
+    app.get(`/${name}`, staticRoute, (_, reply) => sendPage(reply, 200, text, policy));
   }
   const sendApp = (request: FastifyRequest, reply: FastifyReply) => send(request, reply, 200, frontPage);
   await app.register(async (site) => {
     site.addHook('onRequest', redirectTrailingSlash);
-    for (const route of clientRoutes) site.get(`/${route}`, sendApp).get(`/${route}/:part`, sendApp);
-    site.get('/oauth/authorize', sendApp);
+    for (const route of clientRoutes) site.get(`/${route}`, staticRoute, sendApp).get(`/${route}/:part`, staticRoute, sendApp);
+    site.get('/oauth/authorize', staticRoute, sendApp);
     site.get('/about', (request, reply) => send(request, reply, 200, aboutPage));
     site.get('/privacy', async (request, reply) => {
       const days = await about.erasedWithinDays();
-      return send(request, reply, 200, (description) => privacyPage(description, days));
+      return send(request, reply, 200, (description) => privacyPage(description, days, membersOnly.isOn));
     });
-    for (const list of ['followers', 'following']) site.get(`/@:handle/${list}`, sendApp);
+    for (const list of ['followers', 'following']) site.get(`/@:handle/${list}`, staticRoute, sendApp);
     site.get<ProfileRoute>('/@:handle', { onRequest: admit }, (request, reply) => {
       const after = typeof request.query.after === 'string' ? request.query.after : null;
       return render(request, reply, (context, language) => profilePage(context, language, request.params.handle, after));
@@ -148,6 +138,7 @@ export async function addSiteRoutes(
   async function render(request: FastifyRequest, reply: FastifyReply, page: DynamicPage): Promise<FastifyReply> {
     // The page still contains the web client, which shows the profile or post to a moderator who is logged in.
     if (backendOnly) return send(request, reply, 404, notFoundPage);
+    if (membersOnly.isOn) return send(request, reply, 200, membersOnlyPage);
     // Always anonymous, because a browser sends no token when it navigates.
     const context = createNetworkContext(services, null, clientInfoOf(request.raw));
     const { language } = await siteFor(request);
@@ -172,7 +163,12 @@ export async function addSiteRoutes(
   ): Promise<FastifyReply> {
     const site = await siteFor(request);
     void reply.header('vary', 'Origin, Accept-Language');
-    return sendPage(reply, status, renderPage(pathOf(request), renderContent(site), publicUrlOf(request.raw, publicUrl), site), policy);
+    return sendPage(
+      reply,
+      status,
+      renderPage(pathOf(request), renderContent(site), publicUrlOf(request.raw, publicUrl), site, membersOnly.isOn),
+      policy,
+    );
   }
 
   /** Uses the visitor's preferred language, or else the site's default. Browsers list languages in order of preference. */
@@ -181,6 +177,23 @@ export async function addSiteRoutes(
     const accepted = (headers['accept-language'] ?? '').split(/[\s,;]+/).map(languageOfTag);
     return { ...site, language: accepted.find(Boolean) ?? site.language };
   }
+}
+
+async function addStaticFiles(files: FastifyInstance, folder: string): Promise<void> {
+  files.addHook('onRoute', (route) => void (route.config = { ...route.config, ...staticRoute.config }));
+  await files.register(fastifyStatic, {
+    root: resolve(folder),
+    // Register only the files that exist at startup, which rules out path traversal.
+    wildcard: false,
+    index: false,
+    globIgnore: ['**/*.{html,br,gz}'],
+    preCompressed: true,
+    cacheControl: false,
+    decorateReply: false,
+    // Asset file names contain a content hash.
+    setHeaders: (reply, path) =>
+      void reply.header('cache-control', dirname(path).endsWith('assets') ? 'public, max-age=31536000, immutable' : 'no-cache'),
+  });
 }
 
 /** The redirect is relative, so it works behind a path prefix. */

@@ -28,14 +28,16 @@ export interface PreviewImage {
   readonly isLarge?: boolean;
 }
 
+const membersOnlyTags = '<meta name="members-only" content="true" /><meta name="robots" content="noindex" />';
+
 /** Renders pages from the web client's `index.html`. The client takes over if JavaScript is enabled. */
 export function createSitePage(
   index: string,
   backendOnly = false,
-): (path: string, content: PageContent, publicUrl: string, site: About) => string {
+): (path: string, content: PageContent, publicUrl: string, site: About, isMembersOnly: boolean) => string {
   const title = /<title>[^<]*<\/title>/;
   const mode = backendOnly ? '<meta name="backend-only" content="true" />' : '';
-  return (path, content, publicUrl, site) => {
+  return (path, content, publicUrl, site, isMembersOnly) => {
     // URLs in the page are relative to the site's root, which may be behind a path prefix.
     const depth = path.split('/').length - 2;
     // Without `<base>`, relative URLs such as the icon's would change with client-side navigation.
@@ -48,7 +50,7 @@ export function createSitePage(
     return index
       .replace('<html lang="en"', `<html lang="${site.language}" dir="${directionOf(site.language)}"`)
       .replace(title, () => renderHead(content, image, site).markup)
-      .replace('<head>', (head) => head + base + mode)
+      .replace('<head>', (head) => head + base + mode + (isMembersOnly ? membersOnlyTags : ''))
       .replace('<body>', (body) => body + noscript);
   };
 }

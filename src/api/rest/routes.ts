@@ -20,7 +20,6 @@ import type { RestRoute } from './call.ts';
 import type { Endpoint } from './endpoint.ts';
 import { anonymous, findCredentials } from '../../gateway/sessions/credentials.ts';
 import type { Credentials } from '../../gateway/sessions/credentials.ts';
-import { requireCredentials } from '../backend-only.ts';
 
 /** The REST API, for scripts. It accepts JSON and forms, and responds with JSON. */
 export async function addRestRoutes(
@@ -33,7 +32,6 @@ export async function addRestRoutes(
     try {
       const { session, hasServerKey } = await authenticate(services, endpoint, request);
       const context = createNetworkContext(services, session, clientInfoOf(request.raw), hasServerKey);
-      if (services.backendOnly && !endpoint.createsSession) requireCredentials(context);
       return await endpoint.run(context, call);
     } catch (error) {
       throw fromThrown(error, services.maskError, call.commandId);

@@ -61,6 +61,7 @@ export function findWarnings(recovery: RecoveryPreview & Partial<RecoveredSystem
     undone && `these later changes are undone: ${undone}. Repeat them, or tell their users, before you open the site.`,
     backupTime &&
       `all deletions, suspensions, blocks and password changes since the backup of ${backupTime} are undone, and cannot be counted.`,
+    backupTime && 'if the site became members-only after that backup, run "starling members-only on" before you start it.',
     omitted.backdated > 0 &&
       `a clock was wrong, so the omitted part includes ${counted(omitted.backdated, 'commit')} with an earlier time. To choose the point exactly, use an id from "starling events".`,
     erased.size > 0 &&

@@ -142,6 +142,8 @@ export const apiLimits = {
   siteRulesMax: 30,
   /** The longest delay before a gateway whose read models lag notices that the site has become members-only. */
   membersOnlyPollMs: 1_000,
+  /** How long a media URL of a members-only site stays the same. It then works for as long again, because apps store their timelines. */
+  memberMediaUrlDays: 7,
   /** Concurrent data exports per node. Each user can run one at a time. */
   exportsAtOnceMax: 32,
 

@@ -49,7 +49,7 @@ interface DeliveryHooks<Item> {
 }
 
 export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
-  readonly #onEnd: () => void;
+  #onEnd: () => void;
   readonly #hooks: DeliveryHooks<Item>;
   #sink: Sink<Item> | undefined;
   #queue: Item[] = [];
@@ -133,6 +133,16 @@ export class LiveStream<Item extends LiveItem> implements AsyncIterable<Item> {
       this.#queue.push(...items);
       this.#startPump();
     });
+  }
+
+  /** Calls `cleanUp` once the stream has ended, which it may have already. */
+  afterEnd(cleanUp: () => void): void {
+    if (this.#ended) return cleanUp();
+    const earlier = this.#onEnd;
+    this.#onEnd = () => {
+      earlier();
+      cleanUp();
+    };
   }
 
   end(): void {

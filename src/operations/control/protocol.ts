@@ -15,6 +15,7 @@ export const jobNames = [
   'preview-erasure',
   'schedule-erasure',
   'registration',
+  'members-only',
   'create-invitation',
   'list-invitations',
   'end-invitation',

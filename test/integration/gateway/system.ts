@@ -27,6 +27,7 @@ import { createPasswords, hashPassword } from '../../../src/gateway/sessions/pas
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import type { Sessions } from '../../../src/gateway/sessions/sessions.ts';
 import { createPostgresSessions } from '../../../src/gateway/sessions/sessions-postgres.ts';
+import { MembersOnlyWatcher } from '../../../src/network/instance/members-only/watcher.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
@@ -106,6 +107,8 @@ export async function startSystem(
   const pages = { ...createTimelineReads(database, log.id), homeTimeline, publicTimeline, userTimelines };
   const mutedWords = new MutedWords(database, ports.clock);
   const timelines = startTimelines({ ...ports, mutedWords, database: counted, readModel: pages, indexBytesMax: 2 ** 26, log, caughtUp });
+  const membersOnly = new MembersOnlyWatcher({ log, clock: systemClock });
+  await membersOnly.load();
   const services: NetworkServices = {
     ...ports,
     database: counted,
@@ -113,6 +116,7 @@ export async function startSystem(
     registrationMode: createRegistrationModeStore({ projections, log, database, clock: systemClock, cluster: { understands: () => true } }),
     outboxRelay: createOutboxRelay({ ...ports, projections, log, database, commands, caughtUp, cluster: { understands: () => true } }),
     about: createAbout({ log, clock: systemClock }),
+    membersOnly,
     Loaders,
     logId: log.id,
     namespace: log.namespace,

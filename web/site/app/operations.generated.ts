@@ -8,10 +8,17 @@ import { postFragment } from '../model/fragments.generated.ts';
 import { profileFragment } from '../model/fragments.generated.ts';
 import { userFragment } from '../model/fragments.generated.ts';
 
+export type Joining = 'APPROVAL' | 'CLOSED' | 'INVITED' | 'OPEN';
+
 export type ProfileQuery = { readonly user: Profile & { readonly pins: ReadonlyArray<Post> } | null };
 export const profileQuery = (
   "query($handle:String!){user(handle:$handle){...Profile pins:pinnedPosts{...Post}}}" + profileFragment + postFragment + userFragment + postContentFragment + mediaFragment
 ) as Operation<ProfileQuery, { readonly handle: string }>;
+
+export type WelcomeRegistrationQuery = { readonly about: { readonly joining: Joining } };
+export const welcomeRegistrationQuery = (
+  "{about{joining}}"
+) as Operation<WelcomeRegistrationQuery, Record<string, never>>;
 
 export type DashboardAccessQuery = { readonly machineRoom: { readonly __typename: 'MachineRoom' } };
 export const dashboardAccessQuery = (

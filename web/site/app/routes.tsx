@@ -10,7 +10,7 @@ import { Empty } from '../components/empty.tsx';
 import { Profile } from './profile.tsx';
 import { Everyone, Hashtag, Home, Saved } from '../feeds/timelines/pages.tsx';
 import { Welcome } from './welcome.tsx';
-import { site } from '../../base/site.ts';
+import { isMembersOnly, site } from '../../base/site.ts';
 
 type Routes = Readonly<Record<string, (props: object) => ComponentChildren>>;
 
@@ -70,10 +70,17 @@ const loggedInRoutes: Routes = {
 
 registerRoutes(Object.keys({ ...publicRoutes, ...loggedInRoutes }));
 
+/** What visitors of a members-only site can open, in addition to `loginRoutes`. */
+const visitorPaths = ['/', '/about', '/join', '/oauth/authorize', '/privacy', '/setup'];
+
+function needsLogin(path: string): boolean {
+  if (loginRoutes[path]) return false;
+  return site.isBackendOnly || (isMembersOnly.value ? !visitorPaths.includes(path) : path in loggedInRoutes);
+}
+
 /** Returns the view for a site path. */
 export function renderRoute(path: string): ComponentChildren {
-  const needsLogin = site.isBackendOnly ? !loginRoutes[path] : loggedInRoutes[path];
-  const View = needsLogin && !viewer.value ? Login : (loggedInRoutes[path] ?? publicRoutes[path]);
+  const View = needsLogin(path) && !viewer.value ? Login : (loggedInRoutes[path] ?? publicRoutes[path]);
   if (View) return <View key={path} />;
   const [, first = '', second] = path.split('/');
   if (first === 'lists' && second) return viewer.value ? <ListPage key={second} id={second} /> : renderRoute('/login');

@@ -1,42 +1,73 @@
+import { useEffect, useState } from 'preact/hooks';
+import { execute } from '../../base/api.ts';
 import { siteUrl } from '../../base/urls.ts';
 import { t } from '../../base/texts.ts';
 import { Murmuration } from '../../ui/murmuration.tsx';
 import { SiteLinks } from '../instance/about/links.tsx';
-import { identity } from '../../base/site.ts';
+import { identity, isMembersOnly } from '../../base/site.ts';
 import { useTitle } from '../components/page-header.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
 import { DemoUsers } from '../identity/accounts/demo-users.tsx';
 import { Empty } from '../components/empty.tsx';
 import { publicTimeline } from '../feeds/timelines/timeline.ts';
+import { savedInvitation } from '../identity/registration/invitation.ts';
+import { welcomeRegistrationQuery } from './operations.generated.ts';
+import type { Joining } from './operations.generated.ts';
 import './welcome.css';
 
-/** The front page for logged-out visitors: a hero section and the public timeline. */
+/** The front page for logged-out visitors: a hero section and, on a public site, the timeline. */
 export function Welcome() {
-  const timeline = publicTimeline();
+  const timeline = isMembersOnly.value ? undefined : publicTimeline();
   const { name, description } = identity.value;
   useTitle('');
   return (
     <>
       <section class="hero">
-        <Murmuration beat={timeline.waiting.value.length} />
+        <Murmuration beat={timeline?.waiting.value.length ?? 0} />
         <div>
           <h1 dir="auto">{name === 'Starling' ? t('welcome.headline') : name}</h1>
           <p dir="auto">{description || t('welcome.tagline')}</p>
-          <a class="button main" href={siteUrl('/join')}>
-            {t('welcome.createAccount')}
-          </a>
+          <CallToAction />
           <div class="site-links">
             <SiteLinks />
           </div>
         </div>
       </section>
-      <DemoUsers />
-      <h2 class="welcome-latest">{t('welcome.latest')}</h2>
-      <TimelineView
-        label={t('timelines.public')}
-        timeline={timeline}
-        empty={<Empty title={t('timelines.empty')} text={t('welcome.beFirst')} />}
-      />
+      {timeline ? (
+        <>
+          <DemoUsers />
+          <h2 class="welcome-latest">{t('welcome.latest')}</h2>
+          <TimelineView
+            label={t('timelines.public')}
+            timeline={timeline}
+            empty={<Empty title={t('timelines.empty')} text={t('welcome.beFirst')} />}
+          />
+        </>
+      ) : (
+        <Empty title={t('membersOnly.on')} text={t('membersOnly.onHint')} />
+      )}
+    </>
+  );
+}
+
+/** Offers to sign up only if the visitor can, and otherwise says why not. */
+function CallToAction() {
+  const [mode, setMode] = useState<Joining>('OPEN');
+  useEffect(
+    () =>
+      void execute(welcomeRegistrationQuery).then(
+        ({ about }) => setMode(about.joining),
+        () => undefined,
+      ),
+    [],
+  );
+  const obstacle = mode === 'CLOSED' ? t('signUp.closed') : mode === 'INVITED' && !savedInvitation.value && t('signUp.needsInvitation');
+  return (
+    <>
+      <a class="button main" href={siteUrl(obstacle ? '/login' : '/join')}>
+        {obstacle ? t('login.logIn') : t('welcome.createAccount')}
+      </a>
+      {obstacle && <b>{obstacle}</b>}
     </>
   );
 }

@@ -27,7 +27,10 @@ export const instanceRoutes = [
   route(
     'GET instance/privacy_policy',
     null,
-    pageHandler(({ privacy, language }, erasedWithinDays) => [privacy, ...privacyParagraphs(translatorOf(language), erasedWithinDays)]),
+    pageHandler(({ privacy, language }, erasedWithinDays, isMembersOnly) => [
+      privacy,
+      ...privacyParagraphs(translatorOf(language), erasedWithinDays, isMembersOnly),
+    ]),
   ),
   route('GET instance/translation_languages', null, () => ({})),
   ...['peers', 'activity', 'languages', 'domain_blocks'].map((list) => route(`GET instance/${list}`, null, () => [])),
@@ -73,7 +76,7 @@ function instanceV1(site: SiteInfo) {
   };
 }
 
-function commonFields({ about, root, version, pushKey }: SiteInfo) {
+function commonFields({ about, root, version, isMembersOnly, pushKey }: SiteInfo) {
   const pages = { about: `${root}/about`, privacy_policy: `${root}/privacy`, status: null, terms_of_service: null };
   return {
     title: about.name,
@@ -81,11 +84,19 @@ function commonFields({ about, root, version, pushKey }: SiteInfo) {
     version: `${reported.version} (compatible; Starling ${version})`,
     languages: [about.language],
     rules: toRules(about),
-    configuration: { urls: { streaming: root.replace(/^http/, 'ws'), ...pages }, vapid: { public_key: pushKey }, ...capabilities },
+    configuration: {
+      urls: { streaming: root.replace(/^http/, 'ws'), ...pages },
+      vapid: { public_key: pushKey },
+      timelines_access: timelinesAccess(isMembersOnly ? 'authenticated' : 'public'),
+      ...capabilities,
+    },
   };
 }
 
-const open = { local: 'public', remote: 'public' };
+function timelinesAccess(level: 'public' | 'authenticated') {
+  const access = { local: level, remote: level };
+  return { live_feeds: access, hashtag_feeds: access, trending_link_feeds: access };
+}
 
 const capabilities = {
   statuses: {
@@ -120,7 +131,6 @@ const capabilities = {
   },
   translation: { enabled: false },
   limited_federation: false,
-  timelines_access: { live_feeds: open, hashtag_feeds: open, trending_link_feeds: open },
 };
 
 function toRules({ rules }: About) {
@@ -133,10 +143,10 @@ function emailOf({ about }: SiteInfo): string {
 }
 
 /** Apps require `updated_at`. `About` has no timestamp, so the current time is used. */
-function pageHandler(paragraphsOf: (about: About, erasedWithinDays: number | null) => string[]) {
+function pageHandler(paragraphsOf: (about: About, erasedWithinDays: number | null, isMembersOnly: boolean) => string[]) {
   return async ({ context: { services, clientInfo } }: Call) => ({
     content: textToHtml(
-      paragraphsOf(await services.about.read(), await services.about.erasedWithinDays())
+      paragraphsOf(await services.about.read(), await services.about.erasedWithinDays(), services.membersOnly.isOn)
         .join('\n\n')
         .trim(),
       clientInfo.publicUrl,

@@ -17,5 +17,5 @@ export async function readSiteInfo(context: Context) {
   ]);
   version ??= readVersion().version;
   const registration = { isOpen: mode === 'OPEN' || mode === 'APPROVAL', needsApproval: mode === 'APPROVAL' };
-  return { about, counts, pushKey, version, root: clientInfo.publicUrl, ...registration };
+  return { about, counts, pushKey, version, root: clientInfo.publicUrl, isMembersOnly: services.membersOnly.isOn, ...registration };
 }

@@ -4,7 +4,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import { getAccountSummary } from '../../../network/content/posts/service/account-summary.ts';
 import type { AccountSummary } from '../../../network/model/summaries.ts';
-import { imageUrl } from '../../../network/instance/media/urls.ts';
+import { imageUrl, imageUrlVersion } from '../../../network/instance/media/urls.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
@@ -19,6 +19,7 @@ interface CachedAccount {
   readonly user: UserRow;
   readonly summary: AccountSummary;
   readonly root: string;
+  readonly urlVersion: number;
   readonly account: Account;
 }
 
@@ -37,10 +38,12 @@ const cache = new LRUCache<UserId, CachedAccount>({
 export async function toAccount(user: UserRow, context: Context): Promise<Account> {
   return when(getAccountSummary(context, user.id), (summary) => {
     const root = context.clientInfo.publicUrl;
+    const urlVersion = imageUrlVersion(context.services);
     const cached = cache.get(user.id);
-    if (cached?.user === user && cached.summary === summary && cached.root === root) return cached.account;
+    if (cached?.user === user && cached.summary === summary && cached.root === root && cached.urlVersion === urlVersion)
+      return cached.account;
     const account = serialize(user, summary, context);
-    if (context.loaders.cache) cache.set(user.id, { user, summary, root, account });
+    if (context.loaders.cache) cache.set(user.id, { user, summary, root, urlVersion, account });
     return account;
   });
 }

@@ -27,7 +27,8 @@ export function toAttachment(image: Attachment, context: Context) {
 export function toRedraftAttachment(image: Image, context: Context) {
   const attachment = toAttachment(image, context);
   const query = `?signature=${context.services.images.signatures.sign(redraftSigningInput(image.id))}`;
-  return { ...attachment, url: attachment.url + query, preview_url: attachment.preview_url + query };
+  const withSignature = (url: string): string => url.split('?')[0] + query;
+  return { ...attachment, url: withSignature(attachment.url), preview_url: withSignature(attachment.preview_url) };
 }
 
 const sizeOf = (width: number, height: number) => ({ width, height, size: `${width}x${height}`, aspect: width / height });

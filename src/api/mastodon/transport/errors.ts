@@ -38,8 +38,8 @@ export function toMastodonError(thrown: unknown, maskError: ErrorMask): Mastodon
   if (thrown instanceof MediaStoreUnavailable) return new MastodonError(503, new MediaError('media-unavailable').message);
   if (thrown instanceof MediaError) return new MastodonError(thrown.status < 429 ? 422 : thrown.status, thrown.message);
   const { error, status } = describeRequestError(thrown);
-  const { message, extensions: { code, retryAfterMs, errorId } = {} } = maskError(error);
-  if (code === 'UNAUTHENTICATED') return invalidToken();
+  const { message, extensions: { code, retryAfterMs, errorId, messageId } = {} } = maskError(error);
+  if (code === 'UNAUTHENTICATED' && messageId !== 'error.membersOnly') return invalidToken();
   if (code === 'TIMEOUT') return new MastodonError(503, 'The request timed out and may or may not have been applied. Try again.');
   const result = new MastodonError(status ?? (code === 'NOT_CAUGHT_UP' ? 503 : httpStatusOf(code)), message, { error_id: errorId });
   if (typeof retryAfterMs === 'number') result.retryAfterMs = retryAfterMs;

@@ -1,5 +1,5 @@
 import type { Variant } from '../../../media/image.ts';
-import type { Context } from '../../model/context.ts';
+import type { Context, NetworkServices } from '../../model/context.ts';
 import type { Image } from '../../model/image.ts';
 
 export interface Attachment extends Image {
@@ -7,9 +7,22 @@ export interface Attachment extends Image {
   readonly signed?: true | undefined;
 }
 
-export function imageUrl({ services: { images }, clientInfo }: Context, { id, signed }: Attachment, variant: Variant): string {
-  return images.urlOf(id, variant, clientInfo.publicUrl) + (signed ? `?signature=${images.signatures.sign(id)}` : '');
+export function imageUrl({ services, clientInfo }: Context, { id, signed }: Attachment, variant: Variant): string {
+  return services.images.urlOf(id, variant, clientInfo.publicUrl) + signatureQuery(services, id, signed);
 }
+
+function signatureQuery({ images: { signatures }, membersOnly }: NetworkServices, id: string, signed: true | undefined): string {
+  if (signed) return `?signature=${signatures.sign(id)}`;
+  return membersOnly.isOn ? `?signature=${signatures.signForPeriod(memberSigningInput(id))}` : '';
+}
+
+/** Changes whenever the URLs of public images do. A cache that contains such URLs must compare it. */
+export function imageUrlVersion({ images, membersOnly }: NetworkServices): number {
+  return membersOnly.isOn ? images.signatures.period() : -1;
+}
+
+/** The text to sign on a members-only site for a URL that would need no signature on a public site. */
+export const memberSigningInput = (imageId: string): string => `${imageId} for members`;
 
 /** The text to sign for a URL that shows owners an image from their deleted post, so that they can post it again. */
 export const redraftSigningInput = (imageId: string): string => `${imageId} for a redraft`;

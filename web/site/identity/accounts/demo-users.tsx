@@ -2,6 +2,7 @@ import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { execute } from '../../../base/api.ts';
 import type { ApiError } from '../../../base/api.ts';
+import { isMembersOnly } from '../../../base/site.ts';
 import { t } from '../../../base/texts.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import { storeUser } from '../../model/users.ts';
@@ -21,7 +22,7 @@ const demoUsers = signal<readonly User[] | null>(null);
 /** One-click logins for visitors. They appear only if all of the demo users exist. */
 export function DemoUsers() {
   useEffect(() => {
-    if (demoUsers.peek()) return;
+    if (demoUsers.peek() || isMembersOnly.peek()) return;
     void execute(demoUsersQuery)
       .then(({ june, yuki, raul, noor, amelie, oskar }) => {
         const existing = [june, yuki, raul, noor, amelie, oskar].filter((user) => user !== null);

@@ -9,10 +9,10 @@ import { logIn } from './session.ts';
 import { useTitle } from '../../components/page-header.tsx';
 import { offerMissingRecoveryCode } from './recovery-code.tsx';
 import { PasswordlessLogin } from './passwordless-login.tsx';
-import { returnAfterLogin } from '../../navigation/router.ts';
+import { returnAfterLogin, route } from '../../navigation/router.ts';
 import { DemoUsers } from './demo-users.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
-import { site } from '../../../base/site.ts';
+import { isMembersOnly, site } from '../../../base/site.ts';
 import './login.css';
 
 export function Login() {
@@ -29,6 +29,7 @@ export function Login() {
       <div>
         <Avatar handle={normalizeHandle(handle) ?? ''} size="l" />
         <h1>{t('login.title')}</h1>
+        {isMembersOnly.value && route.value.path !== '/login' && <p>{t('membersOnly.logInToSee')}</p>}
         <Form submit={t('login.logIn')} onSubmit={submit}>
           <label class="field">
             <span>{t('login.usernameOrEmail')}</span>

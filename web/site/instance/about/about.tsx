@@ -6,7 +6,7 @@ import { PageHeader } from '../../components/page-header.tsx';
 import { registrationModeTexts } from './registration-modes.ts';
 import { RichText } from '../../components/rich-text.tsx';
 import { Query } from '../../components/query.tsx';
-import { site } from '../../../base/site.ts';
+import { site, isMembersOnly } from '../../../base/site.ts';
 import type { About } from './operations.generated.ts';
 import { aboutQuery } from './operations.generated.ts';
 import './about.css';
@@ -54,7 +54,7 @@ export function PrivacyPage() {
             <Paragraph text={about.privacy} />
             <section>
               <h2>{t('privacy.heading')}</h2>
-              {privacyParagraphs(t, about.erasedWithinDays).map((text) => (
+              {privacyParagraphs(t, about.erasedWithinDays, isMembersOnly.value).map((text) => (
                 <p key={text}>{text}</p>
               ))}
             </section>

@@ -2,7 +2,7 @@ import DataLoader from 'dataloader';
 import type { NetworkServices } from '../../../model/context.ts';
 import { isImageId } from '../../../model/image.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { evidenceSigningInput, redraftSigningInput } from '../urls.ts';
+import { evidenceSigningInput, memberSigningInput, redraftSigningInput } from '../urls.ts';
 
 /** Returns how the response may be cached, or undefined if the URL does not give access to the image. */
 export type AuthorizeDownload = (imageId: string, signature: unknown) => Promise<'public' | 'private' | undefined>;
@@ -19,11 +19,14 @@ export function createDownloadAuthorizer(services: NetworkServices): AuthorizeDo
     let access = await accesses.load(id);
     if (signatures.verify(redraftSigningInput(id), signature)) return access === 'none' ? undefined : 'private';
     if (signatures.verify(id, signature)) return access === 'none' || access === 'redraft' ? undefined : 'private';
+    const isMembersOnly = services.membersOnly.isOn;
+    if (isMembersOnly && !signatures.verify(memberSigningInput(id), signature)) return undefined;
     if (access === 'claimed') {
       // Its post may not have reached the read model yet.
       await waitForLogTail(services);
       access = await accesses.load(id);
     }
-    return access === 'public' ? 'public' : undefined;
+    if (access !== 'public') return undefined;
+    return isMembersOnly ? 'private' : 'public';
   };
 }
