@@ -2,7 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { ZipFile } from 'yazl';
-import type { ImportSummary } from '../../src/operations/import/import-network.ts';
+import type { ImportSummary } from '../../src/import/import-network.ts';
 import type { UserClient } from './user-client.ts';
 import { tempDir } from './temp-dir.ts';
 import type { WholeSystem } from './whole-system.ts';

@@ -29,6 +29,7 @@ const order: readonly (readonly string[])[] = [
   ...areas.map((area) => [`src/network/${area}`]),
   ['src/network/*'],
   ['src/api'],
+  ['src/import'],
   ['src/node'],
   ['src/operations'],
   ['src/cli'],

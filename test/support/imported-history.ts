@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import type { Command } from '../../src/actors/decider.ts';
-import { importedPostId } from '../../src/operations/import/authors.ts';
+import { importedPostId } from '../../src/import/authors.ts';
 import { userIdOf } from '../../src/events/ids.ts';
 import type { Handle } from '../../src/platform/handle.ts';
 import type { ImportPost } from '../../src/network/content/posts/commands.ts';

@@ -5,7 +5,7 @@ import { serverSettings } from '../../config/settings.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import type { CommandContext } from '../command.ts';
-import { postsFormats } from '../../operations/import/posts-format.ts';
+import { postsFormats } from '../../import/posts-format.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { summaryLines } from '../output/import-summary.ts';
 import { importJob } from '../../operations/import/job.ts';

@@ -1,7 +1,7 @@
 import { counted } from '../../text/counted.ts';
 import { duration } from '../terminal/progress.ts';
-import type { ImportSummary } from '../../operations/import/import-network.ts';
-import type { Skipped } from '../../operations/import/skipped.ts';
+import type { ImportSummary } from '../../import/import-network.ts';
+import type { Skipped } from '../../import/skipped.ts';
 import { describeSkipReason } from './skip-reasons.ts';
 
 type ImportFlags = Readonly<Partial<Record<'reactions' | 'messages' | 'password' | 'report', string>>>;

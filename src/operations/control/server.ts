@@ -5,7 +5,7 @@ import type { Logger } from '../../platform/logger.ts';
 import { type ControlReply, type ControlRequest, parseRequest } from './protocol.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import type { JobContext } from '../jobs/context.ts';
-import { ImportFileError } from '../import/text/import-file-error.ts';
+import { ImportFileError } from '../../import/text/import-file-error.ts';
 
 export const controlRequestBytesMax = 64 * 1024;
 const controlRequestTimeoutMs = 10_000;

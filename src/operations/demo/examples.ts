@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
-import { isBlank, readCells } from '../import/text/rows.ts';
-import type { Row } from '../import/text/rows.ts';
+import { isBlank, readCells } from '../../import/text/rows.ts';
+import type { Row } from '../../import/text/rows.ts';
 import type { Person } from './people.ts';
 import type { Thread } from './threads.ts';
 

@@ -5,10 +5,11 @@ import type { Node } from '../../node/node.ts';
 import { waitUntilReadable, waitUntilProjected } from '../jobs/wait.ts';
 import { handleArg, integerArg, pathArg, booleanArg, textArg, defineJob, oneOf, optional, invalidArgument } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
-import { importNetwork } from './import-network.ts';
-import { type ImageUploader, openUploader } from './images/intake.ts';
-import { postsFormats } from './posts-format.ts';
-import { throttledCommands } from './sending/throttled-commands.ts';
+import { ImportFailed } from '../../import/import-failed.ts';
+import { importNetwork } from '../../import/import-network.ts';
+import { type ImageUploader, openUploader } from '../../import/images/intake.ts';
+import { postsFormats } from '../../import/posts-format.ts';
+import { throttledCommands } from '../../import/sending/throttled-commands.ts';
 import { withReport } from './report-file.ts';
 import { parseUrl } from '../../text/parse-url.ts';
 
@@ -42,7 +43,7 @@ export const importJob = defineJob('import', parameters, async (node, { password
   importing.add(node);
   let uploader: ImageUploader | undefined;
   async function open() {
-    uploader ??= await openUploader(node);
+    uploader ??= node.readSide && (await openUploader({ ...node, database: node.readSide.database }, node.media));
     // The read model must be current, because it shows which posts an earlier import created.
     if (uploader) await waitUntilReadable(node, context);
     return uploader;
@@ -64,6 +65,8 @@ export const importJob = defineJob('import', parameters, async (node, { password
     );
     await waitUntilProjected(node, context);
     return summary;
+  } catch (cause) {
+    throw cause instanceof ImportFailed ? new JobFailed(cause.code, cause.message, { cause }) : cause;
   } finally {
     importing.delete(node);
     await uploader?.close();

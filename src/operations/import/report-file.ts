@@ -1,7 +1,7 @@
 import { open, rm } from 'node:fs/promises';
 import { csvLine } from '../../network/model/export/csv.ts';
-import type { Skipped } from './skipped.ts';
-import { ImportFileError } from './text/import-file-error.ts';
+import type { Skipped } from '../../import/skipped.ts';
+import { ImportFileError } from '../../import/text/import-file-error.ts';
 
 /** Runs an import and writes what it left out as CSV. The file is created first, so that a wrong path is noticed before anything is imported. */
 export async function withReport<Result>(

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { createFingerprinter, importedPostId } from '../../../src/operations/import/authors.ts';
+import { createFingerprinter, importedPostId } from '../../../src/import/authors.ts';
 import { type CommandId, userIdOf } from '../../../src/events/ids.ts';
 import { type Handle } from '../../../src/platform/handle.ts';
 import {

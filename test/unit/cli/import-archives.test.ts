@@ -1,9 +1,9 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { checkFiles } from '../../../src/operations/import/check-files.ts';
-import { readPosts } from '../../../src/operations/import/posts-file.ts';
-import { type FileUser, handleOf } from '../../../src/operations/import/users.ts';
+import { checkFiles } from '../../../src/import/check-files.ts';
+import { readPosts } from '../../../src/import/posts-file.ts';
+import { type FileUser, handleOf } from '../../../src/import/users.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 /** Writes all files to one folder, and returns the posts that would be imported from the first. */

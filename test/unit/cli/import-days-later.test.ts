@@ -5,7 +5,7 @@ import type { CommandClient } from '../../../src/actors/command-client.ts';
 import type { CommandRequest } from '../../../src/actors/command-attempt.ts';
 import { commandMessage } from '../../../src/actors/messages.ts';
 import type { CommandReply } from '../../../src/actors/messages.ts';
-import { importNetwork } from '../../../src/operations/import/import-network.ts';
+import { importNetwork } from '../../../src/import/import-network.ts';
 import { newPostId } from '../../../src/network/model/post-id.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { tempDir } from '../../support/temp-dir.ts';

@@ -2,11 +2,11 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { checkFiles } from '../../../src/operations/import/check-files.ts';
-import { readFollows } from '../../../src/operations/import/follows-file.ts';
-import { readPosts } from '../../../src/operations/import/posts-file.ts';
-import type { PostsFormat } from '../../../src/operations/import/posts-format.ts';
-import { handleOf } from '../../../src/operations/import/users.ts';
+import { checkFiles } from '../../../src/import/check-files.ts';
+import { readFollows } from '../../../src/import/follows-file.ts';
+import { readPosts } from '../../../src/import/posts-file.ts';
+import type { PostsFormat } from '../../../src/import/posts-format.ts';
+import { handleOf } from '../../../src/import/users.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 type Content = string | Uint8Array;

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { fc } from '../../support/fast-check.ts';
 import { describe, expect, it } from 'vitest';
-import { forEachInLanes } from '../../../src/operations/import/sending/lanes.ts';
+import { forEachInLanes } from '../../../src/import/sending/lanes.ts';
 
 interface Item {
   readonly user: string;

@@ -4,7 +4,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import type { CommandClient } from '../../../src/actors/command-client.ts';
 import type { Command } from '../../../src/actors/decider.ts';
-import { importNetwork } from '../../../src/operations/import/import-network.ts';
+import { importNetwork } from '../../../src/import/import-network.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { parseHandle, userIdOf } from '../../../src/events/ids.ts';
 import { systemClock } from '../../../src/platform/clock.ts';

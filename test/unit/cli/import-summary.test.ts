@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { memoryBudget, createReadContext } from '../../../src/operations/import/archive/reading.ts';
-import { examplesByReason, skippedItem, sumByReason } from '../../../src/operations/import/skipped.ts';
+import { memoryBudget, createReadContext } from '../../../src/import/archive/reading.ts';
+import { examplesByReason, skippedItem, sumByReason } from '../../../src/import/skipped.ts';
 import { summaryLines } from '../../../src/cli/output/import-summary.ts';
 
 test('the summary reports existing data, and lists examples without control characters', () => {

@@ -22,7 +22,7 @@ import { crops } from '../../model/image.ts';
 import type { Caption, Image, Purpose } from '../../model/image.ts';
 import { createUploads } from './uploads.ts';
 
-interface ImagePorts {
+export interface ImagePorts {
   readonly log: Pick<EventLog, 'namespace'>;
   readonly database: Database;
   readonly clock: Clock;

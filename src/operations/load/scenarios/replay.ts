@@ -1,9 +1,9 @@
 import type { Scenario } from '../../../../bin/load.d.ts';
-import { readFollows } from '../../import/follows-file.ts';
-import type { FollowsFile } from '../../import/follows-file.ts';
-import { openFollows } from '../../import/follows-format.ts';
-import { readPosts } from '../../import/posts-file.ts';
-import { openPosts } from '../../import/posts-format.ts';
+import { readFollows } from '../../../import/follows-file.ts';
+import type { FollowsFile } from '../../../import/follows-file.ts';
+import { openFollows } from '../../../import/follows-format.ts';
+import { readPosts } from '../../../import/posts-file.ts';
+import { openPosts } from '../../../import/posts-format.ts';
 
 /** Builds a scenario from files in the formats of `starling import`. It uses the most connected users and the texts of the posts. */
 export async function createReplay(files: { readonly follows: string; readonly posts: string }, users: number): Promise<Scenario> {

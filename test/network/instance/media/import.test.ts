@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { importJob } from '../../../../src/operations/import/job.ts';
 import type { Progress, JobContext } from '../../../../src/operations/jobs/context.ts';
-import { createFingerprinter, importedPostId } from '../../../../src/operations/import/authors.ts';
+import { createFingerprinter, importedPostId } from '../../../../src/import/authors.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { download, sample } from '../../../support/images.ts';

@@ -2,7 +2,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
-import type { ImportSummary } from '../../../../src/operations/import/import-network.ts';
+import type { ImportSummary } from '../../../../src/import/import-network.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { type UserClient, signUp } from '../../../support/user-client.ts';
 import { download, upload } from '../../../support/images.ts';

@@ -1,0 +1,186 @@
+import { limits } from '../config/limits.ts';
+import { isPublicOrUnlisted } from '../network/content/posts/details.ts';
+import { createReadContext } from './archive/reading.ts';
+import type { FollowsFile } from './follows-file.ts';
+import { openFollows } from './follows-format.ts';
+import type { Skipped } from './skipped.ts';
+import { createOrderCheck } from './links.ts';
+import { findFollowingFile, type Following, readFollowing } from './personal/following-file.ts';
+import { type ArchivedMessage, readMessages } from './personal/messages-file.ts';
+import { countUnimported } from './personal/unimported.ts';
+import { type CheckContext, emptyUserIndex, type UserIndex, buildUserIndex } from './user-index.ts';
+import { hasAuthors, hasIds, type PostsFile, readPosts } from './posts-file.ts';
+import { openPosts, type PostsFormat } from './posts-format.ts';
+import { openReactions, type ReactionsFile, readReactions } from './reactions-file.ts';
+import { ImportFileError } from './text/import-file-error.ts';
+import type { FileUser } from './users.ts';
+
+export interface ImportFiles {
+  /** Absolute paths. */
+  readonly follows?: string | undefined;
+  readonly posts?: string | undefined;
+  readonly postsFormat?: PostsFormat | undefined;
+  /** The author of the posts, if the file names none or uses a handle from another network. */
+  readonly author?: FileUser | undefined;
+  /** A table of likes and reposts. */
+  readonly reactions?: string | undefined;
+  /** The server that personal files come from, if they do not name it. */
+  readonly server?: string | undefined;
+  /** Makes an archive's account private, and all its posts followers-only. */
+  readonly followersOnly?: boolean | undefined;
+  /** An export, or a folder of them. */
+  readonly messages?: string | undefined;
+}
+
+/** The input files, after each has been read completely and validated. */
+export interface CheckedFiles {
+  readonly follows: FollowsFile | undefined;
+  /** Set instead of `follows` if that file lists the accounts that a single user follows. */
+  readonly following: Following | undefined;
+  readonly userIndex: UserIndex;
+  readonly posts: PostsFile | undefined;
+  readonly postCount: number;
+  readonly hasImages: boolean;
+  readonly reactions: ReactionsFile | undefined;
+  /** Counts only reactions to posts in the posts file. */
+  readonly reactionCount: number;
+  /** Authors and other users who are not in the follows file. */
+  readonly newcomers: readonly FileUser[];
+  readonly messages: readonly ArchivedMessage[];
+  /** Authors of followers-only posts, and owners of private accounts. */
+  readonly privateAuthors: ReadonlySet<FileUser>;
+  readonly leftOut: readonly Skipped[];
+}
+
+/** @throws {ImportFileError} */
+export async function checkFiles(files: ImportFiles, context: CheckContext): Promise<CheckedFiles> {
+  const reading = createReadContext(context);
+  const followingFile = files.follows === undefined ? undefined : await findFollowingFile(files.follows, context.signal);
+  const follows = files.follows === undefined || followingFile ? undefined : await openFollows(files.follows);
+  const userIndex = follows === undefined ? emptyUserIndex : await buildUserIndex(follows, context);
+  const known = { naming: follows?.naming, users: userIndex.users };
+  const options = { format: files.postsFormat, writer: files.author, server: files.server, followersOnly: files.followersOnly };
+  const posts = files.posts === undefined ? undefined : await openPosts(files.posts, options, known, reading);
+  if (files.reactions !== undefined && (posts === undefined || !hasIds(posts)))
+    throw new ImportFileError(files.reactions, undefined, 'refers to posts by id, so it requires a posts file with an "id" column');
+  const naming = follows?.naming ?? (posts?.format === 'table' ? posts.naming : 'handles');
+  const reactions = files.reactions === undefined ? undefined : await openReactions(files.reactions, naming);
+  const media = { images: 0, others: 0 };
+  const state: CheckState = { ...context, userIndex, newcomers: new Set(), privateAuthors: new Set(), ids: new Set(), media };
+  const postCount = posts === undefined ? 0 : await checkPosts(posts, state);
+  if (postCount > 0 && !hasAuthors(posts!) && userIndex.users.length === 0)
+    throw follows === undefined
+      ? new ImportFileError(
+          posts!.path,
+          undefined,
+          'does not identify the authors of the posts: pass --author HANDLE, or pass --follows to choose authors from a follow graph',
+        )
+      : new ImportFileError(follows.path, undefined, 'has no users who could be authors of the posts');
+  const { count: reactionCount, unknown } = reactions === undefined ? { count: 0, unknown: 0 } : await checkReactions(reactions, state);
+  const archive = posts?.format === 'archive' ? posts : undefined;
+  const unsupported: Skipped[] = [];
+  for (const { owner, locked, network, folder } of archive?.accounts ?? []) {
+    if (!userIndex.has(owner)) state.newcomers.add(owner);
+    // A public account could be followed by anyone on its old server too, so its followers-only posts reach no wider audience here.
+    if (locked === false) state.privateAuthors.delete(owner);
+    if (locked) state.privateAuthors.add(owner);
+    if (network === 'activitypub' || network === 'starling')
+      unsupported.push(...(await countUnimported(folder, files.messages !== undefined, context)));
+  }
+  const singleAccount = archive?.accounts.length === 1 ? archive.accounts[0] : undefined;
+  const origin = { owner: files.author ?? singleAccount?.owner, server: files.server ?? singleAccount?.server };
+  const following = followingFile && (await readFollowing(followingFile, origin, reading));
+  if (following) state.newcomers.add(following.owner);
+  const messages = files.messages === undefined ? undefined : await readMessages(files.messages, files, reading);
+  // The archive may contain the same following_accounts.csv, so avoid reporting its skipped entries twice.
+  const alreadyReported = new Set(following && archive?.leftOut.map(({ what, item }) => `${what} ${item}`));
+  const otherMedia = 'videos, remote media and other attachments that cannot be imported';
+  const leftOut = [
+    ...(archive?.leftOut ?? []),
+    ...unsupported,
+    ...(following?.leftOut.filter(({ what, item }) => !alreadyReported.has(`${what} ${item}`)) ?? []),
+    ...(messages?.leftOut ?? []),
+    ...(archive?.posts.map(({ otherMedia: count = 0, url, id }) => ({ what: otherMedia, count, item: url ?? id })) ?? [
+      { what: otherMedia, count: media.others },
+    ]),
+    ...(unknown > 0 ? [{ what: 'likes and reposts of posts that the posts file does not have', count: unknown }] : []),
+  ];
+  return {
+    follows,
+    following,
+    userIndex,
+    posts,
+    postCount,
+    hasImages: media.images > 0,
+    reactions,
+    reactionCount,
+    messages: messages?.sent ?? [],
+    newcomers: [...state.newcomers],
+    privateAuthors: state.privateAuthors,
+    leftOut: leftOut.filter(({ count }) => count > 0),
+  };
+}
+
+interface CheckState extends CheckContext {
+  readonly userIndex: UserIndex;
+  readonly newcomers: Set<FileUser>;
+  readonly privateAuthors: Set<FileUser>;
+  /** Post ids. */
+  readonly ids: Set<string>;
+  readonly media: { images: number; others: number };
+}
+
+async function checkPosts(
+  posts: PostsFile,
+  { userIndex, newcomers, privateAuthors, ids, media, signal, count: reportRows }: CheckState,
+): Promise<number> {
+  const areAuthored = hasAuthors(posts);
+  const checkOrder = posts.format === 'archive' ? () => undefined : createOrderCheck(posts.path);
+  let count = 0;
+  let hasKnownAuthor = false;
+  for await (const batch of readPosts(posts)) {
+    signal.throwIfAborted();
+    // The records of an archive were counted when it was opened.
+    if (posts.format !== 'archive') reportRows(batch.length);
+    count += batch.length;
+    if (count > limits.importPostsMax)
+      throw new ImportFileError(posts.path, undefined, `more than ${limits.importPostsMax} posts: import it in several parts`);
+    for (const post of batch) {
+      if (post.id !== undefined) ids.add(post.id);
+      checkOrder(post);
+      media.images += post.images?.length ?? 0;
+      media.others += post.otherMedia ?? 0;
+      if (!areAuthored) continue;
+      if (!isPublicOrUnlisted(post.details)) privateAuthors.add(post.author!);
+      if (userIndex.has(post.author!)) hasKnownAuthor = true;
+      else newcomers.add(post.author!);
+    }
+  }
+  // This applies only to an author column. A single --author does not have to be in the follows file.
+  if (count > 0 && posts.format === 'table' && posts.author !== undefined && userIndex.users.length > 0 && !hasKnownAuthor)
+    throw new ImportFileError(
+      posts.path,
+      undefined,
+      'none of the authors is in the follows file: both files must identify users in the same way',
+    );
+  return count;
+}
+
+async function checkReactions(reactions: ReactionsFile, { userIndex, newcomers, ids, signal, count: reportRows }: CheckState) {
+  let count = 0;
+  let unknown = 0;
+  for await (const batch of readReactions(reactions)) {
+    signal.throwIfAborted();
+    reportRows(batch.length);
+    for (const { user, post } of batch) {
+      if (!ids.has(post)) unknown += 1;
+      else {
+        count += 1;
+        if (!userIndex.has(user)) newcomers.add(user);
+      }
+    }
+  }
+  if (count === 0 && unknown > 0)
+    throw new ImportFileError(reactions.path, undefined, 'does not match any post in the posts file: both files must use the same ids');
+  return { count, unknown };
+}

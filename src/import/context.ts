@@ -1,0 +1,21 @@
+import type { EventLog } from '../events/event-log.ts';
+import type { Throttle } from '../platform/throttle.ts';
+import type { Queryable } from '../projections/postgres/database.ts';
+import type { Progress } from './progress.ts';
+import type { Skipped } from './skipped.ts';
+import type { ImageUploader } from './images/intake.ts';
+import type { Sender } from './sending/send-commands.ts';
+
+export interface ImportContext extends Sender {
+  readonly namespace: string;
+  readonly throttle?: Throttle;
+  /** Waits until the read models have caught up with all sent commands. Undefined on a node without a database. */
+  readonly readModels?: (() => Promise<Queryable>) | undefined;
+  /** Without it, follows of private accounts remain requests. */
+  readonly log?: Pick<EventLog, 'read'>;
+  /** Called if posts or messages have images. */
+  readonly openUploader?: () => Promise<ImageUploader | undefined>;
+  /** Receives every item that was left out or needs attention. The summary has only counts and examples. */
+  readonly writeReport?: ((items: readonly Skipped[]) => Promise<void>) | undefined;
+  report(progress: Progress): void;
+}

@@ -1,0 +1,66 @@
+import { copyFile, writeFile } from 'node:fs/promises';
+import type { UserId } from '../../events/ids.ts';
+import { createMetrics } from '../../platform/metrics.ts';
+import { live } from '../../network/model/live-schema.ts';
+import type { Caption, Image, Purpose } from '../../network/model/image.ts';
+import { type ImagePorts, type UploadSource, startImages } from '../../network/instance/media/images.ts';
+import type { PostId } from '../../network/model/post-id.ts';
+import type { Config } from '../../config/config.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
+import type { InputFile } from '../text/input-file.ts';
+
+/** The node services that an import uses to validate and store images. */
+export interface ImageUploader {
+  /** Returns which of these posts were ever created, and whether they had images. */
+  findExistingPosts(ids: readonly PostId[]): Promise<readonly { readonly id: PostId; readonly hasImages: boolean }[]>;
+  /**
+   * Validates an image without storing it.
+   * @throws {MediaError}
+   */
+  check(file: InputFile): Promise<void>;
+  /**
+   * Stores an image, so that a command can attach it.
+   * @throws {MediaError}
+   * @throws {MediaStoreUnavailable}
+   */
+  upload(owner: UserId, file: InputFile, caption: Caption, purpose?: Purpose): Promise<Image>;
+  close(): Promise<void>;
+}
+
+/**
+ * Returns undefined if the node has no media store. The uploader has its own decoder process, so that it does not delay users'
+ * uploads.
+ */
+export async function openUploader(
+  ports: Pick<ImagePorts, 'log' | 'database' | 'clock' | 'random'>,
+  media: Config['media'],
+): Promise<ImageUploader | undefined> {
+  if (media === undefined) return undefined;
+  const { log, database, clock, random } = ports;
+  // Use a separate registry, because the node's metrics describe the gateway's decoder.
+  const images = await startImages({ log, database, clock, random, metrics: createMetrics() }, { media }, {});
+  return {
+    findExistingPosts: (ids) =>
+      database.query({
+        text: `select post_id as id, exists (select from ${live}.picture_uses where shown_by = post_id) as "hasImages"
+          from ${live}.entries where post_id = any($1::uuid[]) and not reposted`,
+        values: [plainArray(ids)],
+      }),
+    check: (file) => images.check(toUploadSource(file, {})),
+    async upload(owner, file, caption, purpose) {
+      const image = await images.uploadAsOperator(owner, toUploadSource(file, caption, purpose));
+      await images.uploads.claim(owner, image.id);
+      return image;
+    },
+    close: () => images.close(),
+  };
+}
+
+function toUploadSource(file: InputFile, caption: Caption, purpose: Purpose = 'post'): UploadSource {
+  return {
+    async send(to) {
+      await (typeof file === 'string' ? copyFile(file, to) : writeFile(to, file.read()));
+      return { purpose, ...caption };
+    },
+  };
+}

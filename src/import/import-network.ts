@@ -1,0 +1,198 @@
+import { repairThreads } from './archive/threads.ts';
+import { createCommandIds, withAuthors } from './authors.ts';
+import { checkFiles, type ImportFiles } from './check-files.ts';
+import type { ImportContext } from './context.ts';
+import { readFollows } from './follows-file.ts';
+import { postsPhase } from './import-posts.ts';
+import { examplesByReason, type Skipped, sumByReason } from './skipped.ts';
+import { type ImportedPosts, withLinks } from './linked-posts.ts';
+import { findEarlierImports } from './personal/earlier-imports.ts';
+import { importAccount } from './personal/import-account.ts';
+import { importEdits } from './personal/import-edits.ts';
+import { importMessages } from './personal/import-messages.ts';
+import { importProfile } from './personal/import-profile.ts';
+import { importBlocksAndMutes, importFollowing, importFollowsAmongArchives } from './personal/import-relations.ts';
+import { ItemImporter } from './personal/item-importer.ts';
+import { ImageImport } from './images/import-images.ts';
+import { type PostsFile, readPosts } from './posts-file.ts';
+import { type Reaction, readReactions } from './reactions-file.ts';
+import { type InactiveUser, createInactiveUsers } from './sending/inactive-users.ts';
+import { type Phase, type PhaseResult, runPhase } from './sending/run-phase.ts';
+import { commandRequest } from './sending/send-commands.ts';
+import { createUserIds, handleOf } from './users.ts';
+
+export interface ImportRequest extends ImportFiles {
+  /** The hash of the password that all imported users get, or a value that matches no password. */
+  readonly passwordHash: string;
+  readonly seed: number;
+  readonly inFlight: number;
+}
+
+export interface ImportSummary {
+  readonly users: number;
+  readonly follows: number;
+  readonly posts: number;
+  /** Images stored by this run. Omitted if the posts have none. */
+  readonly pictures?: number;
+  /** Accounts made private, because they were private before or have followers-only posts. */
+  readonly locked?: number;
+  /** Lists, messages and other items added by this run. */
+  readonly added?: ItemImporter['added'];
+  /** Likes and reposts from the reactions file. */
+  readonly reactions: number;
+  /** Users who already existed. `repeated` counts the follows, posts and reactions that already existed. */
+  readonly knownUsers: number;
+  readonly repeated: number;
+  /** Suspended or deleted users. Everything that involves them was skipped. */
+  readonly absent: readonly InactiveUser[];
+  /** Other content that was not imported. */
+  readonly leftOut: readonly Skipped[];
+  /** Posts that the operator should review. */
+  readonly warnings?: readonly Skipped[];
+  /** The first items of `leftOut` and `warnings`, by their `what`. */
+  readonly examples?: Readonly<Record<string, readonly string[]>>;
+  /** Tweets were imported as public, although an archive does not always record that the account was protected. */
+  readonly hasPublicTweets?: true;
+  readonly elapsedMs: number;
+}
+
+/**
+ * Imports users, follows, posts and reactions, in that order, using ordinary commands. All files are fully validated before the first
+ * command is sent.
+ * @throws {ImportFileError}
+ * @throws {ImportFailed}
+ */
+export async function importNetwork(request: ImportRequest, context: ImportContext): Promise<ImportSummary> {
+  const { clock, signal, namespace } = context;
+  const startedAt = clock.monotonicMs();
+  let checked = 0;
+  const reportChecked = () => context.report({ phase: 'checking the files', done: checked, total: 0, unit: 'rows' });
+  reportChecked();
+  const files = await checkFiles(request, {
+    signal,
+    count(rows) {
+      checked += rows;
+      reportChecked();
+    },
+  });
+  const { follows, userIndex, postCount, reactions, reactionCount, newcomers, privateAuthors, leftOut } = files;
+  const readLinked = (file: PostsFile, ids: ImportedPosts) => withLinks(withAuthors(readPosts(file), userIndex, request.seed), ids);
+  const earlier = files.posts?.format === 'archive' ? await findEarlierImports(files.posts, context) : undefined;
+  let posts = earlier?.archive ?? files.posts;
+  const images = files.hasImages ? new ImageImport(posts!, { ...context, uploader: await context.openUploader?.() }) : undefined;
+  if (images) posts = await images.check(readLinked(posts!, new Map()));
+  if (posts?.format === 'archive') posts = repairThreads(posts);
+  const users = newcomers.length === 0 ? userIndex.users : [...userIndex.users, ...newcomers];
+
+  const idOf = createUserIds(namespace);
+  const commandIdOf = createCommandIds(namespace);
+  const inactiveUsers = createInactiveUsers();
+  const send = <T>(phase: Phase<T>) => runPhase(phase, { ...context, idOf, inactiveUsers, inFlightMax: request.inFlight });
+
+  const registered = await send({
+    name: 'users',
+    total: users.length,
+    items: inBatches(users),
+    userOf: (user) => user,
+    toCommand(user) {
+      const handle = handleOf(user);
+      const { passwordHash } = request;
+      return commandRequest(commandIdOf('register', handle), { type: 'RegisterUser', handle, name: handle, passwordHash });
+    },
+    // This no-op command is rejected if the user has since been suspended or deleted.
+    statusProbe: (user) => commandRequest(commandIdOf('ask', handleOf(user)), { type: 'UpdateProfile' }),
+  });
+  const inactiveCount = inactiveUsers.list().length;
+  let followed = emptyResult;
+  if (follows !== undefined)
+    followed = await send({
+      name: 'follows',
+      total: userIndex.follows,
+      items: readFollows(follows),
+      userOf: ({ follower }) => follower,
+      otherUserOf: ({ followee }) => followee,
+      toCommand: ({ follower, followee }) =>
+        commandRequest(commandIdOf('follow', handleOf(follower), handleOf(followee)), { type: 'FollowUser', followeeId: idOf(followee) }),
+    });
+  const importer = new ItemImporter(context);
+  const accounts = earlier?.archive.accounts.filter(({ owner }) => !inactiveUsers.has(owner)) ?? [];
+  await importFollowsAmongArchives(accounts, request.follows === undefined, importer, context);
+  if (files.following) await importFollowing(files.following, importer, context);
+  // Blocks are imported first, so that blocked users never see the imported posts.
+  for (const account of accounts) await importBlocksAndMutes(account, importer, context);
+  // Otherwise anyone could follow these users and read their followers-only posts.
+  if (privateAuthors.size > 0)
+    await send({
+      name: 'private accounts',
+      total: privateAuthors.size,
+      items: inBatches([...privateAuthors]),
+      userOf: (user) => user,
+      toCommand: (user) => commandRequest(commandIdOf('lock', handleOf(user), String(clock.now())), { type: 'ChangeLock', locked: true }),
+    });
+  const imported: ImportedPosts = new Map();
+  let posted = emptyResult;
+  if (posts !== undefined) {
+    const read = readLinked(posts, imported);
+    const linked = images?.store(read, (author) => (inactiveUsers.has(author) ? undefined : idOf(author))) ?? read;
+    posted = await send(
+      postsPhase(posts, linked, { total: postCount, idOf, commandIdOf, inactiveUsers, privateAuthors, written: images?.written }),
+    );
+  }
+  let reacted = emptyResult;
+  if (reactions !== undefined)
+    reacted = await send({
+      name: 'likes and reposts',
+      total: reactionCount,
+      items: reactionsToKnownPosts(readReactions(reactions), imported),
+      userOf: ({ user }) => user,
+      otherUserOf: ({ about }) => about.author,
+      toCommand({ kind, about: { postId, author } }) {
+        const type = kind === 'like' ? 'LikePost' : 'Repost';
+        return commandRequest(commandIdOf(kind, postId), { type, postId, authorId: idOf(author) });
+      },
+    });
+  if (posts?.format === 'archive') await importEdits(posts, importer, context);
+  for (const account of accounts) {
+    await importAccount(account, imported, importer, context);
+    await importProfile(account, importer, context);
+  }
+  if (files.messages.length > 0) await importMessages(files.messages, importer, context);
+  const allLeftOut = [...leftOut, ...(images?.leftOut ?? []), ...importer.leftOut];
+  const warnings = earlier?.warnings ?? [];
+  await context.writeReport?.([...warnings, ...allLeftOut]);
+  const { follow: personalFollows = 0, ...added } = importer.added;
+  return {
+    users: users.length - inactiveCount,
+    follows: followed.done + personalFollows,
+    posts: posted.done,
+    ...(images && { pictures: images.stored }),
+    ...(privateAuthors.size > 0 && { locked: privateAuthors.size }),
+    ...(Object.keys(added).length > 0 && { added }),
+    reactions: reacted.done,
+    knownUsers: registered.repeated - inactiveCount,
+    repeated: followed.repeated + posted.repeated + reacted.repeated,
+    absent: inactiveUsers.list(),
+    leftOut: sumByReason(allLeftOut),
+    ...(warnings.length > 0 && { warnings: sumByReason(warnings) }),
+    ...(warnings.length + allLeftOut.length > 0 && { examples: examplesByReason([...warnings, ...allLeftOut]) }),
+    ...(accounts.some(({ network, locked }) => network === 'twitter' && !locked) && { hasPublicTweets: true }),
+    elapsedMs: clock.monotonicMs() - startedAt,
+  };
+}
+
+/** Users are queued in batches, because queuing millions at once would block the event loop. */
+const batchMax = 4_096;
+
+const emptyResult: PhaseResult = { done: 0, repeated: 0 };
+
+async function* reactionsToKnownPosts(batches: AsyncIterable<readonly Reaction[]>, imported: ImportedPosts) {
+  for await (const batch of batches)
+    yield batch.flatMap((reaction) => {
+      const about = imported.get(reaction.post);
+      return about === undefined ? [] : [{ ...reaction, about }];
+    });
+}
+
+async function* inBatches<T>(items: readonly T[]): AsyncGenerator<readonly T[]> {
+  for (let from = 0; from < items.length; from += batchMax) yield items.slice(from, from + batchMax);
+}

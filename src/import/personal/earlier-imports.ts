@@ -1,0 +1,74 @@
+import { live } from '../../network/model/live-schema.ts';
+import { isPublicOrUnlisted, isPublic } from '../../network/content/posts/details.ts';
+import { type PostId } from '../../network/model/post-id.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
+import { skipReasons } from '../archive/archived-post.ts';
+import { createFingerprinter, importedPostId } from '../authors.ts';
+import type { ImportContext } from '../context.ts';
+import { type Skipped, skippedItem } from '../skipped.ts';
+import type { ArchivePost, PostsArchive } from '../posts-file.ts';
+import { ImportFileError } from '../text/import-file-error.ts';
+import { handleOf } from '../users.ts';
+
+export interface EarlierImports {
+  /** Previously imported posts have an `existingId`, even if they have since been deleted. */
+  readonly archive: PostsArchive;
+  /** Posts that an earlier import published and this one would not. An import never deletes, so the operator has to decide. */
+  readonly warnings: readonly Skipped[];
+}
+
+/** `closed` (followers-only) and `unlisted` are null for a deleted post. */
+interface ExistingPost {
+  readonly id: PostId;
+  readonly closed: boolean | null;
+  readonly unlisted: boolean | null;
+}
+
+const select = `select entries.post_id as id, posts.closed, posts.unlisted
+  from ${live}.entries left join ${live}.posts on posts.id = entries.post_id where entries.post_id = any($1::uuid[]) and not entries.reposted`;
+const batchSize = 1_000;
+
+/** @throws {ImportFileError} */
+export async function findEarlierImports(archive: PostsArchive, context: ImportContext): Promise<EarlierImports> {
+  const database = await context.readModels?.();
+  if (database === undefined) {
+    // Actors detect a repeated post id, but a post that was imported from a table had a different id.
+    if (archive.posts.every(({ tableKey }) => tableKey === undefined)) return { archive, warnings: [] };
+    throw new ImportFileError(archive.path, undefined, 'cannot be checked for duplicates on a node without a database: set DATABASE_URL');
+  }
+  const tableFingerprintOf = createFingerprinter();
+  function possibleIds({ author, id, time, tableKey }: ArchivePost): PostId[] {
+    const handle = handleOf(author);
+    const dated = importedPostId(handle, createFingerprinter()(`${handle}\n${id}`), time);
+    return tableKey === undefined ? [dated] : [dated, importedPostId(handle, tableFingerprintOf(`${handle}\n${tableKey}`))];
+  }
+  const all = [...archive.posts, ...archive.omitted.filter(({ time }) => time !== undefined)];
+  const warnings: Skipped[] = [];
+  for (let from = 0; from < all.length; from += batchSize) {
+    context.signal.throwIfAborted();
+    const ids = all.slice(from, from + batchSize).map(possibleIds);
+    const rows = new Map(
+      (await database.query<ExistingPost>({ text: select, values: [plainArray(ids.flat())] })).map((row) => [row.id, row]),
+    );
+    for (const [index, candidates] of ids.entries()) {
+      const existing = candidates.map((id) => rows.get(id)).find(Boolean);
+      if (existing === undefined) continue;
+      const post = all[from + index]!;
+      all[from + index] = { ...post, existingId: existing.id };
+      const warning = warningAbout(post, existing);
+      if (warning) warnings.push(skippedItem(warning, existing.id));
+    }
+  }
+  return { archive: { ...archive, posts: all.slice(0, archive.posts.length) }, warnings };
+}
+
+function warningAbout({ leftOut, details }: ArchivePost, { closed, unlisted }: ExistingPost): string | undefined {
+  if (closed === null) return undefined;
+  if (leftOut === skipReasons.outdated) return 'outdated versions of edited tweets that an earlier import published';
+  const isWider =
+    leftOut === skipReasons.circle ||
+    leftOut === skipReasons.direct ||
+    (!isPublicOrUnlisted(details) && !closed) ||
+    (!isPublic(details) && !unlisted);
+  return isWider ? 'posts that an earlier import published to a wider audience' : undefined;
+}

@@ -1,0 +1,62 @@
+import { basename } from 'node:path';
+import type { Handle } from '../../platform/handle.ts';
+import { parseUrl } from '../../text/parse-url.ts';
+import { asString } from '../archive/archived-post.ts';
+import { type ReadContext, readObject } from '../archive/reading.ts';
+import { findArchives } from '../folders/find-archives.ts';
+import type { Folder } from '../folders/folder.ts';
+import { openFolder, parentFolder } from '../folders/open-folder.ts';
+import type { Skipped } from '../skipped.ts';
+import { ImportFileError } from '../text/import-file-error.ts';
+import type { InputFile } from '../text/input-file.ts';
+import { columnName } from '../text/layout.ts';
+import { type FileUser, parseUser } from '../users.ts';
+import { findAddressHeader, readAddresses } from './addresses-file.ts';
+
+export interface FollowingFile {
+  readonly file: InputFile;
+  readonly folder: Folder;
+}
+
+/** The accounts that one person follows. */
+export interface Following {
+  readonly owner: FileUser;
+  readonly handles: readonly Handle[];
+  readonly leftOut: readonly Skipped[];
+}
+
+/**
+ * Finds `following_accounts.csv` from its own path or its archive's. Returns undefined for a table of followers and followees.
+ * @throws {ImportFileError}
+ */
+export async function findFollowingFile(path: string, signal: AbortSignal): Promise<FollowingFile | undefined> {
+  const root = await openFolder(path, signal);
+  if (root === undefined) {
+    const header = (await findAddressHeader(path))?.header?.map(columnName);
+    if (header === undefined || header.includes('follower')) return undefined;
+    if (header.includes('hide notifications') || /^(?:muted|blocked)_accounts|^followers\./.test(basename(path)))
+      throw new ImportFileError(path, undefined, 'does not list followed accounts: name following_accounts.csv instead');
+    return { file: path, folder: await parentFolder(path) };
+  }
+  const [archive, ...others] = await findArchives(root, signal);
+  if (others.length > 0) throw new ImportFileError(path, undefined, 'contains several archives: --posts imports the follows among them');
+  const file = archive?.folder.file('following_accounts.csv');
+  if (file !== undefined) return { file, folder: archive!.folder };
+  const advice = 'Mastodon offers that file as a separate download. If this is a workbook, save the sheet as "CSV UTF-8"';
+  throw new ImportFileError(path, undefined, `contains no following_accounts.csv: ${advice}`);
+}
+
+/**
+ * The file identifies neither its owner nor their server. Both come from `overrides`, or else from the adjacent `actor.json`.
+ * @throws {ImportFileError}
+ */
+export async function readFollowing(
+  { file, folder }: FollowingFile,
+  overrides: { readonly owner: FileUser | undefined; readonly server: string | undefined },
+  reading: ReadContext,
+): Promise<Following> {
+  const { id, preferredUsername } = await readObject(folder.file('actor.json'));
+  const owner = overrides.owner ?? parseUser(asString(preferredUsername), 'handles');
+  if (owner === undefined) throw new ImportFileError(file, undefined, 'does not say who follows these accounts: add --author HANDLE');
+  return { owner, ...(await readAddresses(file, 'followed accounts', overrides.server ?? parseUrl(asString(id) ?? '')?.host, reading)) };
+}

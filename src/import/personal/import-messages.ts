@@ -1,0 +1,70 @@
+import { type UserId, userIdOf } from '../../events/ids.ts';
+import { MediaError } from '../../media/image.ts';
+import { isInactive } from '../../network/visibility/accounts-sql.ts';
+import { live } from '../../network/model/live-schema.ts';
+import type { Image } from '../../network/model/image.ts';
+import { findConversationWith } from '../../network/messaging/direct-messages/queries/conversations.ts';
+import { canWrite } from '../../network/messaging/direct-messages/policy.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
+import type { Queryable } from '../../projections/postgres/database.ts';
+import type { ImportContext } from '../context.ts';
+import type { ImageUploader } from '../images/intake.ts';
+import type { ArchivedMessage } from './messages-file.ts';
+import type { ItemImporter } from './item-importer.ts';
+
+const messagesPerReport = 64;
+
+/** Imports direct messages sequentially to preserve their order. It never registers a missing participant. */
+export async function importMessages(messages: readonly ArchivedMessage[], importer: ItemImporter, context: ImportContext): Promise<void> {
+  const database = await context.readModels?.();
+  if (database === undefined) return importer.skip('messages, since this node has no database', messages.length);
+  const uploader = messages.some(({ images }) => images.length > 0) ? await context.openUploader?.() : undefined;
+  const reportProgress = (done: number) => context.report({ phase: 'messages', done, total: messages.length, unit: 'commands' });
+  for (const [at, message] of messages.entries()) {
+    context.signal.throwIfAborted();
+    if (at % messagesPerReport === 0) reportProgress(at);
+    const { id: messageId, text } = message;
+    const existing = await database.query({ text: `select from ${live}.sent_messages where id = $1`, values: [messageId] });
+    if (existing.length > 0) continue;
+    const from = userIdOf(message.from, context.namespace);
+    const to = message.to.map((handle) => userIdOf(handle, context.namespace));
+    const skipReason = await findSkipReason(database, from, to);
+    if (skipReason !== undefined) {
+      importer.skip(skipReason);
+      continue;
+    }
+    const media = await storeImages(message, from, uploader, importer);
+    const content = { messageId, to, text, ...message.details, ...(media.length > 0 && { media }) };
+    await importer.send('message', from, messageId, { type: 'SendMessage', ...content, standing: 'answered' });
+  }
+  reportProgress(messages.length);
+}
+
+/** All participants must be active, because the message would otherwise end up in a different conversation. */
+async function findSkipReason(database: Queryable, from: UserId, to: readonly UserId[]): Promise<string | undefined> {
+  const present = await database.query({
+    text: `select from ${live}.users where id = any($1::uuid[]) and not ${isInactive('users.id')}`,
+    values: [plainArray([from, ...to])],
+  });
+  if (to.length === 0 || present.length <= to.length) return 'messages from or to somebody who has no account here, or is suspended';
+  return canWrite(await findConversationWith(database, from, to)) ? undefined : 'messages that a block stands against';
+}
+
+async function storeImages(
+  { folder, images }: ArchivedMessage,
+  owner: UserId,
+  uploader: ImageUploader | undefined,
+  importer: ItemImporter,
+) {
+  const media: Image[] = [];
+  for (const { name, ...caption } of images) {
+    try {
+      if (uploader) media.push(await uploader.upload(owner, await folder.findImage(name), caption));
+      else importer.skip('pictures of messages, since this node has no STARLING_MEDIA');
+    } catch (error) {
+      if (!(error instanceof MediaError) || error.code === 'media-unavailable') throw error;
+      importer.skip('pictures of messages that the export lacks, or that are damaged or too large');
+    }
+  }
+  return media;
+}

@@ -1,0 +1,111 @@
+import { type Handle } from '../../platform/handle.ts';
+import type { EventLog } from '../../events/event-log.ts';
+import { userIdOf, userStreamOf } from '../../events/ids.ts';
+import type { UserId } from '../../events/ids.ts';
+import { isInactive } from '../../network/visibility/accounts-sql.ts';
+import type { MuteTiming } from '../../network/graph/relationships/mute-term.ts';
+import { live } from '../../network/model/live-schema.ts';
+import type { Queryable } from '../../projections/postgres/database.ts';
+import type { ImportContext } from '../context.ts';
+import { handleOf } from '../users.ts';
+import type { ArchivedAccount } from './archived-account.ts';
+import type { Following } from './following-file.ts';
+import type { ItemImporter } from './item-importer.ts';
+
+// Follows, blocks and mutes from personal files never register anybody: that would take the handles of people who may want to join later.
+
+/**
+ * Restores the follows among users whose archives are imported together. With `reportOthers`, their other follows are reported as skipped.
+ */
+export async function importFollowsAmongArchives(
+  accounts: readonly ArchivedAccount[],
+  reportOthers: boolean,
+  importer: ItemImporter,
+  context: ImportContext,
+): Promise<void> {
+  if (accounts.every(({ following }) => following.length === 0)) return;
+  const byAddress = new Map(accounts.map((account) => [`${account.formerName}@${account.server}`, account]));
+  const database = await context.readModels?.();
+  for (const { owner, formerName, server, following } of accounts) {
+    const followerId = userIdOf(handleOf(owner), context.namespace);
+    let everFollowed: ReadonlySet<UserId> | undefined;
+    for (const handle of following) {
+      const followee = byAddress.get(`${handle}@${server}`);
+      const item = `${formerName} follows ${handle}`;
+      if (followee === undefined || followee.owner === owner) {
+        if (reportOthers) importer.skipItem('follows of people outside this import: name the archive with --follows to add them', item);
+        continue;
+      }
+      // Anybody can add a line to their own export, so only the followee's export proves an approval.
+      const isConfirmed = followee.followers?.has(formerName as Handle);
+      if (followee.locked && isConfirmed === false) {
+        importer.skipItem('follows of private accounts whose own export does not list that follower', item);
+        continue;
+      }
+      const followeeId = userIdOf(handleOf(followee.owner), context.namespace);
+      const canApprove = isConfirmed && (await database?.query({ text: selectLock, values: [followeeId] }))?.length;
+      if (canApprove && context.log) everFollowed ??= await readEverFollowed(context.log, followerId);
+      // An approval that was given before is not repeated: the followee may have removed the follower since.
+      const needsApproval = canApprove && everFollowed?.has(followeeId) === false;
+      const isNew = await importer.send('follow', followerId, followeeId, { type: 'FollowUser', followeeId }, item);
+      if (isNew && needsApproval)
+        await importer.send('approved follower', followeeId, followerId, { type: 'AcceptFollower', followerId }, item);
+    }
+  }
+}
+
+const selectLock = `select from ${live}.locks where user_id = $1 and ended is null`;
+
+/** Everyone whom the user has followed or asked to follow, even if that has ended. */
+async function readEverFollowed(log: Pick<EventLog, 'read'>, user: UserId): Promise<Set<UserId>> {
+  const followees = new Set<UserId>();
+  for await (const commits of log.read(userStreamOf(user)))
+    for (const event of commits.flatMap(({ events }) => events)) if (event.type === 'UserFollowed') followees.add(event.followeeId);
+  return followees;
+}
+
+/** Follows the local users who have the same handles. */
+export async function importFollowing({ owner, handles }: Following, importer: ItemImporter, context: ImportContext): Promise<void> {
+  const followerId = userIdOf(handleOf(owner), context.namespace);
+  const present = await findUsers(await context.readModels?.(), handles, `not ${isInactive('users.id')}`);
+  for (const handle of handles) {
+    const followeeId = userIdOf(handle, context.namespace);
+    if (present.has(handle)) await importer.send('follow', followerId, followeeId, { type: 'FollowUser', followeeId }, handle);
+    else importer.skipItem('follows of people who have no active account here', handle);
+  }
+}
+
+/** Suspended users are blocked and muted too, because they may be restored. */
+export async function importBlocksAndMutes(
+  { owner, blocked, muted }: ArchivedAccount,
+  importer: ItemImporter,
+  context: ImportContext,
+): Promise<void> {
+  if (blocked.length + muted.length === 0) return;
+  const ownerId = userIdOf(handleOf(owner), context.namespace);
+  const present = await findUsers(await context.readModels?.(), [...blocked, ...muted.map(({ handle }) => handle)]);
+  for (const handle of blocked) {
+    const otherId = userIdOf(handle, context.namespace);
+    if (present.has(handle)) await importer.send('block', ownerId, otherId, { type: 'BlockUser', otherId }, handle);
+    else importer.skipItem('blocks of people who have no account here', handle);
+  }
+  for (const { handle, until } of muted) {
+    const [otherId, timing] = [userIdOf(handle, context.namespace), remainingMuteTiming(until, context)];
+    if (!present.has(handle)) importer.skipItem('mutes of people who have no account here', handle);
+    else if (timing) await importer.send('mute', ownerId, otherId, { type: 'MuteUser', otherId, ...timing }, handle);
+  }
+}
+
+/** Undefined if the mute has expired. */
+export function remainingMuteTiming(until: number | undefined, { clock }: ImportContext): MuteTiming | undefined {
+  if (until === undefined) return {};
+  return until > clock.now() ? { term: { until, seconds: Math.ceil((until - clock.now()) / 1000) } } : undefined;
+}
+
+async function findUsers(database: Queryable | undefined, handles: readonly Handle[], condition = 'true'): Promise<Set<Handle>> {
+  const rows = await database?.query<{ handle: Handle }>({
+    text: `select handle from ${live}.users where handle = any(string_to_array($1, ',')) and ${condition}`,
+    values: [handles.join(',')],
+  });
+  return new Set(rows?.map(({ handle }) => handle));
+}

@@ -1,0 +1,137 @@
+import { basename, dirname } from 'node:path';
+import { isStorable } from '../../actors/decider.ts';
+import { type Handle } from '../../platform/handle.ts';
+import { parseHandle } from '../../events/ids.ts';
+import { limits } from '../../config/limits.ts';
+import type { MessageDetails, MessageId } from '../../network/messaging/direct-messages/events.ts';
+import { parseAttachments } from '../archive/outbox.ts';
+import { type ReadContext, readObject } from '../archive/reading.ts';
+import { createFingerprinter, importedPostId } from '../authors.ts';
+import { checkOwner, findArchives } from '../folders/find-archives.ts';
+import type { Folder } from '../folders/folder.ts';
+import { openFolder } from '../folders/open-folder.ts';
+import type { Skipped } from '../skipped.ts';
+import type { ImageReference } from '../images/files.ts';
+import { ImportFileError } from '../text/import-file-error.ts';
+import type { InputFile } from '../text/input-file.ts';
+import { type JsonRecord, readRecords } from '../text/records.ts';
+import { type FileUser, handleOf } from '../users.ts';
+
+// An export contains both sides of a conversation, but its owner can edit it, so only the owner's own messages are trusted. Conversations
+// are displayed in log order, so the exports of several users are merged by time.
+
+export interface ArchivedMessage {
+  readonly id: MessageId;
+  /** The export that contains the message's images. */
+  readonly folder: Folder;
+  readonly time: number;
+  readonly from: Handle;
+  readonly to: readonly Handle[];
+  readonly text: string;
+  readonly details: MessageDetails;
+  readonly images: readonly ImageReference[];
+}
+
+export interface ArchivedMessages {
+  /** Oldest first. */
+  readonly sent: readonly ArchivedMessage[];
+  readonly leftOut: readonly Skipped[];
+}
+
+const fileName = 'messages.ndjson';
+
+/** Detects a direct message export from the start of the file. */
+export function looksLikeMessages(beginning: string): boolean {
+  return /^\s*[[{]/.test(beginning) && [/"conversation"\s*:/, /"from"\s*:/, /"to"\s*:\s*\[/].every((field) => field.test(beginning));
+}
+
+/**
+ * `source` is an export (a ZIP or a folder) or a folder of exports. For a single export, `author` overrides the owner's handle.
+ * @throws {ImportFileError}
+ */
+export async function readMessages(
+  source: string,
+  { author: writer, posts }: { readonly author?: FileUser | undefined; readonly posts?: string | undefined },
+  context: ReadContext,
+): Promise<ArchivedMessages> {
+  const path = basename(source) === fileName ? dirname(source) : source;
+  if (writer !== undefined && posts !== undefined && posts !== path && dirname(posts) !== path)
+    throw new ImportFileError(
+      source,
+      undefined,
+      'is not the folder that contains the posts, so --author is ambiguous: import the messages separately',
+    );
+  const sent: ArchivedMessage[] = [];
+  const [own, received] = [new Set<string>(), new Set<string>()];
+  for (const { folder, file, owner } of await findExports(path, writer, context.signal)) {
+    const from = writer === undefined ? owner : handleOf(writer);
+    const fingerprintOf = createFingerprinter();
+    for await (const { records, lineOf } of readRecords(file, '$')) {
+      context.signal.throwIfAborted();
+      context.count(records.length);
+      for (const [at, record] of records.entries()) {
+        const message = parseMessage(record);
+        if (typeof message === 'string') throw new ImportFileError(file, lineOf(at), `${message}: fix or remove this line`);
+        // `to` is excluded, because participants who leave disappear from it in later exports.
+        const fingerprint = fingerprintOf(JSON.stringify([record['conversation'], message.from, message.time, message.text]));
+        const id = importedPostId(`message of ${from}`, fingerprint, message.time) as string as MessageId;
+        (message.from === owner ? own : received).add(context.retain(file, fingerprint.toString('base64')));
+        if (message.from === owner) sent.push({ ...context.retain(file, message), id, folder, from });
+      }
+    }
+  }
+  const missing = [...received].filter((fingerprint) => !own.has(fingerprint));
+  return {
+    // An export lists the newest message first.
+    sent: sent.toReversed().toSorted((one, other) => one.time - other.time),
+    leftOut: [{ what: 'messages that others wrote, which only their own exports can bring', count: missing.length }],
+  };
+}
+
+async function findExports(path: string, writer: FileUser | undefined, signal: AbortSignal) {
+  const root = await openFolder(path, signal);
+  const archives = root ? await findArchives(root, signal) : [];
+  const exports = archives.filter(({ folder }) => folder.file(fileName) ?? folder.file('actor.json'));
+  if (exports.length === 0)
+    throw new ImportFileError(path, undefined, `is neither a Starling export, with ${fileName} and actor.json, nor a folder of them`);
+  if (exports[0]!.entry !== undefined && writer !== undefined)
+    throw new ImportFileError(path, undefined, 'is a folder of exports, each with its own owner: omit --author');
+  const found: { folder: Folder; file: InputFile; owner: Handle }[] = [];
+  for (const each of exports) {
+    const { folder } = each;
+    const file = folder.file(fileName);
+    if (file === undefined) continue;
+    const owner = handleIn((await readObject(folder.file('actor.json')))['preferredUsername']);
+    if (owner === undefined)
+      throw new ImportFileError(folder.path, undefined, 'has no actor.json with a "preferredUsername": download the export again');
+    checkOwner(each, owner);
+    found.push({ folder, file, owner });
+  }
+  return found;
+}
+
+/** Returns the parsed message, or an error message as a string. */
+function parseMessage({
+  at,
+  text,
+  pictures,
+  contentWarning = '',
+  sensitive,
+  from: sender,
+  to: others,
+}: JsonRecord): Omit<ArchivedMessage, 'id' | 'folder'> | string {
+  const time = typeof at === 'string' && /^\d{4}-.+(?:Z|[+-]\d\d:\d\d)$/.test(at) ? Date.parse(at) : NaN;
+  if (!(time >= 0)) return '"at" must be a timestamp, such as "2026-01-31T12:00:00Z"';
+  const from = handleIn(sender);
+  if (from === undefined) return '"from" is not a valid handle';
+  const to = Array.isArray(others) ? [...new Set(others.map(handleIn))] : [undefined];
+  if (!to.every((handle) => handle !== undefined) || to.length >= limits.conversationPeopleMax)
+    return `"to" must be a list of at most ${limits.conversationPeopleMax - 1} handles`;
+  if (typeof text !== 'string' || !isStorable(text) || text.length > limits.postBytesMax) return '"text" is missing, damaged or too long';
+  if (typeof contentWarning !== 'string' || !isStorable(contentWarning) || contentWarning.length > limits.postBytesMax)
+    return '"contentWarning" is damaged or too long';
+  const details: MessageDetails = { ...(contentWarning && { contentWarning }), ...(sensitive === true && { sensitive }) };
+  return { time, from, to, text, details, images: parseAttachments({ attachment: pictures }, []).images ?? [] };
+}
+
+const handleIn = (value: unknown): Handle | undefined => (typeof value === 'string' ? parseHandle(value) : undefined);

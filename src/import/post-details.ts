@@ -1,0 +1,66 @@
+import { isStorable } from '../actors/decider.ts';
+import { limits } from '../config/limits.ts';
+import type { PostDetails } from '../network/content/posts/details.ts';
+import { type Layout, normalizeName } from './text/layout.ts';
+import { isMissing } from './text/missing.ts';
+import type { Row } from './text/rows.ts';
+import { quote } from './users.ts';
+
+export type Audience = 'public' | 'unlisted' | 'followers';
+
+/** Parses the visibility values of Mastodon, GoToSocial, Pleroma and Misskey. Returns undefined for a narrower or unknown audience. */
+export function parseAudience(word: string): Audience | undefined {
+  if (/^(?:public|everyone|everybody)$/i.test(word)) return 'public';
+  if (/^(?:unlisted|unlocked|home)$/i.test(word)) return 'unlisted';
+  return /^(?:private|followers(?:[ _-]only)?)$/i.test(word) ? 'followers' : undefined;
+}
+
+/** Omits empty and default values. */
+export function toPostDetails(audience: Audience, warning: unknown, sensitive: unknown, language?: unknown): PostDetails {
+  return {
+    ...(typeof warning === 'string' && warning.trim() !== '' && { contentWarning: warning.trim() }),
+    ...(sensitive === true && { sensitive }),
+    ...(typeof language === 'string' && /^[a-z]{2,3}(?:-\w{2,8}){0,3}$/i.test(language) && { language }),
+    ...(audience !== 'public' && { visibility: audience }),
+  };
+}
+
+export function hasValidWarning({ contentWarning = '' }: PostDetails = {}): boolean {
+  return isStorable(contentWarning) && contentWarning.length <= limits.postBytesMax;
+}
+
+const columnNames = {
+  visibility: /^visibility(?: (?:id|name))?$/,
+  protected: /^(?:(?:user|author) )?protected$/,
+  warning: /^(?:content warning|spoiler text|cw)$/,
+  sensitive: /^(?:possibly )?sensitive$/,
+};
+
+/** The columns of a table that may hold each detail. */
+export type DetailColumns = Readonly<Record<keyof typeof columnNames, readonly number[]>>;
+
+/** The header of a JSON file comes from its first records, but these fields must be noticed in any record. */
+export function withDetailFields(layout: Layout): Layout {
+  const fields = ['visibility', 'protected', 'user.protected', 'content_warning', 'contentWarning', 'spoiler_text', 'cw', 'sensitive'];
+  return { ...layout, header: [...new Set([...layout.header!, ...fields])] };
+}
+
+/** Undefined if the table has none. */
+export function findDetailColumns(header: Row): DetailColumns | undefined {
+  const find = (name: keyof DetailColumns) => header.flatMap((cell, at) => (columnNames[name].test(normalizeName(cell)) ? at : []));
+  const columns = { visibility: find('visibility'), protected: find('protected'), warning: find('warning'), sensitive: find('sensitive') };
+  return Object.values(columns).some((found) => found.length > 0) ? columns : undefined;
+}
+
+/** Returns the details in a row, undefined if it has none, or an error message. */
+export function parseDetailCells(row: Row, columns: DetailColumns): PostDetails | string | undefined {
+  const cell = (name: keyof DetailColumns) => columns[name].map((at) => row[at]?.trim()).find((text) => text && !isMissing(text));
+  const isSet = (name: keyof DetailColumns) => !/^(?:false|falsch|faux|falso|f|no|n|0|0\.0)$/i.test(cell(name) ?? 'false');
+  const word = cell('visibility') ?? 'public';
+  const audience = parseAudience(word);
+  if (audience === undefined)
+    return `the visibility ${quote(word)} is not supported: remove such posts, or change it to public, unlisted or followers`;
+  const details = toPostDetails(isSet('protected') ? 'followers' : audience, cell('warning'), isSet('sensitive'));
+  if (!hasValidWarning(details)) return 'the content warning is too long or damaged';
+  return Object.keys(details).length > 0 ? details : undefined;
+}

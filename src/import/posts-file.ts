@@ -1,0 +1,199 @@
+import { isStorable } from '../actors/decider.ts';
+import { limits } from '../config/limits.ts';
+import { postTextRejection } from '../network/content/posts/text-rules.ts';
+import type { PostDetails } from '../network/content/posts/details.ts';
+import type { PostId } from '../network/model/post-id.ts';
+import type { Skipped } from './skipped.ts';
+import { type LinkColumns, type Links, parseLinks } from './links.ts';
+import type { ArchivedAccount } from './personal/archived-account.ts';
+import { parseImages, type ImageColumns, type PostImages } from './images/columns.ts';
+import { type DetailColumns, parseDetailCells } from './post-details.ts';
+import { ImportFileError } from './text/import-file-error.ts';
+import { isRepeatedHeader, type Layout, readRows, checkRepeatedHeader } from './text/layout.ts';
+import { readLines } from './text/lines.ts';
+import { unescapeHtml, paragraphsToText } from './text/markup.ts';
+import { isMissingText } from './text/missing.ts';
+import { isBlank, oneColumn, type Row } from './text/rows.ts';
+import { type FileUser, type Naming, parseUser, invalidUserMessage } from './users.ts';
+
+export interface Post extends Links, PostImages {
+  readonly text: string;
+  /** Undefined if the file names no author. */
+  readonly author: FileUser | undefined;
+  /** The value that the post id derives from, if it differs from the text. This keeps ids stable when text parsing changes. */
+  readonly key?: string;
+  /** The original creation time, in milliseconds since the epoch. */
+  readonly time?: number;
+  readonly editedAt?: number;
+  readonly details?: PostDetails;
+  /** Set only for rows with images. */
+  readonly line?: number;
+  /** The id assigned by an earlier import. */
+  readonly existingId?: PostId;
+}
+
+export interface ArchivePost extends Post {
+  readonly id: string;
+  readonly author: FileUser;
+  /** Identifies the post in the report, if its id is not a URL. */
+  readonly url?: string;
+  /** The reason why the post is not imported. */
+  readonly leftOut?: string;
+  /** Earlier releases read this format as a table, and derived the post's id from this text. */
+  readonly tableKey?: string;
+  /** Earlier releases imported only the truncated text. */
+  readonly isLongTweet?: true;
+}
+
+/** A text file with one post per line, a table, or personal archives. */
+export type PostsFile = PostLines | PostsTable | PostsArchive;
+
+interface TextFile {
+  readonly path: string;
+  /** The author of all posts, from --author. */
+  readonly writer: FileUser | undefined;
+}
+
+export interface PostLines extends TextFile {
+  readonly format: 'lines';
+}
+
+export interface PostsTable extends TextFile {
+  readonly format: 'table';
+  readonly layout: Layout;
+  /** `text` and `author` are column indexes. */
+  readonly text: number;
+  readonly details?: DetailColumns | undefined;
+  readonly author: number | undefined;
+  readonly naming: Naming;
+  readonly links?: LinkColumns | undefined;
+  readonly images?: ImageColumns | undefined;
+  /** The texts are HTML-escaped, with "&amp;" for "&". */
+  readonly areEscaped: boolean;
+  /** Networks usually export in this order. Such a file is imported in reverse. */
+  readonly areNewestFirst: boolean;
+}
+
+export interface PostsArchive {
+  readonly path: string;
+  readonly format: 'archive';
+  /** See `PostHistory`. */
+  readonly isHistory: boolean;
+  /** Oldest first. */
+  readonly posts: readonly ArchivePost[];
+  /** The posts that are not imported. */
+  readonly omitted: readonly ArchivePost[];
+  readonly accounts: readonly ArchivedAccount[];
+  readonly leftOut: readonly Skipped[];
+}
+
+/** Returns whether the posts have ids that replies, reposts and likes can refer to. */
+export function hasIds(file: PostsFile): boolean {
+  return file.format === 'archive' || (file.format === 'table' && file.links !== undefined);
+}
+
+export function hasAuthors(file: PostsFile): boolean {
+  return file.format === 'archive' || file.writer !== undefined || (file.format === 'table' && file.author !== undefined);
+}
+
+/**
+ * Yields batches in file order, or reversed for a newest-first table.
+ * @throws {ImportFileError} at the first invalid post.
+ */
+export function readPosts(file: PostsFile): AsyncGenerator<readonly Post[]> {
+  if (file.format === 'archive') return inBatches(file.posts);
+  if (file.format === 'lines') return readPostLines(file);
+  return file.areNewestFirst ? readReversed(file) : readPostRows(file);
+}
+
+async function* readReversed(file: PostsTable): AsyncGenerator<readonly Post[]> {
+  const batches: (readonly Post[])[] = [];
+  let count = 0;
+  for await (const batch of readPostRows(file)) {
+    batches.push(batch);
+    count += batch.length;
+    if (count > limits.importNewestFirstMax)
+      throw new ImportFileError(
+        file.path,
+        undefined,
+        `is sorted newest first, which is supported for at most ${limits.importNewestFirstMax} posts: sort it by time, oldest first`,
+      );
+  }
+  for (const batch of batches.toReversed()) yield batch.toReversed();
+}
+
+const archiveBatchSize = 1_024;
+
+async function* inBatches(posts: readonly Post[]): AsyncGenerator<readonly Post[]> {
+  for (let from = 0; from < posts.length; from += archiveBatchSize) yield posts.slice(from, from + archiveBatchSize);
+}
+
+async function* readPostLines({ path, writer }: PostLines): AsyncGenerator<readonly Post[]> {
+  for await (const { firstLine, lines } of readLines(path)) {
+    const posts: Post[] = [];
+    for (const [index, text] of lines.entries()) {
+      const error = validatePostText(text);
+      if (error === undefined) posts.push({ text, author: writer });
+      else if (text.trim() !== '') throw new ImportFileError(path, firstLine + index, error);
+    }
+    yield posts;
+  }
+}
+
+async function* readPostRows(file: PostsTable): AsyncGenerator<readonly Post[]> {
+  let rowsToSkip = file.layout.rowsAbove;
+  for await (const { rows, lineOf } of readRows(file.path, (file.images ?? file).layout)) {
+    const posts: Post[] = [];
+    for (let at = rowsToSkip; at < rows.length; at++) {
+      const found = parseRow(rows[at]!, file);
+      if (typeof found === 'string') throw new ImportFileError(file.path, lineOf(at), found);
+      if (found !== undefined) posts.push(found.images ? { ...found, line: lineOf(at) } : found);
+    }
+    rowsToSkip = Math.max(0, rowsToSkip - rows.length);
+    yield posts;
+  }
+}
+
+/** Returns the post, an error message, or undefined for a row to skip. */
+function parseRow(row: Row, file: PostsTable): Post | string | undefined {
+  const { layout, naming, writer } = file;
+  if (isBlank(row)) return undefined;
+  if (isRepeatedHeader(row, layout.header)) return checkRepeatedHeader(row, layout.header!);
+  // A single word can be a real post, so it counts as a repeated header only if it matches exactly.
+  if (layout.separator === oneColumn && row[0]!.trim() === layout.header?.[0]!.trim()) return undefined;
+  const details = file.details && parseDetailCells(row, file.details);
+  if (typeof details === 'string') return details;
+  if (details?.visibility === 'followers' && !hasAuthors(file))
+    return 'this is a followers-only post, but the file names no author: pass --author HANDLE';
+  const width = (file.images ?? file).layout.header?.length ?? 1;
+  if (!isBlank(row.slice(width)))
+    return `the row has ${row.length} cells instead of ${width}: put quotation marks around any text that contains the separator`;
+  const cell = row[file.text]?.trim() ?? '';
+  const media = file.images && parseImages(row, file.images);
+  if (typeof media === 'string') return media;
+  const imagesOnly = cell === '' || isMissingText(cell) ? media?.images : undefined;
+  if (!imagesOnly && cell === '' && media?.otherMedia)
+    return 'the post has no text, and none of its attachments is an image file next to the table';
+  if (!imagesOnly && isMissingText(cell)) return `"${cell}" is a placeholder for a missing text: remove the rows that have no text`;
+  const text = imagesOnly ? '' : paragraphsToText(file.areEscaped ? unescapeHtml(cell) : cell);
+  const error = imagesOnly ? undefined : validatePostText(text);
+  if (error !== undefined) return error;
+  const links = file.links === undefined ? {} : parseLinks(row, file.links);
+  if (typeof links === 'string') return links;
+  // Images affect the id only if the post has no text. The NUL prevents collisions with a text.
+  const key = imagesOnly?.map(({ name }) => `\0${name}`).join('') ?? cell;
+  const post = { text, ...(text !== key && { key }), ...links, ...media, ...(details && { details }) };
+  if (file.author === undefined) return { ...post, author: writer };
+  const author = parseUser(row[file.author], naming);
+  return author === undefined ? invalidUserMessage(row[file.author], naming) : { ...post, author };
+}
+
+/** Returns an error message if the text is not a valid post. */
+function validatePostText(text: string): string | undefined {
+  if (!isStorable(text)) return 'the post contains a NUL character or an incomplete emoji (an unpaired surrogate)';
+  const rejection = postTextRejection(text);
+  if (rejection === undefined) return undefined;
+  return rejection === 'post-empty'
+    ? 'the post has no visible characters'
+    : `too long for a post: at most ${limits.postGraphemesMax} characters and ${limits.postBytesMax} bytes`;
+}
