@@ -27,7 +27,14 @@ export async function startSeeded(testbed: Testbed, size: SeedSize) {
   const seeded = await seed(testbed, directory, size);
   testbed.progress('loading timelines');
   const startedAt = performance.now();
-  const env = { ...process.env, STARLING_CORES: '1', STARLING_LOG_LEVEL: 'info', DATABASE_URL: undefined, NATS_URL: undefined };
+  const env = {
+    ...process.env,
+    STARLING_CORES: '1',
+    STARLING_INTERNET_ACCESS: 'none',
+    STARLING_LOG_LEVEL: 'info',
+    DATABASE_URL: undefined,
+    NATS_URL: undefined,
+  };
   const child = spawn(process.execPath, [...nodeOptions, program, 'start', '--data', directory, '--port', '0'], { env });
   const ended = once(child, 'close');
   let output = '';

@@ -36,6 +36,10 @@ export interface StarlingSettings {
   readonly oidc?: string | undefined;
   /** Comma-separated Web Push services to allow on your private network, such as http://push.internal:8082 (default: only public services are allowed). */
   readonly pushServices?: string | readonly string[] | undefined;
+  /** Comma-separated origins on your private network whose pages may get link previews, such as http://wiki.internal:8090 (default: only public sites). */
+  readonly previewOrigins?: string | readonly string[] | undefined;
+  /** The features that may contact public hosts that users choose: push, previews, or none. It does not affect pushServices and previewOrigins (default: push,previews; --demo excludes previews). */
+  readonly internetAccess?: string | readonly string[] | undefined;
   /** Comma-separated origins that may call the API from a browser (CORS), such as https://app.example.org, or * for any origin. */
   readonly origins?: string | readonly string[] | undefined;
   /** URL at which users reach the site, such as https://example.org; set it when you use a reverse proxy. */

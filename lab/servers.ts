@@ -43,6 +43,7 @@ export async function startServers(
     STARLING_LOG_REPLICAS: String(natsUrls.length),
     STARLING_LABEL: label,
     STARLING_RATES: 'off',
+    STARLING_INTERNET_ACCESS: 'none',
     STARLING_LOG_LEVEL: 'warn',
   };
   const nodes: { process: LabProcess; metricsUrl: string }[] = [];

@@ -13,6 +13,8 @@ const groups: Readonly<Record<string, readonly SettingName[]>> = {
     'rates',
     'suggest',
     'pushServices',
+    'previewOrigins',
+    'internetAccess',
     'extension',
   ],
   HTTP: ['host', 'port', 'trustProxy', 'origins', 'keepAlive', 'stopDelay'],

@@ -11,6 +11,8 @@ import type { ProviderAddress } from './addresses/provider-address.ts';
 import { parseRates } from './rate-settings.ts';
 import type { RateSettings } from './rate-settings.ts';
 import { roles, settings } from './settings.ts';
+import type { InternetFeature } from './internet-access.ts';
+import { internetFeatures, parseInternetAccess, parsePrivateOrigins } from './internet-access.ts';
 import { parseSiteKey } from '../platform/site-key.ts';
 import { parseExternalSources } from './addresses/sources.ts';
 import type { ExternalSource } from './addresses/sources.ts';
@@ -98,6 +100,8 @@ export interface Config {
   /** The origins that CORS allows. `*` allows all. */
   readonly origins: readonly string[];
   readonly pushServices: readonly string[];
+  readonly previewOrigins: readonly string[];
+  readonly internetAccess: readonly InternetFeature[];
   /** The site's public URL, without a trailing slash. Defaults to the address that the gateway listens on. */
   readonly publicUrl: string | undefined;
   readonly mail: MailServer | undefined;
@@ -215,7 +219,9 @@ export function readConfig(
     label: read('label', parseLabel) ?? 'run',
     trustedProxies: read('trustProxy', parseProxies) ?? [],
     oidc: read('oidc', parseProviderAddress),
-    pushServices: read('pushServices', (text) => text.split(',').map((each) => new URL(parsePublicUrl(each.trim())).origin)) ?? [],
+    pushServices: read('pushServices', parsePrivateOrigins) ?? [],
+    previewOrigins: read('previewOrigins', parsePrivateOrigins) ?? [],
+    internetAccess: read('internetAccess', parseInternetAccess) ?? internetFeatures,
     origins: read('origins', parseOrigins) ?? [],
     publicUrl: read('publicUrl', parsePublicUrl),
     mail: read('mail', parseMailServer),

@@ -1,6 +1,7 @@
 import { apiLimits } from './limits/api.ts';
 import { backendLimits } from './limits/backend.ts';
 import { contentLimits } from './limits/content.ts';
+import { discoveryLimits } from './limits/discovery.ts';
 import { engineLimits } from './limits/engine.ts';
 import { operationsLimits } from './limits/operations.ts';
 
@@ -9,4 +10,11 @@ import { operationsLimits } from './limits/operations.ts';
  *
  * docs/reference/limits.md is generated from `limits/`: the first sentence of each comment names the limit, and the rest are its notes.
  */
-export const limits = { ...contentLimits, ...apiLimits, ...backendLimits, ...engineLimits, ...operationsLimits } as const;
+export const limits = {
+  ...contentLimits,
+  ...discoveryLimits,
+  ...apiLimits,
+  ...backendLimits,
+  ...engineLimits,
+  ...operationsLimits,
+} as const;

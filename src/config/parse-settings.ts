@@ -129,7 +129,7 @@ export function parseList(text: string): string[] {
   return text.split(',').map((entry) => entry.trim());
 }
 
-function oneOf<Value extends string>(values: readonly Value[], what: string, suffix = ''): (text: string) => Value {
+export function oneOf<Value extends string>(values: readonly Value[], what: string, suffix = ''): (text: string) => Value {
   return (text) => {
     const found = values.find((value) => value === text);
     if (found !== undefined) return found;

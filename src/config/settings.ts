@@ -121,6 +121,20 @@ export const settings = {
     description:
       'comma-separated Web Push services to allow on your private network, such as http://push.internal:8082 (default: only public services are allowed)',
   },
+  previewOrigins: {
+    environment: 'STARLING_PREVIEW_ORIGINS',
+    flag: 'preview-origins',
+    placeholder: 'URLS',
+    description:
+      'comma-separated origins on your private network whose pages may get link previews, such as http://wiki.internal:8090 (default: only public sites)',
+  },
+  internetAccess: {
+    environment: 'STARLING_INTERNET_ACCESS',
+    flag: 'internet-access',
+    placeholder: 'LIST',
+    description:
+      'the features that may contact public hosts that users choose: push, previews, or none. It does not affect --push-services and --preview-origins (default: push,previews; --demo excludes previews)',
+  },
   origins: {
     environment: 'STARLING_ORIGINS',
     flag: 'origins',

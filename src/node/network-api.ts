@@ -28,6 +28,9 @@ import { isRevoked } from '../network/identity/accounts/ended-sessions.ts';
 import { applyOperatorChanges } from '../network/identity/accounts/issuers.ts';
 import { createAddressBook } from '../network/identity/email/address-book.ts';
 import { createProvider } from '../network/identity/oidc/provider.ts';
+import { noInternet, systemInternet } from '../platform/http/internet.ts';
+import { startLinkPreviews } from '../network/content/link-previews/worker.ts';
+import type { InternetFeature } from '../config/internet-access.ts';
 import { createRegistrationModeStore, startRegistrationSync } from '../network/identity/registration/mode-store.ts';
 import { startInvitationExpiry } from '../network/identity/registration/invitations/expiry.ts';
 import { createAbout } from '../network/instance/about/about.ts';
@@ -109,13 +112,22 @@ async function start(
   });
   stack.push('timelines', close);
   const outbound = createOutboundGate(ports.log);
+  const internetFor = (feature: InternetFeature) => (config.internetAccess.includes(feature) ? systemInternet() : noInternet);
   const mail = startMail({ ...ports, outbound, about, health, addressBook: createAddressBook(ports) }, config);
   stack.push('mail', () => mail.close());
   const readMarkers = createReadMarkers(database);
-  const webPush = startWebPush({ ...ports, outbound, about, health, siteKey, readMarkers }, config.pushServices);
+  const webPush = startWebPush(
+    { ...ports, outbound, about, health, siteKey, readMarkers },
+    { internet: internetFor('push'), privateOrigins: config.pushServices },
+  );
   stack.push('Web Push', () => webPush.close());
   const images = await startImages({ ...ports, health }, config);
   stack.push('pictures', () => images.close());
+  const linkPreviews = startLinkPreviews(
+    { ...ports, outbound, images },
+    { internet: internetFor('previews'), privateOrigins: config.previewOrigins },
+  );
+  stack.push('link previews', () => linkPreviews.close());
   const eventFeed = openEventFeed(ports);
   stack.push('event feed', () => eventFeed.close());
   const services: NetworkServices = {
@@ -131,6 +143,7 @@ async function start(
     operationHooks,
     readModel: shareReads(readModel),
     liveFeed,
+    linkPreviews,
     liveUpdates: liveFeed,
     postWatchers: liveFeed.posts,
     threadWatchers: new ThreadWatchers(ports),

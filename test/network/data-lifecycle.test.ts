@@ -12,6 +12,7 @@ import { hashPassword } from '../../src/gateway/sessions/passwords.ts';
 import { createAbout, defaultAbout } from '../../src/network/instance/about/about.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { freshData } from '../support/fresh-data.ts';
+import { linkPreviewsStream } from '../../src/network/content/link-previews/events.ts';
 import { newApp } from '../support/oauth-app.ts';
 import { gql } from '../support/graphql-client.ts';
 import { signUp } from '../support/user-client.ts';
@@ -65,6 +66,10 @@ test('data from every feature stays consistent through a backup, a restore and l
   });
   const block = await system.node.log.append(outboundStream, 'no-stream', { time: Date.now(), events: [{ type: 'OutboundBlocked' }] });
   await system.node.log.append(outboundStream, block, { time: Date.now(), events: [{ type: 'OutboundAllowed' }] });
+  await system.node.log.append(linkPreviewsStream, 'no-stream', {
+    time: Date.now(),
+    events: [{ type: 'LinkPreviewsSet', enabled: false }],
+  });
   await recordAttempt(system.node, 0, quiet, () => Promise.reject(new Error('no space'))).catch(() => undefined);
   await system.runJob({ job: 'erase', arguments: {} }, quiet);
   const used = new Set<string>((await readAll(system.node.log)).flatMap(({ events }) => events.map(({ type }) => type)));
@@ -179,6 +184,8 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
   await say(friend, 'I see', { parent: followersOnly, visibility: 'followers' });
   const own = await say(handle, publicText, { poll: { ...poll, options: [publicText, 'no'] }, answers: 'followed' });
   await execute('Vote', { ...own.post, choices: [0], isLate: false }, friend);
+  const preview = { url: 'https://news.example/', title: publicText, description: '', siteName: '' };
+  await execute('AttachLinkPreview', { ...own.post, version: 0, followersOnly: false, preview });
   await execute('ChangeAnswerRule', { ...own.post, rule: 'everybody' });
   const reply = await say(friend, 'Really?', { parent: own, quote: own.post });
   for (const type of ['HideAnswer', 'UnhideAnswer'] as const) await execute(type, reply.post);

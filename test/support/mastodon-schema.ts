@@ -18,6 +18,9 @@ const api = hasMastodonSchema ? JSON.parse(gunzipSync(readFileSync(file)).toStri
 // The description declares a single filter, but Mastodon returns an array.
 const filters = api.paths['/api/v1/filters']?.get.responses[200].content['application/json'];
 if (filters) filters.schema = { type: 'array', items: filters.schema };
+// Mastodon sends empty strings for the URLs that a card does not have.
+if (hasMastodonSchema)
+  for (const name of ['author_url', 'provider_url', 'embed_url']) delete api.components.schemas.PreviewCard.properties[name].format;
 // It also gives a push subscription a string id, where Mastodon sends a number.
 if (hasMastodonSchema) api.components.schemas.WebPushSubscription.properties.id = { type: 'integer' };
 // This is the only status id that Mastodon sends as a number. Starling sends a string, which loses no digits.

@@ -119,7 +119,13 @@ export async function runScripted(
 /** Spawns a CLI command without waiting for it. */
 export function launchStarling(args: readonly string[], env: Readonly<Record<string, string>> = {}, program = thisVersion, user?: number) {
   const child: ChildProcess = spawn(process.execPath, [...shortLived, program, ...args], {
-    env: { ...neutralEnvironment(), ...(args[0] === 'start' && program === thisVersion && { STARLING_CORES: cores }), ...env },
+    env: {
+      ...neutralEnvironment(),
+      // Released versions would warn about an unknown variable.
+      ...(program !== thisVersion && { STARLING_INTERNET_ACCESS: undefined }),
+      ...(args[0] === 'start' && program === thisVersion && { STARLING_CORES: cores }),
+      ...env,
+    },
     stdio: ['ignore', 'pipe', 'pipe'],
     ...(user !== undefined && { uid: user, gid: user }),
   });
@@ -135,11 +141,11 @@ export function launchStarling(args: readonly string[], env: Readonly<Record<str
   return { child, output: () => written, ended };
 }
 
-/** Returns the environment without the developer's own settings, which must not affect child processes. */
+/** Returns the environment without the developer's own settings, which must not affect child processes, and without internet access. */
 export function neutralEnvironment(): NodeJS.ProcessEnv {
   const ours = /^(STARLING_|DATABASE_URL$|NATS_|OTEL_|EVENTSTOREDB_URL$|PG[A-Z]+$|FORCE_COLOR$|NODE_EXTRA_CA_CERTS$)/;
   const kept = Object.entries(process.env).filter(([name]) => !ours.test(name) || /^STARLING_(NATS_SERVER|POSTGRES_BIN)$/.test(name));
-  return { ...Object.fromEntries(kept), NO_COLOR: '1' };
+  return { ...Object.fromEntries(kept), NO_COLOR: '1', STARLING_INTERNET_ACCESS: 'none' };
 }
 
 /**

@@ -77,7 +77,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'openid-client': ['src/network/identity/oidc/provider.ts'],
   'web-push': ['src/network/feeds/web-push/send.ts'],
   yauzl: ['src/import/folders'],
-  htmlparser2: ['src/network/reporting/trackers/sources'],
+  htmlparser2: ['src/network/content/link-previews', 'src/network/reporting/trackers/sources'],
   yazl: ['src/network/reporting/export/zip.ts'],
   tar: ['src/operations/backup'],
   '@opentelemetry/api': ['src/platform/tracing'],

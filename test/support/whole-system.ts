@@ -39,7 +39,7 @@ export async function startWholeSystem({
 }: NonNullable<Parameters<typeof readConfig>[0]> & { readonly livedIn?: boolean; readonly logger?: Logger } = {}): Promise<WholeSystem> {
   const folder = await createTempDir('whole');
   const data = settings.data ?? (await (livedIn ? createLivedInData : createFreshData)(join(folder.path, 'data')));
-  const config = readConfig({ ...settings, data, port: '0' }, {}, false);
+  const config = readConfig({ internetAccess: 'none', ...settings, data, port: '0' }, {}, false);
   const { node, runJob, stop } = await runNode(config, config.roles, logger);
   const readSide = node.readSide!;
   const stack = createShutdownStack(silentLogger);

@@ -10,6 +10,7 @@ import { checkWebhookTypes } from '../../operations/check-webhook-types.ts';
 import { startBalancer } from '../../operations/cluster/balancer.ts';
 import { assertFree, freePorts } from '../../operations/cluster/free-ports.ts';
 import { writeLocalCluster } from '../../operations/cluster/local-cluster.ts';
+import { demoInternetAccess } from '../../config/internet-access.ts';
 import { findNatsServer } from '../../operations/cluster/nats-server-binary.ts';
 import { countNatsServers } from '../../operations/cluster/nats-servers.ts';
 import { openPidFiles } from '../../operations/cluster/orphans.ts';
@@ -24,7 +25,14 @@ import { wholeNumber } from '../terminal/whole-number.ts';
 
 const settings: readonly SettingName[] = ['data', 'port', 'host', 'logLevel', 'label', 'operators', 'backendOnly', 'extension'];
 /** These have no flags, and are passed to the gateways unchanged. */
-const gatewayVariables: readonly SettingName[] = ['serverKeys', 'webhookUrl', 'webhookSecret', 'webhookTypes'];
+const gatewayVariables: readonly SettingName[] = [
+  'serverKeys',
+  'webhookUrl',
+  'webhookSecret',
+  'webhookTypes',
+  'previewOrigins',
+  'internetAccess',
+];
 
 export const spec: CommandSpec = {
   name: 'cluster',
@@ -93,7 +101,11 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
       demo,
       operators: demo ? 'everybody' : config.operators,
       extension: config.extension,
-      gatewayEnv: { ...narrowEnvironment(gatewayVariables).environment, STARLING_BACKEND_ONLY: String(config.backendOnly) },
+      gatewayEnv: {
+        ...narrowEnvironment(gatewayVariables).environment,
+        STARLING_BACKEND_ONLY: String(config.backendOnly),
+        STARLING_INTERNET_ACCESS: (demo ? demoInternetAccess(config.internetAccess) : config.internetAccess).join() || 'none',
+      },
     });
     const balancer = await startBalancer(config, gatewayPorts);
     stack.push('balancer', () => balancer.close());

@@ -6,6 +6,7 @@ import { createLogger } from '../../platform/logger.ts';
 import { describePlan } from '../../node/cores/plan.ts';
 import type { Node } from '../../node/node.ts';
 import { roles as allRoles } from '../../config/settings.ts';
+import { demoInternetAccess } from '../../config/internet-access.ts';
 import type { CommandContext } from '../command.ts';
 import type { LocalNode } from '../../operations/run-node.ts';
 import { aborted } from '../terminal/interrupts.ts';
@@ -22,7 +23,9 @@ export async function runUntilStopped(
   const startedAt = clock.monotonicMs();
   if (wantsDemo && configured.backendOnly) throw new ConfigError('--demo: the demo is a public site, so it cannot run with --backend-only');
   // A demo makes the operations dashboard public.
-  const config: Config = wantsDemo ? { ...configured, operators: 'everybody' } : configured;
+  const config: Config = wantsDemo
+    ? { ...configured, operators: 'everybody', internetAccess: demoInternetAccess(configured.internetAccess) }
+    : configured;
   requireClusterSettings(config);
   const logger = createLogger(config.logLevel);
   const [{ needsPersistentDirectory }, { runNode }] = await Promise.all([

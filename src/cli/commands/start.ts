@@ -18,6 +18,8 @@ export const spec: CommandSpec = {
     'trustProxy',
     'origins',
     'pushServices',
+    'previewOrigins',
+    'internetAccess',
     'publicUrl',
     'keepAlive',
     'stopDelay',

@@ -1,6 +1,14 @@
 import type { Texts } from '../text.ts';
 
 export const linkPreviewsTexts = {
+  'linkPreviews.title': {
+    en: 'Link preview',
+    de: 'Linkvorschau',
+    es: 'Vista previa del enlace',
+    fr: 'Aperçu du lien',
+    ja: 'リンクのプレビュー',
+    ar: 'معاينة الرابط',
+  },
   'linkPreviews.enable': {
     en: 'Show link previews',
     de: 'Linkvorschauen anzeigen',

@@ -4,6 +4,7 @@ import { unpackPosition } from '../../events/position.ts';
 import type { DataJson } from './data.ts';
 import type { Image } from './image.ts';
 import type { Poll } from './poll.ts';
+import type { LinkPreview } from './link-preview.ts';
 import type { Position } from '../../events/position.ts';
 import { userColumns, userRow } from './user-row.ts';
 import type { UserRow, UserColumns, UserCounts } from './user-row.ts';
@@ -35,6 +36,7 @@ export interface PostRow extends PostCounts {
   readonly quotedId?: PostId;
   readonly poll?: Poll;
   readonly data?: DataJson;
+  readonly linkPreview?: LinkPreview;
   /** The author's account is limited. Set only in rows that are read for subscriptions. */
   readonly limited?: true;
   /** The repost, like or bookmark that put the post into the list that was read. */
@@ -81,6 +83,7 @@ const selection = {
   quoted_id: column<PostId | null>('post.quoted_id'),
   poll: column<string | null>('post.poll'),
   data: column<DataJson | null>('post.data'),
+  link_preview: column<string | null>('post.link_preview'),
   history: column<boolean>('post.history'),
   parent_unavailable: column<boolean>('post.parent_unavailable'),
   ...countSelection,
@@ -117,6 +120,7 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     ...(found.quoted_id !== null && { quotedId: found.quoted_id }),
     ...(found.poll !== null && { poll: JSON.parse(found.poll) as Poll }),
     ...(found.data !== null && { data: found.data }),
+    ...(found.link_preview !== null && { linkPreview: JSON.parse(found.link_preview) as LinkPreview }),
     ...(found.media !== null && { media: JSON.parse(found.media) as Image[] }),
   } satisfies PostRow;
   return row satisfies Complete<typeof row, Omit<PostRow, 'limited' | 'entry'>>;
@@ -143,6 +147,7 @@ export function rowWithCounts(row: PostRow, { replyCount, repostCount, likeCount
     quotedId: row.quotedId,
     poll: row.poll,
     data: row.data,
+    linkPreview: row.linkPreview,
     limited: row.limited,
     entry: row.entry,
     replyCount,

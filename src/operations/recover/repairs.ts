@@ -18,6 +18,8 @@ export const repairs: { readonly [Type in EventType]?: Repairs<Extract<DomainEve
   PostCreated: { text: (post) => isErasedPost(post) && { type: 'PostDeleted', postId: post.postId } },
   PostEdited: { text: (post) => isErasedPost(post) && { type: 'PostDeleted', postId: post.postId } },
   PostScheduled: { text: (post) => isErasedPost(post) && { type: 'ScheduledPostCanceled', scheduleId: post.scheduleId } },
+  // The read model ignores an erased preview.
+  LinkPreviewAttached: { preview: () => false },
   MessageSent: {
     text: ({ messageId, text, media = [] }) => text === '' && media.every(isErasedImage) && { type: 'MessageDeleted', messageId },
   },

@@ -123,6 +123,7 @@ function subjectOf(event: UserEvent): string {
     case 'PostCreated':
     case 'PostEdited':
     case 'PollEnded':
+    case 'LinkPreviewAttached':
     case 'PostDeleted':
       return `post ${event.postId}`;
     case 'MessageSent':
@@ -204,6 +205,7 @@ function createEntityChecker(): (record: EntityRecord) => Violation {
         return owner ? 'reuses the id of another post' : setOwner(by);
       case 'PostEdited':
       case 'PollEnded':
+      case 'LinkPreviewAttached':
         return owner !== by && 'changes a post that the user does not own';
       case 'PostDeleted':
         return owner !== by || isInvalid ? 'deletes a post that the user does not own' : setOwner(undefined);

@@ -7,6 +7,7 @@ import { variants } from '../../media/image.ts';
 import type { Encoded } from '../../media/image.ts';
 import { scanImageIds, storeAt } from '../../media/storage.ts';
 import type { StoreAddress } from '../../config/addresses/media-store.ts';
+import { isErasedPreview } from '../../network/content/link-previews/events.ts';
 import { readFiles } from '../../media/store/read-files.ts';
 import { profileImageKinds } from '../../network/identity/accounts/events.ts';
 import { readUploads } from '../../network/instance/media/uploads.ts';
@@ -44,6 +45,9 @@ export function createMediaCheck(address: StoreAddress, database: Database | und
       uses.add(stream, place, { by, ids: attached.map(({ id }) => id) });
     if (event.type === 'PostCreated' && event.details?.media) recordUse(`post ${event.postId}`, event.details.media);
     if (event.type === 'PostEdited') recordUse(`post ${event.postId}`, event.details?.media ?? []);
+    // Only a post without attachments gets a preview.
+    if (event.type === 'LinkPreviewAttached' && event.preview.image && !isErasedPreview(event.preview))
+      recordUse(`post ${event.postId}`, [event.preview.image]);
     if (event.type === 'PostDeleted') recordUse(`post ${event.postId}`, []);
     if (event.type === 'AccountDeleted') uses.add(stream, place, 'deleted');
     if (event.type === 'MessageSent' && event.media) recordUse(`message ${event.messageId}`, event.media);

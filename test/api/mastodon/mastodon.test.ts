@@ -500,6 +500,7 @@ describe('API coverage', () => {
     for (const path of ['suggestions', '/api/v2/suggestions', `accounts?id[]=${amy.id}`, `accounts/familiar_followers?id=${amy.id}`])
       expect(await ada.get(path)).not.toEqual([]);
     await ada.get('/api/v2/notifications/policy');
+    expect(await ada.get('statuses/1/card')).toEqual({});
     await ada.post(`accounts/${amy.id}/note`, { comment: 'Met at the harbour' });
     const lines = routes.filter(({ scope }) => scope).map(({ method, path }) => `${method} ${path}`);
     const covered = new Set(requestLog.filter(({ status }) => status === 200).map(({ line }) => templateOf(line, lines)));

@@ -119,7 +119,7 @@ function liveMarkers(commits: Commits, rows: Rows): Set<string> {
 function isEvidence({ stream, events }: RecordedCommit, { userId, postId }: Hold): boolean {
   if (stream !== userStreamOf(userId)) return false;
   const [event] = events;
-  if (event.type === 'PostCreated' || event.type === 'PostEdited') return event.postId === postId;
+  if (event.type === 'PostCreated' || event.type === 'PostEdited' || event.type === 'LinkPreviewAttached') return event.postId === postId;
   if (event.type === 'MessageSent') return event.messageId === postId;
   return postId === undefined && (event.type === 'UserRegistered' || event.type === 'ProfileChanged');
 }

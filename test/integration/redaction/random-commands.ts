@@ -1,7 +1,7 @@
 import type { Command } from '../../../src/actors/decider.ts';
 import { allMeasures } from '../../../src/network/moderation/decisions/events.ts';
 import type { Turn } from './choices.ts';
-import { anyPost, newEdit, newPost } from './random-posts.ts';
+import { anyPost, newEdit, newPost, newPreview } from './random-posts.ts';
 import { conversationIdOf } from '../../../src/network/messaging/direct-messages/events.ts';
 
 /** Returns the fields of a command. The command's own parser drops extra fields, and an invalid or rejected command is skipped. */
@@ -147,6 +147,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
     choices: [below(2)],
   }),
   EndPoll: ownPost,
+  AttachLinkPreview: newPreview,
   RevokeQuote({ all, pick, state }) {
     const post = pick(all('PostCreated').filter(({ details }) => details?.quote?.authorId === state.userId));
     return { ...post, quotedId: post?.details?.quote?.postId };

@@ -33,6 +33,7 @@ export function newEdit(turn: Turn) {
     number: versions.length,
     text: textOf(turn),
     asked: '',
+    preview: oneIn(2) && all('LinkPreviewAttached').findLast(({ postId }) => postId === post.postId)?.preview,
     formerHandles: extractEntities(versions.at(-1)!.text).handles,
     details: {
       ...editableDetails(turn),
@@ -40,6 +41,19 @@ export function newEdit(turn: Turn) {
       ...(media.length > 0 && { media }),
       ...(poll && oneIn(2) && { poll: { ...poll, options: [marker(), marker()] } }),
     },
+  };
+}
+
+/** Makes up the fields of `AttachLinkPreview`, for a version that has no preview yet. */
+export function newPreview({ own, all, marker, image }: Turn) {
+  const post = own('PostCreated');
+  const changes = all('PostEdited', 'LinkPreviewAttached').filter(({ postId }) => postId === post?.postId);
+  if (post === undefined || changes.at(-1)?.type === 'LinkPreviewAttached') return undefined;
+  return {
+    postId: post.postId,
+    version: changes.filter(({ type }) => type === 'PostEdited').length,
+    followersOnly: post.details?.visibility === 'followers',
+    preview: { url: marker(), title: marker(), description: marker(), siteName: marker(), image: image() },
   };
 }
 

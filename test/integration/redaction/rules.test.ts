@@ -94,7 +94,8 @@ test('only threads, messages, moderation and decisions about followers still lin
   const withIds = redacted.flatMap(({ stream, events }) =>
     deleted.has(stream) ? events.filter((event) => /-[\da-f]{12}"/.test(JSON.stringify(event))) : [],
   );
-  const ownContent = /^(Post(Created|Edited|Deleted|Pinned|Unpinned)|PollEnded|AnswerRuleChanged|Message(Sent|Deleted)|List(?!Member))/;
+  const ownContent =
+    /^(Post(Created|Edited|Deleted|Pinned|Unpinned)|PollEnded|LinkPreview|AnswerRuleChanged|Message(Sent|Deleted)|List(?!Member))/;
   const affectsOthers = /^(User(Blocked|Unblocked)|Follower|QuoteRevoked)/;
   const moderation = /^(Report|Moderation|Measures|Appeal|Note|Role|ResetLink|Admission)/;
   const unexpected = withIds

@@ -30,6 +30,6 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
   ...because(
     'It reads one item by its key.',
     '/api/v2/notifications/policy',
-    ...v1('statuses/:id/source', 'media/:id', 'notifications/:id', 'markers', 'preferences'),
+    ...v1('statuses/:id/source', 'statuses/:id/card', 'media/:id', 'notifications/:id', 'markers', 'preferences'),
   ),
 ]);

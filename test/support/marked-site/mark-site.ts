@@ -55,6 +55,7 @@ export async function markSite(site: Site): Promise<MarkedSite> {
 
   expect(await runScripted(['user', 'create', 'operator', '--data', site.directory], `${password}\n`)).toMatchObject({ exitCode: 0 });
   const operator = clientOf(site, (await anonymous.send('login', { handle: 'operator', password }, 'token')).token);
+  await operator.mutate('setLinkPreviews(enabled: true)');
   const keeper = await signUp('keeper', 'kept', 'kept');
   const remover = await signUp('remover', 'erased', 'kept');
   const leaver = await signUp('leaver', 'erased', 'erased');

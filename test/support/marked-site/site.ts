@@ -4,6 +4,7 @@ import { expect, onTestFinished } from 'vitest';
 import { gql } from '../graphql-client.ts';
 import type { AnyData } from '../graphql-client.ts';
 import { startIdentityProvider } from '../identity-provider.ts';
+import { startLinkedSite } from '../linked-site.ts';
 import type { TestProvider } from '../identity-provider.ts';
 import { serverKey } from '../server-api.ts';
 import { startSmtpServer } from '../smtp-server.ts';
@@ -43,13 +44,17 @@ export async function startSiteServices(): Promise<SiteServices> {
   const [smtp, provider] = await Promise.all([startSmtpServer(), startIdentityProvider()]);
   onTestFinished(async () => void (await Promise.all([smtp.stop(), provider.close()])));
   provider.open(`${smtp.settings.publicUrl}/provider`);
+  const linked = await startLinkedSite();
+  onTestFinished(() => linked.close());
   const extension = join(await tempDir('extension'), 'marks.mjs');
   await writeFile(extension, extensionSource);
   const env = {
     STARLING_EXTENSION: extension,
+    STARLING_INTERNET_ACCESS: 'none',
     STARLING_MAIL: smtp.settings.mail,
     STARLING_OIDC: provider.address,
     STARLING_OPERATORS: 'operator',
+    STARLING_PREVIEW_ORIGINS: linked.origin,
     STARLING_PUBLIC_URL: smtp.settings.publicUrl,
     STARLING_RATES: 'off',
     STARLING_SERVER_KEYS: serverKey,

@@ -47,10 +47,20 @@ export const writers: Readonly<Record<string, Writer>> = {
       media: [{ id: await upload('scheduled image') }],
     };
     const time = new Date(Date.now() + 86_400_000).toISOString();
-    const { schedulePost } = await gql(site.url, 
-      `mutation { schedulePost(input: ${toLiteral(input)}, scheduledAt: "${time}") { scheduledPost { id } } }`, {}, token,
+    const { schedulePost } = await gql(
+      site.url,
+      `mutation { schedulePost(input: ${toLiteral(input)}, scheduledAt: "${time}") { scheduledPost { id } } }`,
+      {},
+      token,
     );
     return () => send('cancelScheduledPost', schedulePost.scheduledPost);
+  },
+
+  async linkPreview({ send, query, mark }, { env }) {
+    const input = { text: `${env['STARLING_PREVIEW_ORIGINS']}/${mark('link preview')}` };
+    const { id } = (await send('createPost', input, 'post { id } position')).post;
+    await eventually(async () => (await query(`post(id: "${id}") { linkPreview { title } }`)).post.linkPreview, 'the post has a preview');
+    return () => send('deletePost', { id });
   },
 
   async poll({ send, mark }) {

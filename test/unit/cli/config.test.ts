@@ -12,6 +12,8 @@ describe('readConfig', () => {
       dataDirectoryGiven: false,
       siteKey: { directory: resolve('data') },
       pushServices: [],
+      previewOrigins: [],
+      internetAccess: ['push', 'previews'],
       media: { folder: resolve('data', 'media') },
       roles: ['gateway', 'actors', 'projections'],
       logEngine: 'lmdb',

@@ -190,6 +190,16 @@ const version1: Record<
     `[1,"outbound",3,8,1763700000123,null,[["OutboundBlocked",1]]]`,
     { ...recordedOf({ type: 'OutboundBlocked' }), stream: outboundStream },
   ],
+  LinkPreviewAttached: written(
+    `["LinkPreviewAttached",1,"${postId}",2,false,{"url":"https://a.example/","title":"A","description":"B","siteName":"C"}]`,
+    {
+      type: 'LinkPreviewAttached',
+      postId,
+      version: 2,
+      followersOnly: false,
+      preview: { url: 'https://a.example/', title: 'A', description: 'B', siteName: 'C' },
+    },
+  ),
   LinkPreviewsSet: [
     `[1,"link-previews",3,8,1763700000123,null,[["LinkPreviewsSet",1,true]]]`,
     { ...recordedOf({ type: 'LinkPreviewsSet', enabled: true }), stream: linkPreviewsStream },
@@ -788,6 +798,7 @@ describe('the codec', () => {
       MembersOnlyEnabled: [],
       MembersOnlyDisabled: [],
       OutboundAllowed: [],
+      LinkPreviewAttached: ['preview'],
       LinkPreviewsSet: [],
       PrivacyChosen: [],
       PostCreated: ['text', 'details'],

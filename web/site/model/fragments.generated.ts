@@ -73,6 +73,12 @@ export type PostContent = {
   }>;
   readonly language: string | null;
   readonly media: ReadonlyArray<Media>;
+  readonly linkPreview: {
+    readonly url: string;
+    readonly title: string;
+    readonly description: string;
+    readonly image: { readonly previewUrl: string; readonly width: number; readonly height: number } | null;
+  } | null;
   readonly poll: {
     readonly options: ReadonlyArray<{ readonly text: string; readonly voteCount: number | null }>;
     readonly multiple: boolean;
@@ -103,7 +109,7 @@ export type PostContent = {
     } | null;
   } | null;
 };
-export const postContentFragment = "fragment PostContent on Post{id text contentWarning sensitive editedAt viewerFilters{title action contexts}language media{...Media}poll{options{text voteCount}multiple endsAt ended voterCount viewerChoices changedAfterVoting}quote{state post{id url createdAt text contentWarning sensitive editedAt viewerFilters{title action contexts}poll{ended}media{previewUrl description}author{handle name}}}}";
+export const postContentFragment = "fragment PostContent on Post{id text contentWarning sensitive editedAt viewerFilters{title action contexts}language media{...Media}linkPreview{url title description image{previewUrl width height}}poll{options{text voteCount}multiple endsAt ended voterCount viewerChoices changedAfterVoting}quote{state post{id url createdAt text contentWarning sensitive editedAt viewerFilters{title action contexts}poll{ended}media{previewUrl description}author{handle name}}}}";
 
 export type Post = PostContent & {
   readonly id: string;

@@ -34,7 +34,6 @@ const routesByFeature: Readonly<Record<string, readonly Parameters<typeof route>
 
 export const unsupportedRoutes = [
   ...emptyLists.map((path) => route(`GET ${path}`, null, () => [])),
-  route('GET statuses/:id/card', null, () => ({})),
   ...Object.entries(routesByFeature).flatMap(([feature, lines]) =>
     lines.map((line) => route(line, null, () => Promise.reject(unsupported(feature)))),
   ),

@@ -9,6 +9,7 @@ import { toMastodonLanguage } from '../languages.ts';
 import { toAccount } from './account.ts';
 import { toAttachment } from './attachment.ts';
 import { toFilterResult } from './filter.ts';
+import { toCard } from './card.ts';
 import { textToHtml, renderQuoteLink } from './html.ts';
 import { toPoll } from './poll.ts';
 import { formatTime, formatTimeOrNull } from './time.ts';
@@ -66,7 +67,7 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     reblogs_count: post.repostCount,
     favourites_count: post.likeCount,
     quotes_count: summary.quotes,
-    card: null,
+    card: toCard(post, context),
     poll,
     quote: quoted?.quote ?? null,
     quote_approval: post.followersOnly ? notQuotable : quotable,
@@ -94,6 +95,7 @@ export const emptyContent = {
   edited_at: null,
   in_reply_to_id: null,
   in_reply_to_account_id: null,
+  card: null,
   poll: null,
   quote: null,
   media_attachments: [],

@@ -3,8 +3,10 @@ import type { EventHandlers, CommandDefinition } from '../../../actors/decider.t
 import { limits } from '../../../config/limits.ts';
 import type { PollsState } from '../polls/commands.ts';
 import { parseDetails } from '../posts/commands.ts';
-import { hasOtherContent } from '../posts/details.ts';
+import { hasOtherContent, isPublicOrUnlisted } from '../posts/details.ts';
 import { importedTextRejection, postTextRejection } from '../posts/text-rules.ts';
+import { isLinkPreview } from '../../model/link-preview.ts';
+import type { LinkPreview } from '../../model/link-preview.ts';
 import type { PostsState } from '../posts/commands.ts';
 import { isPostHistory } from '../posts/history.ts';
 import { parsePostId } from '../../model/post-id.ts';
@@ -15,7 +17,7 @@ import { postCharges } from '../posts/charges.ts';
 // Actors do not store the text of posts. The gateway builds the new version from the latest one, and the actor uses the edit number to
 // check that no other edit came in between.
 
-interface EditsState {
+export interface EditsState {
   editCounts: Record<PostId, number> | null;
 }
 
@@ -36,6 +38,8 @@ export type EditPost = Omit<Required<PostEdited>, 'type' | 'history'> &
     readonly changesData?: true;
     /** The product's rule did not accept the edit, so only a retry is accepted. */
     readonly refused?: true;
+    /** The preview of the previous version, if its link is unchanged. */
+    readonly preview?: LinkPreview;
   };
 
 const rejections = [
@@ -55,7 +59,7 @@ const editPost: CommandDefinition<EditPost, EditsState & PostsState & PollsState
   requiredFormat: ({ details, history, changesData, refused }) =>
     (details.poll ?? details.data ?? history ?? changesData ?? refused) ? 7 : undefined,
   parse(body) {
-    const { number, asked, formerHandles, history } = body;
+    const { number, asked, formerHandles, history, preview } = body;
     if (history !== undefined && !isPostHistory(history)) return undefined;
     const postId = parseString(body['postId'], parsePostId);
     const text = parseString(body['text'], storableText);
@@ -76,11 +80,15 @@ const editPost: CommandDefinition<EditPost, EditsState & PostsState & PollsState
       ...(body['changesData'] === true && { changesData: true }),
       ...(body['refused'] === true && { refused: true }),
       ...(history && { history }),
+      ...(isLinkPreview(preview) && { preview }),
     };
   },
   fingerprintFields: ({ postId, asked }) => [postId, asked],
   conflictKey: ({ postId }) => postId,
-  decide({ postId, number, text, details, formerHandles, changesNothing, isPollOver, keepsText, changesData, refused, history }, state) {
+  decide(
+    { postId, number, text, details, formerHandles, changesNothing, isPollOver, keepsText, changesData, refused, history, preview },
+    state,
+  ) {
     if (!state.posts?.has(postId)) return reject('post-not-found');
     if (number !== (state.editCounts?.[postId] ?? 0) + 1) return reject('edited-meanwhile');
     if (changesNothing) return accept();
@@ -89,7 +97,9 @@ const editPost: CommandDefinition<EditPost, EditsState & PostsState & PollsState
     if (rejection !== undefined && !(rejection === 'post-empty' && hasOtherContent(details))) return reject(rejection);
     if (number > (changesData ? limits.dataEditsMax : limits.editsMax)) return reject('too-many-edits');
     if (refused) return reject('post-rejected');
-    return accept({ type: 'PostEdited', postId, number, text, details, formerHandles, ...(history && { history }) });
+    const edited: PostEdited = { type: 'PostEdited', postId, number, text, details, formerHandles, ...(history && { history }) };
+    if (preview === undefined) return accept(edited);
+    return accept(edited, { type: 'LinkPreviewAttached', postId, version: number, followersOnly: !isPublicOrUnlisted(details), preview });
   },
 };
 

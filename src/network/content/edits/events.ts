@@ -83,7 +83,7 @@ export function newlyMentioned({ text, formerHandles = [], history }: Texts, nam
 
 /** Applies an edit to a row in memory, with the same result as the projection. */
 export function rowAfterEdit(before: PostRow, { text, details, number, history }: PostEdited, time: number): PostRow {
-  const { media: _media, data: _data, ...row } = before;
+  const { media: _media, data: _data, linkPreview: _preview, ...row } = before;
   const { contentWarning = null, sensitive = false, language = null, media, poll, data } = details ?? {};
   return {
     ...row,
@@ -99,4 +99,4 @@ export function rowAfterEdit(before: PostRow, { text, details, number, history }
 }
 
 /** The events after which clients need to reload a post. */
-export const postChangeEventTypes: readonly EventType[] = ['PostEdited', 'QuoteRevoked', 'PollEnded'];
+export const postChangeEventTypes: readonly EventType[] = ['PostEdited', 'QuoteRevoked', 'PollEnded', 'LinkPreviewAttached'];

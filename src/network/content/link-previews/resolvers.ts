@@ -1,11 +1,16 @@
 import { rethrowAsApiError } from '../../model/append-failure.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
+import { previewOf } from './read.ts';
 import { areLinkPreviewsEnabled, setLinkPreviews } from './setting.ts';
 
 export const resolvers = {
   Mutation: {
     setLinkPreviews: (_, { enabled }, context) => toPayload(setLinkPreviews(context, enabled)),
+  },
+
+  Post: {
+    linkPreview: previewOf,
   },
 
   About: {

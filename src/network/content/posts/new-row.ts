@@ -36,5 +36,5 @@ export function toNewPostRow(
     ...(details?.poll && { poll: details.poll }),
     ...(details?.data && { data: details.data }),
   } satisfies PostRow;
-  return row satisfies Complete<typeof row, Omit<PostRow, 'history' | 'edited' | 'limited' | 'entry'>>;
+  return row satisfies Complete<typeof row, Omit<PostRow, 'history' | 'edited' | 'linkPreview' | 'limited' | 'entry'>>;
 }

@@ -3,6 +3,7 @@ import { profileImageKinds } from '../../identity/accounts/events.ts';
 import { createdAtOf } from './history.ts';
 import { isPublicOrUnlisted, isPublic } from './details.ts';
 import type { PostContent } from './events.ts';
+import { isErasedPreview } from '../link-previews/events.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { changedHandles } from '../edits/events.ts';
 import { extractEntities } from '../../../text/entities.ts';
@@ -30,10 +31,11 @@ export const posts = readModelTable({
     // Imported from a personal archive: see `PostHistory`.
     history: 'boolean not null',
     parent_unavailable: 'boolean not null',
-    // `media`, `poll` and `data` contain JSON.
+    // `media`, `poll`, `data` and `link_preview` contain JSON.
     media: 'text',
     poll: 'text',
     data: 'text',
+    link_preview: 'text',
     quoted_id: 'uuid',
     edited_at: 'bigint',
     // 0 for an imported post that was edited only before the import.
@@ -74,12 +76,15 @@ export const posts = readModelTable({
       media: details?.media ? JSON.stringify(details.media) : null,
       poll: details?.poll ? JSON.stringify(details.poll) : null,
       data: details?.data ?? null,
+      link_preview: null,
       quoted_id: details?.quote?.postId ?? null,
       edited_at: history?.editedAt ?? null,
       edit_count: history?.editedAt === undefined ? null : 0,
     }),
   },
   changedBy: {
+    // An erased preview stays attached if the system is recovered to a time before its removal.
+    LinkPreviewAttached: ({ postId, preview }) => ({ id: postId, link_preview: isErasedPreview(preview) ? null : JSON.stringify(preview) }),
     PostEdited: ({ postId, number, text, details, history }, { time }) => ({
       id: postId,
       text,
@@ -88,6 +93,7 @@ export const posts = readModelTable({
       language: details?.language ?? null,
       media: details?.media ? JSON.stringify(details.media) : null,
       data: details?.data ?? null,
+      link_preview: null,
       edited_at: history?.editedAt ?? time,
       edit_count: number,
       ...(details?.poll && { poll: JSON.stringify(details.poll) }),
@@ -141,6 +147,8 @@ export const imageUses = readModelTable({
     PostEdited: toImageRows,
     PostScheduled: ({ scheduleId, details }, { user }) =>
       details?.media?.map(({ id }) => ({ id, ended: null, owner: user, shown_by: scheduleId, purpose: 'scheduled', open: false })) ?? [],
+    LinkPreviewAttached: ({ postId, preview: { image }, followersOnly }, { user }) =>
+      image ? { id: image.id, ended: null, owner: user, shown_by: postId, purpose: 'post', open: !followersOnly } : [],
     ProfileChanged: (event, { user }) =>
       profileImageKinds.flatMap((purpose) =>
         event[purpose] ? { id: event[purpose].id, ended: null, owner: user, shown_by: user, purpose, open: true } : [],

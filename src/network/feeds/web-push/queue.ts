@@ -12,6 +12,7 @@ import type { Subscription } from './subscriptions.ts';
 
 /** Undelivered notifications are dropped after a day. */
 export const pushTtlSeconds = 24 * 3_600;
+export const pushTimeoutMs = 10_000;
 
 export interface QueuedPush {
   readonly tokenHash: Buffer;

@@ -4,11 +4,12 @@ import type { ContentEncoding } from 'web-push';
 import type { Clock } from '../../../platform/clock.ts';
 import { parseUrl } from '../../../text/parse-url.ts';
 import { parseRetryAfter } from '../../instance/delivery/retry-after.ts';
+import { createGuardedClient } from '../../../platform/http/guarded-client.ts';
+import { NonPublicAddress } from '../../../platform/http/public-agents.ts';
+import type { Destinations } from '../../../platform/http/guarded-client.ts';
 import { printableReason } from '../../instance/health/describe.ts';
 import { parseEndpoint } from './endpoint.ts';
-import { createPostClient, NonPublicAddress } from './http-client.ts';
-import type { NameResolver } from './http-client.ts';
-import { pushTtlSeconds } from './queue.ts';
+import { pushTimeoutMs, pushTtlSeconds } from './queue.ts';
 import type { PushKeys } from './keys.ts';
 import type { Subscription } from './subscriptions.ts';
 
@@ -37,9 +38,11 @@ export interface PushSender {
 /** The library signs VAPID tokens for 12 hours. Apple asks senders not to renew them more than once an hour. */
 const tokenReuseMs = 6 * 3_600_000;
 const tokensCachedMax = 1_000;
+/** Enough for an error message. */
+const responseBytesMax = 2_000;
 
-export function createPushSender(clock: Clock, ownServices: readonly string[], resolver?: NameResolver): PushSender {
-  const client = createPostClient(ownServices, resolver);
+export function createPushSender(clock: Clock, destinations: Destinations): PushSender {
+  const client = createGuardedClient(clock, destinations);
   const tokens = new LRUCache<string, { readonly header: string; readonly renewAt: number }>({ max: tokensCachedMax });
 
   function authorizationFor(origin: string, subject: string, { publicKey, privateKey }: PushKeys, encoding: ContentEncoding): string {
@@ -58,7 +61,7 @@ export function createPushSender(clock: Clock, ownServices: readonly string[], r
 
   return {
     async send({ endpoint, p256dh, auth, site, app }, payload, { keys, contact, signal }) {
-      const url = parseEndpoint(endpoint, ownServices);
+      const url = parseEndpoint(endpoint, destinations.privateOrigins);
       if (url === undefined) return { outcome: 'gone', reason: 'the service is no longer allowed' };
       const contentEncoding = app?.standard === false ? 'aesgcm' : 'aes128gcm';
       const { headers, body } = generateRequestDetails({ endpoint, keys: { p256dh, auth } }, payload, {
@@ -68,10 +71,15 @@ export function createPushSender(clock: Clock, ownServices: readonly string[], r
       headers['Authorization'] = authorizationFor(url.origin, subjectOf(contact, site), keys, contentEncoding);
       if (contentEncoding === 'aesgcm') headers['Crypto-Key'] += `;p256ecdsa=${keys.publicKey}`;
       try {
-        const response = await client.post(url, headers, body, signal);
+        const response = await client.post(url, body, {
+          headers: () => headers,
+          bytesMax: responseBytesMax,
+          timeoutMs: pushTimeoutMs,
+          signal,
+        });
         return {
           outcome: outcomeOf(response.status),
-          reason: printableReason(`HTTP ${response.status} ${withoutSecrets(response.body, url)}`),
+          reason: printableReason(`HTTP ${response.status} ${withoutSecrets(response.body.toString(), url)}`),
           retryAfterMs: parseRetryAfter(response.headers['retry-after'], clock.now()),
         };
       } catch (error) {

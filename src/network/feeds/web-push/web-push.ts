@@ -11,13 +11,14 @@ import type { AttemptResult, Lease } from '../../instance/delivery/queue.ts';
 import { startDeliveryWorker, WorkerStopping } from '../../instance/delivery/worker.ts';
 import { openAccessToken } from './apps/access-token.ts';
 import { buildAppPayload } from './apps/payload.ts';
+import type { Destinations } from '../../../platform/http/guarded-client.ts';
 import { buildDirectMessagePush } from '../../messaging/direct-messages/push.ts';
 import { collect } from './collect.ts';
 import { buildPushMessage, buildBrowserPayload } from './message.ts';
 import type { Reads } from './message.ts';
 import { createOutcomeHandler } from './outcomes.ts';
 import type { OutcomePorts } from './outcomes.ts';
-import { cleanUp, enqueue, pushQueue } from './queue.ts';
+import { cleanUp, enqueue, pushQueue, pushTimeoutMs } from './queue.ts';
 import type { QueuedPush } from './queue.ts';
 import type { PushSender } from './send.ts';
 import { readKeys } from './keys.ts';
@@ -45,11 +46,10 @@ interface Ports extends Pick<Reads, 'readMarkers'>, OutcomePorts, Pick<GatewaySe
 
 const readModelWaitMs = 1_000;
 const cleanUpIntervalMs = 60_000;
-const timeoutMs = 10_000;
 /** Each user has at most one notification in flight, so one user's unresponsive push service cannot delay the others. */
 const concurrentUsersMax = 32;
 
-export function startWebPush(ports: Ports, ownServices: readonly string[]): WebPush {
+export function startWebPush(ports: Ports, destinations: Destinations): WebPush {
   const { database, clock, metrics, log, caughtUp, about } = ports;
   const keys = () => readKeys(database, async () => (await import('./send.ts')).generateKeys());
   const handleOutcome = createOutcomeHandler(ports);
@@ -71,7 +71,7 @@ export function startWebPush(ports: Ports, ownServices: readonly string[]): WebP
     const payload = await render(push, position);
     if (payload === undefined) return { type: 'discard' };
     const { createPushSender } = await import('./send.ts');
-    sender ??= createPushSender(clock, ownServices);
+    sender ??= createPushSender(clock, destinations);
     const options = { keys: await keys(), contact: (await about.read()).contact, signal };
     // A slow database is not the push service's fault.
     if (signal.aborted) return { type: 'retry' };
@@ -96,7 +96,7 @@ export function startWebPush(ports: Ports, ownServices: readonly string[]): WebP
   }
 
   const queue = createDeliveryQueue<QueuedPush>(database, pushQueue);
-  const worker = startDeliveryWorker(ports, { queue, concurrency: concurrentUsersMax, timeoutMs, prepare, attempt });
+  const worker = startDeliveryWorker(ports, { queue, concurrency: concurrentUsersMax, timeoutMs: pushTimeoutMs, prepare, attempt });
   const { wake } = worker;
   return {
     async push(users, buildMessage) {
@@ -106,7 +106,7 @@ export function startWebPush(ports: Ports, ownServices: readonly string[]): WebP
       wake();
     },
     publicKey: async () => (await keys()).publicKey,
-    ownServices,
+    ownServices: destinations.privateOrigins,
     wake,
     async close() {
       await worker.stop();

@@ -4,6 +4,7 @@ import type { Image } from '../../model/image.ts';
 /** The images that an event attaches to a post, a direct message or a profile. */
 export function imagesInEvent(event: DomainEvent): readonly Image[] {
   if (event.type === 'PostCreated' || event.type === 'PostEdited' || event.type === 'PostScheduled') return event.details?.media ?? [];
+  if (event.type === 'LinkPreviewAttached') return event.preview.image ? [event.preview.image] : [];
   if (event.type === 'MessageSent') return event.media ?? [];
   return event.type === 'ProfileChanged' ? [event.avatar, event.header].flatMap((image) => image ?? []) : [];
 }

@@ -688,6 +688,7 @@ export interface ObjectTypes {
     readonly handle: string;
     readonly isMessage: boolean;
     readonly isQuote: boolean;
+    readonly linkPreview?: Source<'LinkPreview'> | null;
     readonly pictures: ReadonlyArray<Source<'EvidencePicture'>>;
     readonly postId: string;
     readonly text: string;
@@ -804,6 +805,13 @@ export interface ObjectTypes {
     readonly post?: Source<'Post'> | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
     readonly viewer?: Source<'User'> | null;
+  };
+  LinkPreview: {
+    readonly description: string;
+    readonly image?: Source<'Media'> | null;
+    readonly siteName: string;
+    readonly title: string;
+    readonly url: string;
   };
   LinkPreviewsPayload: {
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
@@ -1164,6 +1172,7 @@ export interface ObjectTypes {
     readonly line: Source<'ThreadLine'>;
     readonly linesAbove: ReadonlyArray<Source<'ThreadLine'>>;
     readonly linesBelow: ReadonlyArray<Source<'ThreadLine'>>;
+    readonly linkPreview?: Source<'LinkPreview'> | null;
     readonly media: ReadonlyArray<Source<'Media'>>;
     readonly mentions: ReadonlyArray<Source<'User'>>;
     readonly othersInTalk: ReadonlyArray<Source<'User'>>;

@@ -7,6 +7,8 @@ import { readVersions } from '../../content/edits/versions.ts';
 import type { DataJson } from '../../model/data.ts';
 import { live } from '../../model/live-schema.ts';
 import { isErasedImage } from '../../model/image.ts';
+import { findPreviewOfVersion } from '../../content/link-previews/read.ts';
+import type { LinkPreview } from '../../model/link-preview.ts';
 import type { Image } from '../../model/image.ts';
 import { isPublicOrUnlisted } from '../../content/posts/details.ts';
 import { isErasedPost } from '../../content/posts/redaction.ts';
@@ -53,6 +55,7 @@ export interface Evidence {
   readonly text: string;
   readonly contentWarning: string | undefined;
   readonly data?: DataJson | undefined;
+  readonly linkPreview?: Omit<LinkPreview, 'image'> | undefined;
   readonly pictures: readonly Image[];
   readonly inReplyTo: PostId | undefined;
 }
@@ -79,8 +82,10 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
   const shown = versions[0]!;
   const erased = isErasedVersion(shown);
   const text = erased ? '' : [shown.text, ...(versions.find(({ poll }) => poll)?.poll?.options ?? [])].join('\n○ ');
+  const preview = erased ? undefined : await findPreviewOfVersion(sources, id, versions.length - 1);
   // The images of a deleted post are retained only while a report is open.
-  const pictures = found.deleted && !found.reported ? [] : await collectImages(sources, id, versions, cutoff);
+  const pictures =
+    found.deleted && !found.reported ? [] : (await collectImages(sources, id, versions, cutoff)).concat(preview?.image ?? []);
   return {
     ...found,
     postId: id,
@@ -92,6 +97,7 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
     text,
     contentWarning: shown.contentWarning,
     data: shown.data,
+    linkPreview: preview && { url: preview.url, title: preview.title, description: preview.description, siteName: preview.siteName },
     pictures,
     inReplyTo: inReplyTo?.postId,
   };

@@ -4,6 +4,7 @@ import { positionParameter } from '../../../../src/events/position.ts';
 import { createPushSender, generateKeys } from '../../../../src/network/feeds/web-push/send.ts';
 import { gql, gqlResponse, register } from '../../../support/graphql-client.ts';
 import { startPushService } from '../../../support/push-service.ts';
+import { noInternet } from '../../../../src/platform/http/internet.ts';
 import type { Device, PushService } from '../../../support/push-service.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
@@ -163,8 +164,8 @@ describe.concurrent('Web Push', () => {
       site: system.urls[0],
     } as const;
     const options = { keys, contact: 'Write to ama@school.example.', signal: AbortSignal.timeout(20_000) };
-    const resolver = { resolve4: async () => ['127.0.0.1'], resolve6: async () => [] };
-    const sender = createPushSender(systemClock, [service.url], resolver);
+    const internet = { ...noInternet, resolve: async () => ['127.0.0.1'] };
+    const sender = createPushSender(systemClock, { internet, privateOrigins: [service.url] });
     await sender.send(subscription, '{}', options);
     expect(device.subject).toBe('mailto:ama@school.example');
     const endpoint = `https://push.localhost:${new URL(service.url).port}/`;

@@ -10,10 +10,11 @@ import { LongText } from '../../components/long-text.tsx';
 import { openPostDialog } from './open-dialog.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 
+const LinkCard = lazy(async () => (await import('../link-previews/card.tsx')).LinkCard, { hideSpinner: true });
 const PollCard = lazy(async () => (await import('../polls/poll.tsx')).PollCard, { hideSpinner: true });
 const QuoteCard = lazy(async () => (await import('../quotes/quote.tsx')).QuoteCard, { hideSpinner: true });
 
-/** A post's text, images, poll and quote. A content warning hides all of them. The sensitive flag alone hides only the images. */
+/** A post's text, images, poll, link preview and quote. A content warning hides all of them. The sensitive flag alone hides only the images. */
 export function PostText({ post, isFocal = false }: { readonly post: Post; readonly isFocal?: boolean }) {
   const { text, media, contentWarning, sensitive } = post;
   const [isOpen, setOpen] = useState(false);
@@ -22,7 +23,7 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
   const isShown = contentWarning === null || isOpen;
   const filtered = filterWarningOf(post.viewerFilters);
   if (filtered && !isFilterDismissed) return <FilteredPost warning={filtered} onShow={() => setFilterDismissed(true)} />;
-  const warning = contentWarning ?? (sensitive && media.length > 0 ? t('posts.sensitive') : null);
+  const warning = contentWarning ?? (sensitive && (media.length > 0 || post.linkPreview?.image) ? t('posts.sensitive') : null);
   // Only a post with data can lack both text and images.
   const isDataOnly = text.trim() === '' && media.length === 0;
   const body = isDataOnly ? (
@@ -46,6 +47,7 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
         <Gallery media={media} isHidden={warning !== null && !isOpen} onShow={() => setOpen(true)} isFullSize={isFocal} />
       )}
       {isShown && post.poll && <PollCard key={post.id} id={post.id} poll={post.poll} />}
+      {isShown && post.linkPreview && <LinkCard preview={post.linkPreview} showsImage={warning === null || isOpen} />}
       {isShown && post.quote && <QuoteCard quote={post.quote} />}
       {post.editedAt && (
         <button class="post-edited" type="button" aria-haspopup="dialog" onClick={() => openPostDialog('versions', post.id)}>

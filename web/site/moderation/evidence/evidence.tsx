@@ -49,6 +49,12 @@ export function PostEvidence({ post }: { readonly post: Evidence }) {
       {post.erased && <p class="mod-meta">{t('moderation.erased')}</p>}
       <PlainText text={[post.contentWarning, post.text].filter(Boolean).join('\n')} />
       <PostData data={post.data} />
+      {post.linkPreview && (
+        <details open>
+          <summary>{t('linkPreviews.title')}</summary>
+          <PlainText text={Object.values(post.linkPreview).filter(Boolean).join('\n')} />
+        </details>
+      )}
       {post.edits.length > 0 && (
         <details>
           <summary>{t('edits.history')}</summary>

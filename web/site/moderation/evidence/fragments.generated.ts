@@ -15,6 +15,12 @@ export type Evidence = {
   readonly deleted: boolean;
   readonly erased: boolean;
   readonly pictures: ReadonlyArray<{ readonly url: string; readonly description: string | null }>;
+  readonly linkPreview: {
+    readonly url: string;
+    readonly title: string;
+    readonly description: string;
+    readonly siteName: string;
+  } | null;
   readonly edits: ReadonlyArray<{
     readonly text: string;
     readonly contentWarning: string | null;
@@ -22,7 +28,7 @@ export type Evidence = {
     readonly createdAt: string;
   }>;
 };
-export const evidenceFragment = "fragment Evidence on Evidence{postId isMessage isQuote url handle createdAt text contentWarning data deleted erased pictures{url description}edits{text contentWarning data createdAt}}";
+export const evidenceFragment = "fragment Evidence on Evidence{postId isMessage isQuote url handle createdAt text contentWarning data deleted erased pictures{url description}linkPreview{url title description siteName}edits{text contentWarning data createdAt}}";
 
 export type ModeratedUser = {
   readonly handle: string;

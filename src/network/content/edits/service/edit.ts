@@ -13,6 +13,8 @@ import { parsePostId } from '../../../model/post-id.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult } from '../../../model/result.ts';
+import { requestPreview } from '../../link-previews/request.ts';
+import { findPreviewLink } from '../../link-previews/link.ts';
 import type { Result } from '../../../model/result.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import { checkStorable } from '../../../model/storable.ts';
@@ -66,6 +68,8 @@ async function tryEdit(context: Context, postId: PostId, input: ParsedInput): Pr
   // The command is sent even if the post is gone, because only the actor can recognize a retry.
   const content: Result<Content> = post ? await mergeContent(context, post, input) : { ok: true, text: '', details: {} };
   if (!content.ok) return content;
+  const link = post?.quotedId ? undefined : findPreviewLink(content, context.clientInfo.publicUrl);
+  const preview = post?.linkPreview?.url === link?.href ? post?.linkPreview : undefined;
   const edit = {
     postId,
     text: content.text,
@@ -75,11 +79,14 @@ async function tryEdit(context: Context, postId: PostId, input: ParsedInput): Pr
     ...(post?.poll && post.poll.endsAt <= context.services.clock.now() && { isPollOver: true as const }),
     ...(content.text === post?.text && { keepsText: true as const }),
     ...(content.details.data !== post?.data && { changesData: true as const }),
+    ...(preview && { preview }),
   };
   const changesNothing = post === null || hasContent(post, content);
   const command: EditPost = { type: 'EditPost', ...edit, changesNothing, asked: hashInput(input) };
   const sent = await sendPostCommand(context, command, changesNothing ? undefined : toDraft(post, content), input.commandId);
-  return sent.ok ? toEditResult(sent.outcome, command) : sent;
+  if (!sent.ok) return sent;
+  if (link && !preview && sent.outcome.accepted) await requestPreview(context, postId, content, sent.outcome.position);
+  return toEditResult(sent.outcome, command);
 }
 
 function toDraft({ id, inReplyTo, poll }: PostRow, { text, details }: Content): PostDraft {
@@ -112,7 +119,7 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
 
 function hasContent(post: PostRow, { text, details }: Content): boolean {
   const after = rowAfterEdit(post, { type: 'PostEdited', postId: post.id, number: 0, text, details }, 0);
-  return isDeepStrictEqual({ ...post, edited: null }, { ...after, edited: null });
+  return isDeepStrictEqual({ ...post, edited: null, linkPreview: null }, { ...after, edited: null, linkPreview: null });
 }
 
 /** The input's keys at every depth. The hash is part of stored fingerprints, so their order must not change. */

@@ -9,6 +9,7 @@ import type { Failure, IdempotentInput, Result } from '../../../model/result.ts'
 import { checkStorable } from '../../../model/storable.ts';
 import { parsePoll } from '../../polls/input.ts';
 import type { PollInput } from '../../polls/input.ts';
+import { requestPreview } from '../../link-previews/request.ts';
 import type { ReplyRule } from '../../threads/events.ts';
 import type { CreatePost } from '../commands.ts';
 import type { PostDetails } from '../details.ts';
@@ -55,6 +56,7 @@ export async function createPost(context: Context, input: CreatePostInput): Prom
     return { ...targetFailure, commandId: outcome.commandId };
   // For a retry, the actor returns the id of the original post.
   const { postId = command.postId } = outcome.accepted ? outcome : command;
+  if (outcome.accepted) await requestPreview(context, postId, command, outcome.position);
   return toResult(outcome, 'text', { postId });
 }
 

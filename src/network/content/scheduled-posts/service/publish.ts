@@ -2,6 +2,7 @@ import { sendCommand } from '../../../../gateway/send-command.ts';
 import type { Context } from '../../../model/context.ts';
 import { toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
+import { requestPreview } from '../../link-previews/request.ts';
 import { sendPostCommand } from '../../posts/rule.ts';
 import type { ScheduledPost } from '../queries.ts';
 import { prepareScheduledPost } from './prepare.ts';
@@ -22,5 +23,6 @@ async function tryToPublish(context: Context, scheduled: ScheduledPost): Promise
   if (!prepared.ok) return prepared;
   const command = { ...prepared.command, type: 'PublishScheduledPost', scheduleId: scheduled.id, revision: scheduled.revision } as const;
   const sent = await sendPostCommand(context, command, prepared.draft, null);
+  if (sent.ok && sent.outcome.accepted) await requestPreview(context, command.postId, command, sent.outcome.position);
   return sent.ok ? toResult(sent.outcome, 'text') : sent;
 }

@@ -82,6 +82,7 @@ export class IndexedHydrationCache implements HydrationCache {
         this.#posts.invalidate(event.postId);
         return true;
       case 'PostEdited':
+      case 'LinkPreviewAttached':
       case 'AnswerHidden':
       case 'AnswerUnhidden':
         this.#posts.invalidate(event.postId);

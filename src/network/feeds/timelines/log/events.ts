@@ -39,6 +39,7 @@ export const timelineEvents: ReadonlySet<EventType> = new Set([
   ...filterEventTypes,
   ...(['PostCreated', 'PostEdited', 'PostDeleted', 'PostReposted', 'RepostUndone', 'ProfileChanged'] as const),
   ...(['UserFollowed', 'UserUnfollowed', 'UserBlocked', 'UserUnblocked', 'UserMuted', 'UserUnmuted'] as const),
+  'LinkPreviewAttached',
   ...followedTagEventTypes,
   ...(['AccountSuspended', 'AccountRestored', 'AccountDeleted', 'AccountLimited', 'AccountUnlimited'] as const),
 ]);

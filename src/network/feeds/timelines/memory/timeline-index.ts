@@ -6,6 +6,7 @@ import type { PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { rowAfterEdit } from '../../../content/edits/events.ts';
 import type { PostEdited } from '../../../content/edits/events.ts';
+import type { LinkPreviewAttached } from '../../../content/link-previews/events.ts';
 import { Entry, profileChanges } from '../entry.ts';
 import { EntryStore } from './entry-store.ts';
 import { Relations } from './relations.ts';
@@ -82,6 +83,8 @@ export class TimelineIndex {
     if (event.type === 'PostDeleted') {
       this.entries.removePost(event.postId);
       this.publicEntries.removePost(event.postId);
+    } else if (event.type === 'LinkPreviewAttached') {
+      this.#attachPreview(event);
     } else if (event.type === 'RepostUndone') {
       this.entries.removeRepost(event.postId, this.relations.numberOf(user));
     } else if (event.type === 'ProfileChanged') {
@@ -89,6 +92,14 @@ export class TimelineIndex {
     } else if (event.type === 'PostCreated' && event.history) {
       this.authorsWithHistory.add(user);
     } else this.relations.apply(event, user);
+  }
+
+  /** An entry that was read from the read model may already be a later version. */
+  #attachPreview({ postId, version, preview }: LinkPreviewAttached): void {
+    const attach = ({ row, repost, mentionedIds }: Entry) =>
+      new Entry((row.edited?.count ?? 0) === version ? { ...row, linkPreview: preview } : row, repost, mentionedIds);
+    this.entries.change(postId, attach);
+    this.publicEntries.change(postId, attach);
   }
 
   /** Undefined if the index has no post by this user. The counts are stale. */

@@ -36,6 +36,7 @@ export interface HeldEvent extends Location {
 interface Post {
   /** Oldest first. A direct message has one version. */
   readonly versions: (Location & { readonly details?: PostDetails | undefined })[];
+  readonly previews: (Location & { readonly version: number })[];
   deletedIn?: number;
 }
 
@@ -49,12 +50,13 @@ export async function findHeldEvents(
   claims: readonly Claim[],
   signal: AbortSignal,
 ): Promise<HeldEvent[]> {
-  const posts = new Map(claims.map(({ hold }): [string | undefined, Post] => [hold.postId, { versions: [] }]));
+  const posts = new Map(claims.map(({ hold }): [string | undefined, Post] => [hold.postId, { versions: [], previews: [] }]));
   const profile: ProfileChange[] = [];
 
   function collect(event: DomainEvent, at: Location): void {
     if (event.type === 'PostCreated' || event.type === 'PostEdited')
       posts.get(event.postId)?.versions.push({ ...at, details: event.details });
+    if (event.type === 'LinkPreviewAttached') posts.get(event.postId)?.previews.push({ ...at, version: event.version });
     if (event.type === 'MessageSent') posts.get(event.messageId)?.versions.push(at);
     const deleted = event.type === 'PostDeleted' && posts.get(event.postId);
     if (deleted) deleted.deletedIn = at.commit;
@@ -85,6 +87,7 @@ function heldVersions(post: Post, claim: Claim): HeldEvent[] {
   const pollVersion = post.versions.findLastIndex(({ details }, number) => number <= range.first && details?.poll);
   return post.versions
     .filter(({ details }, number) => (number >= range.first && number <= range.last) || number === pollVersion || details?.quote)
+    .concat(post.previews.filter(({ version }) => version >= range.first && version <= range.last))
     .map(({ commit, index }) => ({ commit, index, hold: claim.hold }));
 }
 

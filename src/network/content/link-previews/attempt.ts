@@ -1,0 +1,78 @@
+import { limits } from '../../../config/limits.ts';
+import type { EventLog } from '../../../events/event-log.ts';
+import type { CommandId } from '../../../events/ids.ts';
+import { unpackPosition } from '../../../events/position.ts';
+import type { GatewayServices } from '../../../gateway/context.ts';
+import type { AttemptResult, Lease } from '../../instance/delivery/queue.ts';
+import type { Images } from '../../instance/media/images.ts';
+import type { LinkPreview } from '../../model/link-preview.ts';
+import { beginFetch, cachePage, findCachedPage } from './fetches.ts';
+import type { PagePreview } from './fetches.ts';
+import { copyImage, storeImage } from './images.ts';
+import { findPreviewLink } from './link.ts';
+import type { PageFetcher } from './page/fetcher.ts';
+import { findWaitingPost } from './queue.ts';
+import type { PreviewJob, WaitingPost } from './queue.ts';
+import { areLinkPreviewsEnabled } from './setting.ts';
+
+export interface AttemptPorts extends Pick<GatewayServices, 'database' | 'caughtUp' | 'commands' | 'logger'> {
+  readonly log: EventLog;
+  readonly images: Images;
+  readonly fetcher: PageFetcher;
+}
+
+type Job = PreviewJob & Lease;
+
+const readModelWaitMs = 5_000;
+
+/** Gives the job's post a preview, from the cache or from the linked site. */
+export async function attemptPreview(ports: AttemptPorts, job: Job, signal: AbortSignal): Promise<AttemptResult> {
+  const { log, database, caughtUp } = ports;
+  if (!(await areLinkPreviewsEnabled(log))) return { type: 'discard' };
+  if (!(await caughtUp.waitFor(['network'], unpackPosition(log.id, job.place), readModelWaitMs, true))) return { type: 'retry' };
+  const post = await findWaitingPost(database, job);
+  const url = post && findPreviewLink(post, job.site);
+  if (!post || !url) return { type: 'discard' };
+  const page = (await loadCached(ports, job, url)) ?? (await loadFresh(ports, job, url, signal));
+  if (typeof page === 'string') return { type: page };
+  await attach(ports, job, post, { url: url.href, ...page });
+  return { type: 'done' };
+}
+
+async function loadCached({ database, images }: AttemptPorts, job: Job, url: URL): Promise<PagePreview | 'discard' | undefined> {
+  const page = await findCachedPage(database, url);
+  if (page === null) return 'discard';
+  if (page?.image === undefined) return page;
+  const image = await copyImage(images, job.userId, page.image);
+  return image && { ...page, image };
+}
+
+async function loadFresh(ports: AttemptPorts, job: Job, url: URL, signal: AbortSignal): Promise<PagePreview | 'discard' | 'retry'> {
+  const { database, images, fetcher, logger } = ports;
+  const fetchId = await beginFetch(database, job, url);
+  if (fetchId === undefined) return 'retry';
+  const fetched = await fetcher.fetch(url, job.site, signal);
+  // An interrupted download must not be cached as a page without a title or an image.
+  if (signal.aborted) return 'retry';
+  if (!fetched.ok) {
+    if (fetched.isTemporary && job.attempts < limits.previewAttemptsMax) return 'retry';
+    // The URL is part of a post, which may be private.
+    logger.info({ postId: job.postId, reason: fetched.reason }, 'could not create a link preview');
+    await cachePage(database, fetchId, null);
+    return 'discard';
+  }
+  const { title, description, siteName, imageAlt } = fetched.metadata;
+  const image = fetched.imageFile && (await storeImage(images, job.userId, fetched.imageFile, imageAlt));
+  const page = { title, description, siteName, ...(image && { image }) };
+  await cachePage(database, fetchId, page);
+  return page;
+}
+
+/** The actor rejects the preview if the post was edited or deleted during the fetch, or its author was suspended. */
+async function attach({ commands, images }: AttemptPorts, { userId, postId }: Job, post: WaitingPost, preview: LinkPreview): Promise<void> {
+  const { version, followersOnly } = post;
+  if (preview.image) await images.uploads.claim(userId, preview.image.id);
+  const options = { commandId: `preview-${postId}-${version}` as CommandId, clientChose: false };
+  const { reply } = await commands.send(userId, { type: 'AttachLinkPreview', postId, version, followersOnly, preview }, options);
+  if (reply.outcome === 'rejected' && preview.image) await images.uploads.discard(preview.image.id);
+}

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { findPreviewLink } from '../../../../src/network/content/link-previews/link.ts';
+import { decodeHtml } from '../../../../src/network/content/link-previews/page/decode.ts';
+import { parseMetadata } from '../../../../src/network/content/link-previews/page/metadata.ts';
+
+const parse = (html: string) => parseMetadata(html, new URL('https://news.example/2026/story'));
+
+test.each([
+  ['Open Graph first', '<title>C</title><meta name="twitter:title" content="B"><META PROPERTY="OG:title" content=A>', 'A'],
+  ['a Twitter card next', '<title>C</title><meta property="og:title" content=" "><meta name="twitter:title" content="B">', 'B'],
+  ['entities and white space', '<title>\n Fish &amp;\tchips&#0;\0\u202e </title>', 'Fish & chips\ufffd'],
+  ['markup as text', '<title>The <b> element</title>', 'The <b> element'],
+  [
+    'nothing from scripts, comments or icons',
+    '<script>"<title>A</title>"</script><!--<title>B</title>--><svg><title>C</title></svg>',
+    undefined,
+  ],
+  ['whole characters', `<title>${'🐦'.repeat(500)}</title>`, `${'🐦'.repeat(99)}…`],
+  ['nothing after deep nesting', `<title>A</title>${'<i>'.repeat(300_000)}<meta property="og:title" content="B">`, 'A'],
+])('the title has %s', (_, html, title) => expect(parse(html)?.title).toBe(title));
+
+test('resolves an image against the page', () => {
+  expect(parse('<title>A</title><meta name="twitter:image" content="../a.png?x=1&amp;y=2">')?.imageUrl?.href).toBe(
+    'https://news.example/a.png?x=1&y=2',
+  );
+});
+
+test.each([
+  ['text/html; charset=Shift_JIS', '<meta charset=utf-8>\x93\xfa\x96\x7b', '日本'],
+  ['text/html', '<meta http-equiv="Content-Type" content="text/html; charset=windows-1251">\xcc\xe8\xf0', 'Мир'],
+  ['text/html; charset=unknown', '\x93caf\xe9\x94', '“café”'],
+  ['text/html; charset=latin1', '\xff\xfeA\0B\0', 'AB'],
+  ['text/html', 'caf\xc3\xa9\xe2\x80', 'café'],
+])('decodes %s (%#)', (contentType, bytes, text) => {
+  expect(decodeHtml(Buffer.from(bytes, 'latin1'), contentType).replace(/<.*>/, '')).toBe(text);
+});
+
+test('chooses the first link outside the site, which may be under a path', () => {
+  const text = 'http://club.example/social/@ann https://club.example/socialize, www.other.example';
+  expect(findPreviewLink({ text }, 'https://club.example/social')?.href).toBe('https://club.example/socialize');
+  expect(findPreviewLink({ text }, 'https://club.example')?.href).toBe('https://www.other.example/');
+});
