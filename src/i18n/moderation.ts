@@ -29,6 +29,9 @@ const kindMessages = {
   INVITATION_REVOKED: 'moderationLog.invitationRevoked',
   APPLICATION_APPROVED: 'moderationLog.requestApproved',
   APPLICATIONS_REFUSED: 'registration.declinedMany',
+  ANNOUNCEMENT_PUBLISHED: 'announcements.published',
+  ANNOUNCEMENT_EDITED: 'announcements.edited',
+  ANNOUNCEMENT_REMOVED: 'announcements.removed',
 } as const;
 
 export const outcomeMessages = {

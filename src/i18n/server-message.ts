@@ -1,4 +1,5 @@
 import { accountErrorTexts } from './catalogue/server/account-errors.ts';
+import { announcementErrorTexts } from './catalogue/server/announcement-errors.ts';
 import { directMessageErrorTexts } from './catalogue/server/direct-message-errors.ts';
 import { generalErrorTexts } from './catalogue/server/general-errors.ts';
 import { loginErrorTexts } from './catalogue/server/login-errors.ts';
@@ -14,6 +15,7 @@ import { scheduledPostErrorTexts } from './catalogue/server/scheduled-post-error
 /** The messages that the APIs send in English and that clients translate. Their ids and parameter names are public, so never change them. */
 export const serverTexts = {
   ...accountErrorTexts,
+  ...announcementErrorTexts,
   ...directMessageErrorTexts,
   ...generalErrorTexts,
   ...loginErrorTexts,

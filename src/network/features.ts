@@ -47,12 +47,14 @@ export { inboxFeature } from './messaging/inbox/feature.ts';
 
 export { accountStatusFeature } from './moderation/account-status/feature.ts';
 export { administrationFeature } from './moderation/administration/feature.ts';
+export { announcementsFeature } from './moderation/announcements/feature.ts';
 export { casesFeature } from './moderation/cases/feature.ts';
 export { decisionsFeature } from './moderation/decisions/feature.ts';
 export { evidenceFeature } from './moderation/evidence/feature.ts';
 export { recordFeature } from './moderation/record/feature.ts';
 export { reportsFeature } from './moderation/reports/feature.ts';
 
+export { directoryFeature } from './feeds/directory/feature.ts';
 export { listsFeature } from './feeds/lists/feature.ts';
 export { notificationsFeature } from './feeds/notifications/feature.ts';
 export { searchFeature } from './feeds/search/feature.ts';

@@ -46,6 +46,7 @@ import { MessageWatchers } from '../network/messaging/direct-messages/watchers.t
 import type { NetworkServices } from '../network/model/context.ts';
 import { Loaders } from '../network/model/loaders.ts';
 import { createOutboxRelay } from '../network/model/outbox-relay.ts';
+import { AnnouncementWatchers } from '../network/moderation/announcements/watchers.ts';
 import { AccountStatusWatchers } from '../network/moderation/account-status/watchers.ts';
 import { startMeasureExpiry } from '../network/moderation/decisions/expiry.ts';
 import { shareReads, createReadModel } from '../network/read-model.ts';
@@ -150,6 +151,7 @@ async function start(
     hydration: timelinePages,
     mail,
     messageWatchers,
+    announcementWatchers: new AnnouncementWatchers(),
     accountStatusWatchers: new AccountStatusWatchers(database),
     images,
     timelinePages,

@@ -144,6 +144,14 @@ export const apiLimits = {
   membersOnlyPollMs: 1_000,
   /** How long a media URL of a members-only site stays the same. It then works for as long again, because apps store their timelines. */
   memberMediaUrlDays: 7,
+  /** Announcements that have not ended. Every member receives all of them at once. */
+  announcementsMax: 10,
+  /** UTF-16 code units in an announcement, which appears above the home timeline. */
+  announcementLengthMax: 2_000,
+  /** The newest posts that the member directory reads to find recently active members. */
+  directoryPostsMax: 2_000,
+  /** Entries of the member directory that a Mastodon app can skip with `offset`. The database has to read each of them. */
+  directoryOffsetMax: 10_000,
   /** Concurrent data exports per node. Each user can run one at a time. */
   exportsAtOnceMax: 32,
 

@@ -4,6 +4,8 @@ import type { ViewerReactions } from './viewer-state.ts';
 export interface AccountSummary {
   readonly place: string;
   readonly locked: boolean;
+  readonly moderator: boolean;
+  readonly discoverable: boolean;
   readonly posted_at: number | null;
 }
 

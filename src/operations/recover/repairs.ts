@@ -38,6 +38,7 @@ export const repairs: { readonly [Type in EventType]?: Repairs<Extract<DomainEve
   },
   EmailAddressSet: { address: ({ address, revision }) => address === '' && { type: 'EmailAddressRemoved', revision: revision + 1 } },
   InvitationCreated: { code: ({ code, invitationId }) => code === '' && { type: 'InvitationEnded', invitationId } },
+  AnnouncementSaved: { text: ({ text, announcementId, by }) => text === '' && { type: 'AnnouncementRemoved', announcementId, by } },
   RecoveryCodeMade: { codeHash: ({ codeHash }) => codeHash === '' && { type: 'RecoveryCodeUsed' } },
   PasskeyAdded: { publicKey: ({ publicKey, keyId }) => publicKey === '' && { type: 'PasskeyRemoved', keyId } },
   IdentityLinked: { identity: ({ identity }) => identity === '' && { type: 'IdentityUnlinked' } },

@@ -141,6 +141,7 @@ export async function startSystem(
     images: await startImages({ ...ports, log, database }, {}),
     messageWatchers: {} as NetworkServices['messageWatchers'],
     limitUpload: (_, upload) => upload(),
+    announcementWatchers: {} as NetworkServices['announcementWatchers'],
     accountStatusWatchers: {} as NetworkServices['accountStatusWatchers'],
     pushNotifier: { push: async () => undefined },
     webPush: { push: async () => undefined, publicKey: async () => '', ownServices: [], wake() {}, async close() {} },

@@ -4,10 +4,12 @@ import { privacyParagraphs } from '../../../i18n/privacy.ts';
 import { mailtoOf } from '../../../text/contact.ts';
 import type { About } from '../../../network/instance/about/about.ts';
 import { pollSecondsMax, pollSecondsMin } from '../../../network/model/poll.ts';
+import type { Account } from '../entities/account.ts';
 import { textToHtml } from '../entities/html.ts';
 import { formatTime } from '../entities/time.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
+import { loadContactAccount } from './contact.ts';
 import { readSiteInfo } from './site-info.ts';
 import type { SiteInfo } from './site-info.ts';
 import { linkLengthMax } from '../../../text/text-length.ts';
@@ -16,8 +18,8 @@ import { linkLengthMax } from '../../../text/text-length.ts';
 const reported = { version: '4.2.0', api: 1 };
 
 export const instanceRoutes = [
-  route('GET /api/v2/instance', null, async ({ context }) => instanceV2(await readSiteInfo(context))),
-  route('GET instance', null, async ({ context }) => instanceV1(await readSiteInfo(context))),
+  route('GET /api/v2/instance', null, async ({ context }) => instanceV2(await readSiteInfo(context), await loadContactAccount(context))),
+  route('GET instance', null, async ({ context }) => instanceV1(await readSiteInfo(context), await loadContactAccount(context))),
   route('GET instance/rules', null, async ({ context }) => toRules(await context.services.about.read())),
   route(
     'GET instance/extended_description',
@@ -36,7 +38,7 @@ export const instanceRoutes = [
   ...['peers', 'activity', 'languages', 'domain_blocks'].map((list) => route(`GET instance/${list}`, null, () => [])),
 ];
 
-function instanceV2(site: SiteInfo) {
+function instanceV2(site: SiteInfo, contact: Account | null) {
   const { root, counts, isOpen, needsApproval } = site;
   return {
     ...commonFields(site),
@@ -54,11 +56,11 @@ function instanceV2(site: SiteInfo) {
       min_age: null,
       url: null,
     },
-    contact: { email: emailOf(site), account: null },
+    contact: { email: emailOf(site), account: contact },
   };
 }
 
-function instanceV1(site: SiteInfo) {
+function instanceV1(site: SiteInfo, contact: Account | null) {
   const { root, about, counts, isOpen, needsApproval } = site;
   const common = commonFields(site);
   return {
@@ -72,7 +74,7 @@ function instanceV1(site: SiteInfo) {
     approval_required: needsApproval,
     invites_enabled: false,
     email: emailOf(site),
-    contact_account: null,
+    contact_account: contact,
   };
 }
 

@@ -1,6 +1,8 @@
 import type { Route } from '../route.ts';
 import { accountRoutes } from './accounts.ts';
+import { announcementRoutes } from './announcements.ts';
 import { withMessageFallback, conversationRoutes } from './conversations.ts';
+import { directoryRoutes } from './directory.ts';
 import { filterRoutes } from './filters.ts';
 import { unsupportedRoutes } from './unsupported.ts';
 import { linkRoutes } from './links.ts';
@@ -22,7 +24,9 @@ import { timelineRoutes } from './timelines.ts';
 
 export const endpoints: readonly Route[] = [
   ...accountRoutes,
+  ...announcementRoutes,
   ...conversationRoutes,
+  ...directoryRoutes,
   ...filterRoutes,
   ...unsupportedRoutes,
   ...linkRoutes,

@@ -8,6 +8,7 @@ import type { Privacy, Setting } from '../../../network/identity/posting-default
 import { changePrivacySettings, getPrivacySettings } from '../../../network/identity/privacy/service.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { toAccount } from '../entities/account.ts';
+import { toOwnRole } from '../entities/role.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
@@ -64,7 +65,7 @@ async function loadCredentialAccount(context: Context, { exact = false } = {}) {
     ...account,
     discoverable: !notSuggested,
     source,
-    role: { id: '-99', name: '', color: '', permissions: '0', highlighted: false },
+    role: toOwnRole(account.roles),
   };
 }
 

@@ -6,10 +6,13 @@ import { getAccountSummary } from '../../../network/content/posts/service/accoun
 import type { AccountSummary } from '../../../network/model/summaries.ts';
 import { imageUrl, imageUrlVersion } from '../../../network/instance/media/urls.ts';
 import type { Context } from '../../../network/model/context.ts';
+import { visibleRoleOf } from '../../../network/feeds/directory/service/staff.ts';
+import type { Role } from '../../../network/identity/roles/roles.ts';
 import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
 import { packedPositionToNumericId } from '../ids.ts';
 import { textToHtml } from './html.ts';
+import { toRoleBadges } from './role.ts';
 import { formatDay } from './time.ts';
 import { when } from '../../../platform/maybe-promise.ts';
 
@@ -19,6 +22,7 @@ interface CachedAccount {
   readonly user: UserRow;
   readonly summary: AccountSummary;
   readonly root: string;
+  readonly role: Role | null;
   readonly urlVersion: number;
   readonly account: Account;
 }
@@ -39,11 +43,13 @@ export async function toAccount(user: UserRow, context: Context): Promise<Accoun
   return when(getAccountSummary(context, user.id), (summary) => {
     const root = context.clientInfo.publicUrl;
     const urlVersion = imageUrlVersion(context.services);
+    // Operators can change while the rows stay the same.
+    const role = visibleRoleOf(context, user.id, summary);
     const cached = cache.get(user.id);
-    if (cached?.user === user && cached.summary === summary && cached.root === root && cached.urlVersion === urlVersion)
+    if (cached?.user === user && cached.summary === summary && cached.root === root && cached.role === role && cached.urlVersion === urlVersion)
       return cached.account;
-    const account = serialize(user, summary, context);
-    if (context.loaders.cache) cache.set(user.id, { user, summary, root, urlVersion, account });
+    const account = serialize(user, summary, role, context);
+    if (context.loaders.cache) cache.set(user.id, { user, summary, root, urlVersion, role, account });
     return account;
   });
 }
@@ -53,10 +59,13 @@ export async function toUnavailableAccount(id: UserId, context: Context): Promis
   const t = translatorOf((await context.services.about.read()).language);
   const counts = { followerCount: 0, followingCount: 0, postCount: 0 };
   const user: UserRow = { id, handle: '-' as Handle, name: t('profile.unavailable'), bio: '', createdAt: 0, ...counts };
-  return { ...serialize(user, { place: '0', locked: false, posted_at: null }, context), id: hexToNumericId(id) };
+  return {
+    ...serialize(user, { place: '0', locked: false, moderator: false, discoverable: false, posted_at: null }, null, context),
+    id: hexToNumericId(id),
+  };
 }
 
-function serialize(user: UserRow, summary: AccountSummary, context: Context) {
+function serialize(user: UserRow, summary: AccountSummary, role: Role | null, context: Context) {
   const root = context.clientInfo.publicUrl;
   const [avatar, avatarStill] = imageUrlsOf('avatar', user, context);
   const [header, headerStill] = imageUrlsOf('header', user, context);
@@ -82,11 +91,11 @@ function serialize(user: UserRow, summary: AccountSummary, context: Context) {
     group: false,
     noindex: false,
     hide_collections: false,
-    discoverable: true,
+    discoverable: summary.discoverable,
     indexable: true,
     emojis: [],
     fields: [],
-    roles: [],
+    roles: toRoleBadges(role),
   };
 }
 

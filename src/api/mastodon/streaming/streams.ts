@@ -3,6 +3,7 @@ import { requireListId } from '../endpoints/lists.ts';
 import { hasScope } from '../transport/access.ts';
 import type { Params } from '../transport/params.ts';
 import { MastodonError } from '../transport/errors.ts';
+import { relayAnnouncements } from './announcements.ts';
 import { relayMessages } from './direct.ts';
 import { relayEdits, relayFilterChanges, relayNotifications, relayPosts } from './sources.ts';
 import type { Listener } from './sources.ts';
@@ -35,7 +36,11 @@ const streams: Readonly<Record<string, Open>> = {
     relayPosts(listener, 'homeTimelineChanges', watchHomeTimelineChanges(context, {}));
     relayFilterChanges(listener);
     if (canReadNotifications) relayNotifications(listener);
-    await Promise.all([relayEdits(listener), relayMessages(listener, canReadNotifications ? ['notification', 'delete'] : ['delete'])]);
+    await Promise.all([
+      relayEdits(listener),
+      relayAnnouncements(listener),
+      relayMessages(listener, canReadNotifications ? ['notification', 'delete'] : ['delete']),
+    ]);
   },
   'user:notification'(listener) {
     relayNotifications(listener);

@@ -1,5 +1,6 @@
 import { live } from '../../model/live-schema.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
+import { hasChosen } from '../../identity/privacy/table.ts';
 import type { AccountSummary } from '../../model/summaries.ts';
 
 /**
@@ -13,6 +14,8 @@ export const readAccountSummaries = sharedStatement<AccountSummary, 'ids'>(
   ['ids'],
   `select coalesce((select place from ${live}.users where id = wanted.id), 0) as place,
     exists (select from ${live}.locks where user_id = wanted.id and ended is null) as locked,
+    exists (select from ${live}.moderators where user_id = wanted.id) as moderator,
+    not ${hasChosen('wanted.id', 'notSuggested')} as discoverable,
     (select max(created_at)::float8 from (
       (select created_at, closed from ${live}.posts where author_id = wanted.id and not history order by place desc limit ${lastPostsMax})
       union all

@@ -81,7 +81,7 @@ export async function searchUsers(
 }
 
 /** Needs no escaping, because search words never contain tsquery syntax. */
-const prefixQuery = (words: readonly string[]) => words.map((word) => `'${word}':*`).join(' & ');
+export const prefixQuery = (words: readonly string[]) => words.map((word) => `'${word}':*`).join(' & ');
 
 /**
  * Returns up to `rankAllMax + 1` matches. The handle index is tried first because a scan of it can stop early, whereas the word index

@@ -14,7 +14,8 @@ import type { UserColumns, UserRow } from '../../model/user-row.ts';
 
 export interface Suggestion {
   readonly user: UserRow;
-  readonly reason: keyof typeof sources;
+  readonly source: keyof typeof sources;
+  readonly reason: (typeof reasons)[keyof typeof sources];
   /** Up to three of the viewer's followees who follow the suggested user. */
   readonly through: readonly UserId[];
 }
@@ -32,6 +33,8 @@ const followerCount = (user: string) => `(select follower_count from ${live}.use
 
 /** Each source selects rows of (id, score, through). Sources are queried in this order until there are enough suggestions. */
 const sources = {
+  INVITER: `select inviter_id as id, 0 as score, '{}'::text[] as through from ${live}.inviters where user_id = $1`,
+
   // Users followed by several followees rank first. Large accounts are weighted down, because almost everyone has a path to them.
   FRIENDS: `
     select id, (ways > 1)::int + ways / ln(10 + ${followerCount('found.id')}) as score, through from (
@@ -56,7 +59,14 @@ const sources = {
           where marks > 0 or (select post_id from ${live}.post_patterns where post_id = newest.post_id) is null group by 1
           union all select parent_author_id, 2 * count(distinct author_id) from newest where parent_author_id <> author_id group by 1
         ) counted group by id order by points desc, id limit ${candidatesMax}) found`,
+
+  // A new site has neither follows nor posts to go by.
+  NEW_MEMBERS: `
+    select id, place as score, '{}'::text[] as through from (select id, place from ${live}.users order by place desc limit ${candidatesMax}) newest`,
 };
+
+/** Released clients know only three reasons, so each later source reports the closest one. */
+const reasons = { INVITER: 'CHOSEN', FRIENDS: 'FRIENDS', CHOSEN: 'CHOSEN', POPULAR: 'POPULAR', NEW_MEMBERS: 'POPULAR' } as const;
 
 const hasNotified = (actor: string, recipient: string, kinds: string) =>
   `exists (select from ${live}.notifications where recipient = ${recipient} and kind in (${kinds}) and actor = ${actor} and not undone)`;
@@ -80,23 +90,32 @@ const exclusions = [
   isIgnored,
 ].join(' or ');
 
-/** `chosen` has the operators' recommendations. `now` is in milliseconds since the epoch. */
+interface SuggestionOptions {
+  readonly count: number;
+  /** The operators' recommendations. */
+  readonly chosen: readonly Handle[];
+  readonly includesNewMembers: boolean;
+  /** Milliseconds since the epoch. */
+  readonly now: number;
+}
+
 export async function findSuggestions(
   db: Queryable,
   viewer: UserId | null,
-  { count, chosen, now }: { readonly count: number; readonly chosen: readonly Handle[]; readonly now: number },
+  { count, chosen, includesNewMembers, now }: SuggestionOptions,
 ): Promise<Suggestion[]> {
   const found = new Map<UserId, Suggestion>();
-  for (const reason of Object.keys(sources) as Suggestion['reason'][]) {
-    if (found.size >= count || (reason === 'CHOSEN' && chosen.length === 0)) continue;
+  for (const source of Object.keys(sources) as Suggestion['source'][]) {
+    if (found.size >= count || (source === 'CHOSEN' && chosen.length === 0) || (source === 'NEW_MEMBERS' && !includesNewMembers)) continue;
     const rows = await db.query<UserColumns & { through: UserId[] }>({
-      name: `suggestions ${reason}`,
+      name: `suggestions ${source}`,
       text: `select through, ${userColumns} from (
-          select * from (${sources[reason]} order by score desc, id offset 0) candidate where (${exclusions}) is not true limit $3
+          select * from (${sources[source]} order by score desc, id offset 0) candidate where (${exclusions}) is not true limit $3
         ) best join ${live}.users using (id) order by score desc, id`,
-      values: [viewer, Math.round(now - moderationWindowMs), count, ...(reason === 'CHOSEN' ? [textArray(chosen)] : [])],
+      values: [viewer, Math.round(now - moderationWindowMs), count, ...(source === 'CHOSEN' ? [textArray(chosen)] : [])],
     });
-    for (const row of rows) if (!found.has(row.user_id)) found.set(row.user_id, { user: userRow(row), reason, through: row.through });
+    for (const row of rows)
+      if (!found.has(row.user_id)) found.set(row.user_id, { user: userRow(row), source, reason: reasons[source], through: row.through });
   }
   return [...found.values()].slice(0, count);
 }

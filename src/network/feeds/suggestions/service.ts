@@ -2,6 +2,7 @@ import { pageRange } from '../../../gateway/connections.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
+import { revealsMembers } from '../directory/access.ts';
 import { findSuggestions } from './queries.ts';
 import type { Suggestion } from './queries.ts';
 
@@ -9,5 +10,10 @@ export async function listSuggestions(context: Context, args: { readonly first: 
   const { database, logId, clock, suggested = [] } = context.services;
   const { count } = pageRange(args, 'suggestions', logId);
   await waitForAtLeast(context, ['network'], args.atLeast);
-  return findSuggestions(database, context.viewerId, { count, chosen: suggested, now: clock.now() });
+  return findSuggestions(database, context.viewerId, {
+    count,
+    chosen: suggested,
+    includesNewMembers: context.viewerId !== null && revealsMembers(context),
+    now: clock.now(),
+  });
 }

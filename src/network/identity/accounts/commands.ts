@@ -1,5 +1,6 @@
 import type { Handle } from '../../../platform/handle.ts';
-import { parseHandle, userIdOf } from '../../../events/ids.ts';
+import { parseHandle, parseUserId, userIdOf } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
@@ -28,6 +29,8 @@ export type RegisterUser = {
   readonly identity?: string;
   /** It is linked in the same commit, so that a crash cannot leave an account that the product cannot find. */
   readonly externalId?: string;
+  /** The staff member whose invitation was used. */
+  readonly inviterId?: UserId;
 };
 
 /** Omitted fields are unchanged. */
@@ -62,27 +65,38 @@ const registerUser: AccountCommandDefinition<RegisterUser> = {
   type: 'RegisterUser',
   rateLimit: 'unlimited',
   format: 3,
-  requiredFormat: ({ identity, externalId }) => (externalId ? 7 : identity ? 6 : undefined),
+  requiredFormat: ({ identity, externalId, inviterId }) => (externalId || inviterId ? 7 : identity ? 6 : undefined),
   parse(body) {
     const handle = parseString(body['handle'], parseHandle);
     const name = parseString(body['name'], storableText);
     const passwordHash = parseString(body['passwordHash'], parsePasswordHash);
     const identity = parseString(body['identity'], parseDigest);
     const externalId = parseString(body['externalId'], parseExternalId);
-    if (typeof externalId !== typeof body['externalId']) return undefined;
+    const inviterId = parseString(body['inviterId'], parseUserId);
+    if (typeof externalId !== typeof body['externalId'] || typeof inviterId !== typeof body['inviterId']) return undefined;
     if (!handle || name === undefined || !passwordHash) return undefined;
     if (name.length > nameLengthMax || typeof identity !== typeof body['identity']) return undefined;
-    return { type: 'RegisterUser', handle, name, passwordHash, ...(identity && { identity }), ...(externalId && { externalId }) };
+    return {
+      type: 'RegisterUser',
+      handle,
+      name,
+      passwordHash,
+      ...(identity && { identity }),
+      ...(externalId && { externalId }),
+      ...(inviterId && { inviterId }),
+    };
   },
   // Handles are unique only if each is registered in the stream derived from it.
   ownerOf: ({ handle }, namespace) => userIdOf(handle, namespace),
   fingerprintFields: ({ handle, name }) => [handle, name],
   conflictKey: () => undefined,
-  decide({ handle, name, passwordHash, identity, externalId }, state) {
+  decide({ handle, name, passwordHash, identity, externalId, inviterId }, state) {
     if (state.registered) return reject('handle-taken');
     const registered = { type: 'UserRegistered', handle, name, passwordHash } as const;
     if (externalId !== undefined) return accept(registered, { type: 'ExternalIdLinked', externalId });
-    return identity === undefined ? accept(registered) : accept(registered, { type: 'IdentityLinked', identity });
+    const linked = identity === undefined ? [] : [{ type: 'IdentityLinked', identity } as const];
+    const invited = inviterId === undefined ? [] : [{ type: 'InviterRecorded', inviterId } as const];
+    return accept(registered, ...linked, ...invited);
   },
 };
 

@@ -10,7 +10,7 @@ import type { Application } from './applications.ts';
 import { invitationUrl } from './invitations/codes.ts';
 import type { Invitation } from './invitations/store.ts';
 import { approveApplication, countPendingApplications, listPendingApplications, refuseApplications } from './service/applications.ts';
-import { invite, listOpenInvitations, revokeInvitation } from './service/invitations.ts';
+import { invite, listInvitedHandles, listOpenInvitations, revokeInvitation } from './service/invitations.ts';
 import { getRegistrationMode, setRegistrationMode } from './service/mode.ts';
 import { isInvitationValid, register } from './service/register.ts';
 
@@ -54,6 +54,7 @@ export const resolvers = {
 
   Invitation: {
     url: (invitation, _, { clientInfo }) => invitationUrl(invitation, clientInfo.publicUrl),
+    usedBy: (invitation, _, context) => listInvitedHandles(context, invitation),
     createdBy: async ({ issuerId }, _, { loaders }) => issuerId && (await loaders.users.load(issuerId))?.handle,
   },
 } satisfies Resolvers;

@@ -7,7 +7,7 @@ import type { FeedItem } from './feed-item.ts';
 /** An event that the read model has applied. */
 export interface FeedEvent {
   readonly event: DomainEvent;
-  /** The user whose stream contains it. */
+  /** The user whose stream contains it, or the staff member who changed an announcement. */
   readonly user: UserId;
   readonly position: Position;
 }

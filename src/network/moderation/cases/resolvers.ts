@@ -20,6 +20,7 @@ import {
   getLastDecisionId,
   listAccountHistory,
   listCaseAncestors,
+  listCaseAppeals,
   listCaseProfiles,
   listOpenReports,
   listOtherReports,
@@ -60,6 +61,7 @@ export const resolvers = {
   Case: {
     person: (subject, _, context) => getCaseAccount(context, subject),
     reports: (subject, _, context) => listOpenReports(context, subject),
+    appeals: (subject, _, context) => listCaseAppeals(context, subject),
     otherReports: (subject, _, context) => listOtherReports(context, subject),
     post: (subject, _, context) => getCasePost(context, subject),
     above: (subject, _, context) => listCaseAncestors(context, subject),

@@ -19,15 +19,19 @@ export interface ModeratedAccount {
   readonly limited: boolean;
   readonly suspended: boolean;
   readonly deleted: boolean;
+  readonly invitedBy: Handle | null;
 }
+
+/** Selects a `ModeratedAccount` from `users`. */
+export const moderatedAccountColumns = `id, handle, name, avatar::json, header::json,
+  created_at::float8 as "createdAt", ${isLimited('users.id')} as limited, ${isDeleted('users.id')} as deleted,
+  exists (select from ${live}.absences where user_id = id and state = 'suspended') as suspended,
+  (select inviter.handle from ${live}.inviters join ${live}.users inviter on inviter.id = inviter_id where user_id = users.id) as "invitedBy"`;
 
 export async function findAccount(db: Queryable, id: UserId): Promise<ModeratedAccount | undefined> {
   const [found] = await db.query<ModeratedAccount>({
     name: 'moderated-person',
-    text: `select id, handle, name, avatar::json, header::json,
-        created_at::float8 as "createdAt", ${isLimited('users.id')} as limited, ${isDeleted('users.id')} as deleted,
-        exists (select from ${live}.absences where user_id = id and state = 'suspended') as suspended
-      from ${live}.users where id = $1`,
+    text: `select ${moderatedAccountColumns} from ${live}.users where id = $1`,
     values: [id],
   });
   return found;

@@ -3,6 +3,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { admissionKinds } from '../../identity/registration/events.ts';
 import { live } from '../../model/live-schema.ts';
+import { announcementKinds } from '../announcements/events.ts';
 import { commandLineDecisionId } from '../decisions/events.ts';
 import type { DecisionId, Measure } from '../decisions/events.ts';
 import { isDeleted, isLimited } from '../../visibility/accounts-sql.ts';
@@ -29,7 +30,8 @@ function read(db: Queryable, where: string, values: readonly unknown[], count: n
   return db.query({
     text: `select entry.place as id, at::float8, kind, users.id as "userId", users.handle, ${isDeleted('users.id')} as "userDeleted",
         (select handle from ${live}.users where id = by_id) as by, decision_id as "decisionId",
-        coalesce(entry.post_id, reports.post_id) as "postId", measures, rule, words, until::float8, people::float8, (${appealStatusSql}) as appeal,
+        coalesce(entry.post_id, reports.post_id) as "postId", measures, rule, until::float8, people::float8, (${appealStatusSql}) as appeal,
+        coalesce((select text from ${live}.announcements where saved_place = entry.place), words) as words,
         coalesce(decision_id, '') = '${commandLineDecisionId}' and not exists (
           select from ${live}.absences where (absences.user_id, absences.place) = (entry.user_id, entry.place)) as "isLifted",
         ${isInEffect} as "isInEffect"
@@ -40,21 +42,23 @@ function read(db: Queryable, where: string, values: readonly unknown[], count: n
   });
 }
 
+const isAnnouncement = `entry.kind in ('${announcementKinds.join("', '")}')`;
 const isAdmission = `entry.kind in ('${admissionKinds.join("', '")}')`;
 
-/** SQL condition on `entry`. Users see the entries about them, except notes, admissions and dismissed reports. */
-export const isShownToUser = `(entry.kind not in ('NOTE', 'REPORT_CLOSED') and not ${isAdmission} and (entry.kind <> 'DECISION' or entry.measures <> '{}'))`;
+/** SQL condition on `entry`. Users see the entries about them, except notes, admissions, announcements and dismissed reports. */
+export const isShownToUser = `(entry.kind not in ('NOTE', 'REPORT_CLOSED') and not ${isAdmission} and not ${isAnnouncement}
+  and (entry.kind <> 'DECISION' or entry.measures <> '{}'))`;
 
 /** Moderators see no more about themselves than any other user does. */
 export async function readRecord(db: Queryable, viewer: UserId, after: string | null, count: number): Promise<RecordEntry[]> {
-  const where = `(users.id <> $1 or ${isShownToUser} or ${isAdmission}) and entry.place < $2`;
+  const where = `(users.id <> $1 or ${isShownToUser} or ${isAdmission} or ${isAnnouncement}) and entry.place < $2`;
   const entries = await read(db, where, [viewer, after ?? Number.MAX_SAFE_INTEGER], count);
   return entries.map((each) => (each.userId === viewer && each.by !== each.handle ? { ...each, by: null } : each));
 }
 
 export function readHistory(db: Queryable, user: UserId): Promise<RecordEntry[]> {
-  // A moderator's own invitations must not push decisions about that moderator off the page.
-  return read(db, 'entry.user_id = $1 and report_id is null and people is null', [user], limits.pageSizeMax);
+  // A moderator's own invitations and announcements must not push decisions about that moderator off the page.
+  return read(db, `entry.user_id = $1 and report_id is null and people is null and not ${isAnnouncement}`, [user], limits.pageSizeMax);
 }
 
 /** Omits the moderators' names. */
@@ -90,4 +94,9 @@ export async function findAppealOutcome(db: Queryable, user: UserId, id: Decisio
 export async function readOpenAppeals(db: Queryable, viewer: UserId, count: number): Promise<RecordEntry[]> {
   const oldest = `select place from ${live}.open_appeals where user_id <> $1 order by place limit ${count}`;
   return (await read(db, `entry.place = any(array(${oldest}))`, [viewer], count)).toReversed();
+}
+
+/** The user's open appeals, newest first. */
+export function readAppealsBy(db: Queryable, user: UserId): Promise<RecordEntry[]> {
+  return read(db, `entry.place = any(array(select place from ${live}.open_appeals where user_id = $1))`, [user], limits.pageSizeMax);
 }

@@ -25,6 +25,7 @@ export const moderationRecord = readModelTable({
   },
   key: ['place'],
   indexes: { mod_record_by_user: '(user_id, place)' },
+  readsSystemStreams: true,
   addedBy: {
     ModerationDecided: ({ decisionId, by, postId, measures, rule, words, until }, context) =>
       toRow('DECISION', context, { decision_id: decisionId, by_id: by, post_id: postId, measures: measures.join(' '), rule, words, until }),
@@ -37,6 +38,10 @@ export const moderationRecord = readModelTable({
     RoleTaken: ({ by }, context) => toRow('ROLE_TAKEN', context, { by_id: by }),
     ResetLinkGiven: ({ by }, context) => toRow('RESET_LINK', context, { by_id: by }),
     AdmissionRecorded: ({ kind, by, count, until }, context) => toRow(kind, context, { by_id: by, people: count, until }),
+    // The text is not copied, so that removing an announcement deletes it.
+    AnnouncementSaved: ({ by, revision, endsAt }, context) =>
+      toRow(revision === 1 ? 'ANNOUNCEMENT_PUBLISHED' : 'ANNOUNCEMENT_EDITED', context, { user_id: by, by_id: by, until: endsAt }),
+    AnnouncementRemoved: ({ by }, context) => toRow('ANNOUNCEMENT_REMOVED', context, { user_id: by, by_id: by }),
     AccountSuspended: (_, context) => fromCommandLine('DECISION', context, { measures: 'SUSPEND', decision_id: commandLineDecisionId }),
     AccountRestored: (_, context) => fromCommandLine('DECISION', context, { measures: 'RESTORE' }),
     PostDeleted: ({ postId, byOperator }, context) =>

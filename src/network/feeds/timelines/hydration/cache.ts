@@ -267,6 +267,7 @@ const ignoredEventTypes: ReadonlySet<EventType> = new Set([
   'ListReplyPolicyChanged',
   ...(['RecordCreated', 'RecordDeleted'] as const),
   'WebhookCheckpointed',
+  ...(['InviterRecorded', 'AnnouncementSaved', 'AnnouncementRemoved', 'AnnouncementDismissed'] as const),
   ...(['ConversationMuted', 'ConversationUnmuted', 'ConversationArchived', 'ConversationUnarchived'] as const),
   ...(['DefaultVisibilityChosen', 'DefaultSensitivityChosen', 'DefaultLanguageChosen', 'TrackerLaunched', 'TrackerStopped'] as const),
   ...(['TagFollowed', 'TagUnfollowed', 'ListCreated', 'ListRenamed', 'ListDeleted', 'ListMemberAdded', 'ListMemberRemoved'] as const),

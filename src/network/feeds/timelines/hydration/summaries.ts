@@ -13,7 +13,7 @@ import { RowCache } from './row-cache.ts';
 /** These rows are small, so this size holds more users than the cache of profiles does. */
 const userBytesMax = 6 * 1024 ** 2;
 
-/** The part of the hydration cache that only the Mastodon API reads. It stays empty on a site without apps. */
+/** The part of the hydration cache that only the Mastodon API and `User.staffRole` read. */
 export class SummaryCache {
   readonly #accounts: RowCache<UserId, AccountSummary>;
   readonly #viewers: RowCache<UserId, ViewerSummary>;
@@ -38,6 +38,7 @@ export class SummaryCache {
       case 'PostDeleted':
       case 'UserRegistered':
       case 'AccountLocked':
+      case 'PrivacyChosen':
         return this.#accounts.invalidate(user);
       case 'PostPinned':
       case 'PostUnpinned':

@@ -57,6 +57,7 @@ const relevantEvents: ReadonlySet<EventType> = new Set([
   ...listTimelineEventTypes,
   ...sessionRevokingEvents,
   ...postChangeEventTypes,
+  ...(['AnnouncementSaved', 'AnnouncementRemoved', 'AnnouncementDismissed'] as const),
   'PostLiked',
   'PostUnliked',
   'MessageSent',
@@ -69,10 +70,10 @@ const relevantEvents: ReadonlySet<EventType> = new Set([
 export function extractEvents(logId: LogId, commits: readonly RecordedCommit[]): EnrichedEvent[] {
   const found: EnrichedEvent[] = [];
   for (const { commit, stream, time, events } of commits) {
-    const user = streamOwner(stream);
-    if (user === undefined) continue;
+    const owner = streamOwner(stream);
     for (const [index, event] of events.entries()) {
-      if (!relevantEvents.has(event.type)) continue;
+      const user = event.type === 'AnnouncementSaved' || event.type === 'AnnouncementRemoved' ? event.by : owner;
+      if (user === undefined || !relevantEvents.has(event.type)) continue;
       const position = { logId, commit, index };
       const repost = event.type === 'PostReposted' ? { by: user, at: time } : null;
       const isEntry = (event.type === 'PostCreated' && !event.history) || event.type === 'PostReposted';

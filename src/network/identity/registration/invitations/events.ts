@@ -23,6 +23,9 @@ export type InvitationUsed = { readonly type: 'InvitationUsed'; readonly invitat
 /** The invitation was revoked, has expired, or has lost its issuer. This is the last event of its stream, and may be the only one. */
 export type InvitationEnded = { readonly type: 'InvitationEnded'; readonly invitationId: string };
 
+/** In the new member's stream, in the commit that creates the account. It outlasts the invitation. */
+export type InviterRecorded = { readonly type: 'InviterRecorded'; readonly inviterId: UserId };
+
 type CreatedFields = [string, string, string, number, number, number, Issuer['id'], Issuer['role'], Issuer['term']];
 
 const invitationKey = () => 'invitation';
@@ -66,11 +69,14 @@ export const invitationEvents = {
   InvitationUsed: defineEvent<InvitationUsed, [string, readonly UserId[]]>({
     version: 1,
     generation: 5,
-    personal: [],
+    personal: ['userIds'],
+    redaction: { rules: [{ fields: ['userIds'], until: invitationKey, redact: (event) => ({ ...event, userIds: [] }) }] },
     toFields: ({ invitationId, userIds }) => [invitationId, userIds],
     fits: ([invitationId, userIds, ...rest]) => isId(invitationId) && Array.isArray(userIds) && userIds.every(isId) && rest.length === 0,
     fromFields: ([invitationId, userIds]) => ({ type: 'InvitationUsed', invitationId, userIds }),
   }),
 
   InvitationEnded: defineIdEvent<InvitationEnded>('InvitationEnded', 'invitationId', 5, { ends: invitationKey }),
+
+  InviterRecorded: defineIdEvent<InviterRecorded>('InviterRecorded', 'inviterId', 5, { placeholder: true }),
 };

@@ -4,6 +4,9 @@ import { rethrowAsApiError } from '../../../model/append-failure.ts';
 import type { NetworkServices } from '../../../model/context.ts';
 import { recordOrDefer } from '../../../model/outbox-relay.ts';
 import type { OutboxPorts } from '../../../model/outbox-relay.ts';
+import type { Handle } from '../../../../platform/handle.ts';
+import { live } from '../../../model/live-schema.ts';
+import { isDeleted } from '../../../visibility/accounts-sql.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { hasValidIssuer } from '../../accounts/issuers.ts';
 import type { Issuer } from '../../accounts/issuers.ts';
@@ -85,20 +88,34 @@ export async function isInvited(services: NetworkServices, code: string, userId:
   return found.length > 0;
 }
 
-/** Call `isInvited` first. A retry for the same user does not consume another use. */
-export async function redeemInvitation(services: NetworkServices, input: string, userId: UserId): Promise<boolean> {
+/** Call `isInvited` first. A retry for the same user does not consume another use. Returns undefined if the code is not usable. */
+export async function redeemInvitation(
+  services: NetworkServices,
+  input: string,
+  userId: UserId,
+): Promise<Pick<Invitation, 'issuerId'> | undefined> {
   const { database, clock, operators } = services;
   const code = normalizeCode(input);
-  const redeemed = await database.transaction({}, async (db) => {
+  const [redeemed] = await database.transaction({}, async (db) => {
     if (!(await lockInvitation(db, code))) return [];
-    return db.query({
+    return db.query<Pick<Invitation, 'issuerId'>>({
       text: `update starling.invitations set used_by = array_remove(used_by, $3::uuid) || $3::uuid
-        where code = $1 and exists (${selectUsable}) returning 1`,
+        where code = $1 and exists (${selectUsable}) returning issuer_id as "issuerId"`,
       values: [code, clock.now(), userId, operators.named],
     });
   });
-  if (redeemed.length === 0) return false;
+  if (redeemed === undefined) return undefined;
   // The use must reach the log before the account does, or losing the database would give it back.
   await recordInvitation(services, code).catch(rethrowAsApiError);
-  return true;
+  return redeemed;
+}
+
+/** The accounts that were created with an invitation and still exist, newest first. */
+export async function readInvitedHandles({ database }: OutboxPorts, code: string): Promise<Handle[]> {
+  const rows = await database.query<{ handle: Handle }>({
+    text: `select handle from ${live}.users where id = any(array(select unnest(used_by) from ${currentInvitations} where ${hasCode}))
+      and not ${isDeleted('users.id')} order by place desc`,
+    values: [code],
+  });
+  return rows.map(({ handle }) => handle);
 }

@@ -1,4 +1,5 @@
 import { readModelTable } from '../../../model/table.ts';
+import { wasDeleted } from '../../accounts/inactive-accounts.ts';
 
 /** Invitations that have not ended, including those that are used up. Times are in milliseconds since the epoch. */
 const invitations = readModelTable({
@@ -54,4 +55,15 @@ const endedInvitations = readModelTable({
   onAccountDeletion: { keepBecause: 'it names no users' },
 });
 
-export const invitationTables = [invitations, invitationUses, endedInvitations];
+/** Who invited each member. Invitations from the command line have no inviter. */
+const inviters = readModelTable({
+  name: 'inviters',
+  columns: { user_id: 'uuid not null', inviter_id: 'uuid not null', place: 'bigint not null' },
+  key: ['user_id'],
+  indexes: { inviters_by_inviter: '(inviter_id)' },
+  addedBy: { InviterRecorded: ({ inviterId }, { user }) => ({ user_id: user, inviter_id: inviterId }) },
+  unless: wasDeleted('new.inviter_id'),
+  onAccountDeletion: { deleteBy: ['user_id', 'inviter_id'] },
+});
+
+export const invitationTables = [invitations, invitationUses, endedInvitations, inviters];

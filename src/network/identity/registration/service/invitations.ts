@@ -10,7 +10,7 @@ import { authorizeModerator, catchUp, isCommandLine } from '../../roles/caller.t
 import type { Caller, CommandLine } from '../../roles/caller.ts';
 import { recordAdmission, tryRecordAdmission } from './applications.ts';
 import { normalizeCode } from '../invitations/codes.ts';
-import { createInvitation, endInvitation, listInvitations } from '../invitations/store.ts';
+import { createInvitation, endInvitation, listInvitations, readInvitedHandles } from '../invitations/store.ts';
 import type { Invitation, InvitationOptions } from '../invitations/store.ts';
 
 // Actions by logged-in staff are added to the moderation record. Command-line actions are not, because they have no account.
@@ -45,6 +45,11 @@ export async function listOpenInvitations(caller: Caller): Promise<Invitation[]>
   await authorizeModerator(caller);
   await catchUp(caller);
   return listInvitations(caller.services);
+}
+
+/** Needs no check of its own, because only staff can obtain an `Invitation`. */
+export async function listInvitedHandles({ services }: Caller, { code, used }: Invitation): Promise<Handle[]> {
+  return used === 0 ? [] : readInvitedHandles(services, code);
 }
 
 /** Returns the handle of each invitation's issuer. The command line needs this because it has no request loaders. */

@@ -14,7 +14,7 @@ import { readReportedProfiles } from '../../evidence/profiles.ts';
 import type { ReportedProfile } from '../../evidence/profiles.ts';
 import { findCaseEvidence } from '../../evidence/service.ts';
 import type { RecordEntry } from '../../record/entry.ts';
-import { findDecision, findLastDecision, readHistory, readNotices } from '../../record/queries.ts';
+import { findDecision, findLastDecision, readAppealsBy, readHistory, readNotices } from '../../record/queries.ts';
 import { readOpenReports, readOtherReports } from '../../reports/open-reports.ts';
 import type { Report } from '../../reports/open-reports.ts';
 import { findAppealRejection, hasSuspensionAuthority } from '../authority.ts';
@@ -52,6 +52,11 @@ export async function listOpenReports(context: Context, subject: Case): Promise<
 export async function listOtherReports(context: Context, subject: Case): Promise<Report[]> {
   await requireReviewer(context);
   return readOtherReports(context.services.database, subject);
+}
+
+export async function listCaseAppeals(context: Context, { userId }: Case): Promise<RecordEntry[]> {
+  await requireReviewer(context);
+  return readAppealsBy(context.services.database, userId);
 }
 
 export async function getCasePost(context: Context, subject: Case): Promise<Evidence | undefined> {

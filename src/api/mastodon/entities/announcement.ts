@@ -1,0 +1,34 @@
+import { userIdOf } from '../../../events/ids.ts';
+import type { Context } from '../../../network/model/context.ts';
+import type { Announcement } from '../../../network/moderation/announcements/queries.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import { extractEntities } from '../../../text/entities.ts';
+import { packedPositionToNumericId } from '../ids.ts';
+import { awaitNonNull } from '../pagination.ts';
+import { textToHtml } from './html.ts';
+import { toMentions } from './status.ts';
+import { toTagLink } from './tag.ts';
+import { formatTime, formatTimeOrNull } from './time.ts';
+
+export async function toAnnouncement({ place, text, publishedAt, updatedAt, endsAt, viewerDismissed }: Announcement, context: Context) {
+  const { loaders, services, clientInfo } = context;
+  const { handles, hashtags } = extractEntities(text);
+  const users = await awaitNonNull(handles.map((handle) => loaders.users.load(userIdOf(handle as Handle, services.namespace))));
+  return {
+    id: packedPositionToNumericId(place, context),
+    content: textToHtml(text, clientInfo.publicUrl, (handle) => users.some((user) => user.handle === handle)),
+    // Mastodon sets both ends of the period, or neither.
+    starts_at: endsAt === null ? null : formatTime(publishedAt),
+    ends_at: formatTimeOrNull(endsAt),
+    all_day: false,
+    published: true,
+    published_at: formatTime(publishedAt),
+    updated_at: formatTime(updatedAt),
+    read: viewerDismissed,
+    mentions: await toMentions(users, context),
+    tags: hashtags.map(({ name }) => toTagLink(name, context)),
+    statuses: [],
+    emojis: [],
+    reactions: [],
+  };
+}

@@ -1,0 +1,77 @@
+import { hash } from 'node:crypto';
+import type { LogId, UserId } from '../../../events/ids.ts';
+import { unpackPosition } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
+import { readPage } from '../../../projections/pages.ts';
+import type { List, Page, PageRange, Rows } from '../../../projections/pages.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
+import type { Role } from '../../identity/roles/roles.ts';
+import { live } from '../../model/live-schema.ts';
+import { moderatedAccountColumns } from '../../moderation/decisions/accounts.ts';
+import type { ModeratedAccount } from '../../moderation/decisions/accounts.ts';
+import { isDeleted, isInactive, isLimited } from '../../visibility/accounts-sql.ts';
+import { prefixQuery } from '../search/search-users.ts';
+import { userWordsSql } from '../search/tables.ts';
+
+// This is the staff's view, so blocks and the directory's opt-out do not apply.
+
+export interface MemberFilter {
+  readonly state?: keyof typeof stateConditions | null;
+  readonly role?: Role | 'NONE' | null;
+  /** Milliseconds since the epoch, as is `joinedBefore`. */
+  readonly joinedAfter?: number | null;
+  readonly joinedBefore?: number | null;
+}
+
+interface AccountSearch extends MemberFilter {
+  readonly words: readonly string[] | undefined;
+  readonly inviterHandle: string | undefined;
+  readonly operators: readonly UserId[];
+}
+
+type AccountRow = ModeratedAccount & { readonly position: Position };
+
+const stateConditions = {
+  ACTIVE: `not ${isInactive('users.id')} and not ${isLimited('users.id')}`,
+  LIMITED: isLimited('users.id'),
+  SUSPENDED: isInactive('users.id'),
+};
+
+const moderatorIds = `array(select user_id from ${live}.moderators)`;
+
+const roleConditions = {
+  OPERATOR: (operators: string) => `id = any(${operators}::uuid[])`,
+  MODERATOR: (operators: string) => `id = any(${moderatorIds}) and id <> all(${operators}::uuid[])`,
+  NONE: (operators: string) => `id <> all(${operators}::uuid[] || ${moderatorIds})`,
+};
+
+const rows: Rows<ModeratedAccount, AccountRow> = {
+  columns: `page.place, ${moderatedAccountColumns}`,
+  from: `join ${live}.users using (id)`,
+  toRow: (logId, found) => ({ ...found, position: unpackPosition(logId, found.place) }),
+};
+
+export function searchAccounts(db: Queryable, logId: LogId, search: AccountSearch, range: PageRange): Promise<Page<AccountRow>> {
+  const { words, state, role, joinedAfter, joinedBefore, inviterHandle, operators } = search;
+  const values: unknown[] = [];
+  // `readPage` uses the first two parameters.
+  const bind = (value: unknown) => `$${values.push(value) + 2}`;
+  const conditions = [
+    `not ${isDeleted('users.id')}`,
+    words && `id in (select user_id from ${live}.user_words where ${userWordsSql} @@ ${bind(prefixQuery(words))}::tsquery)`,
+    state && stateConditions[state],
+    role && roleConditions[role](bind(plainArray(operators))),
+    joinedAfter != null && `created_at >= ${bind(joinedAfter)}`,
+    joinedBefore != null && `created_at < ${bind(joinedBefore)}`,
+    inviterHandle !== undefined &&
+      `id in (select user_id from ${live}.inviters where inviter_id = (select id from ${live}.users where handle = ${bind(inviterHandle)}))`,
+  ].filter(Boolean);
+  const list: List = {
+    // Each combination of filters is a statement of its own, so that it can use the best index.
+    name: `accounts ${hash('sha256', conditions.join()).slice(0, 16)}`,
+    schema: live,
+    entries: (condition) => `select id, place from ${live}.users where ${[...conditions, condition].join(' and ')}`,
+  };
+  return readPage(db, logId, list, rows, range, values);
+}

@@ -1,0 +1,32 @@
+import { Edge, pageRange, toConnection } from '../../../../gateway/connections.ts';
+import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
+import { apiError } from '../../../../gateway/errors.ts';
+import type { Context } from '../../../model/context.ts';
+import { waitForAtLeast } from '../../../model/read-your-writes.ts';
+import type { AtLeast } from '../../../model/read-your-writes.ts';
+import type { UserRow } from '../../../model/user-row.ts';
+import { revealsMembers } from '../access.ts';
+import { readDirectory } from '../queries.ts';
+import type { DirectoryOrder } from '../queries.ts';
+
+export interface DirectoryInput extends PageArguments, AtLeast {
+  readonly order: DirectoryOrder;
+  /** For clients without cursors. The caller must limit it. */
+  readonly offset?: number;
+}
+
+/**
+ * Visitors cannot read the directory, because it includes people who have never posted in public.
+ * @throws UNAUTHENTICATED
+ * @throws FORBIDDEN
+ */
+export async function listDirectory(context: Context, input: DirectoryInput): Promise<Connection<UserRow>> {
+  const { database, logId } = context.services;
+  if (context.viewerId === null && !context.hasServerKey) throw apiError('UNAUTHENTICATED');
+  if (!revealsMembers(context)) throw apiError('FORBIDDEN', 'With --backend-only, the member directory requires a server key.');
+  const kind = `directory/${input.order}`;
+  const range = pageRange(input, kind, logId);
+  await waitForAtLeast(context, ['network'], input.atLeast);
+  const page = await readDirectory(database, logId, context.viewerId, input.order, range, input.offset ?? 0);
+  return toConnection(page, logId, ({ user, position }) => new Edge(kind, position, user.id, user));
+}

@@ -1,0 +1,37 @@
+import { limits } from '../../../../config/limits.ts';
+import { Edge, pageRange, toConnection } from '../../../../gateway/connections.ts';
+import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import { serverMessage } from '../../../../i18n/server-message.ts';
+import { tokenizeQuery } from '../../../../text/search-words.ts';
+import type { Context } from '../../../model/context.ts';
+import { parseHandleInput } from '../../../model/lookups.ts';
+import { requireReviewer } from '../../../moderation/cases/service/access.ts';
+import type { ModeratedAccount } from '../../../moderation/decisions/accounts.ts';
+import { searchAccounts } from '../account-queries.ts';
+import type { MemberFilter } from '../account-queries.ts';
+
+export interface MemberSearch extends MemberFilter, PageArguments {
+  readonly text?: string | null;
+  readonly invitedBy?: string | null;
+}
+
+const cursorKind = 'members';
+
+/** Lets the staff search all accounts except deleted ones. */
+export async function searchMembers(context: Context, input: MemberSearch): Promise<Connection<ModeratedAccount>> {
+  await requireReviewer(context);
+  const { database, logId, operators } = context.services;
+  const text = input.text?.trim() ?? '';
+  if (text.length > limits.searchLengthMax)
+    throw badUserInput(serverMessage('error.searchTooLong', { max: limits.searchLengthMax, length: text.length }));
+  const search = {
+    ...input,
+    words: text === '' ? undefined : tokenizeQuery(parseHandleInput(text) ?? text),
+    // An invalid handle matches nobody.
+    inviterHandle: input.invitedBy ? (parseHandleInput(input.invitedBy) ?? '') : undefined,
+    operators: operators.named,
+  };
+  const page = await searchAccounts(database, logId, search, pageRange(input, cursorKind, logId));
+  return toConnection(page, logId, (account) => new Edge(cursorKind, account.position, account.id, account));
+}
