@@ -77,6 +77,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     messageWatchers: {} as NetworkServices['messageWatchers'],
     limitUpload: (_, upload) => upload(),
     accountStatusWatchers: {} as NetworkServices['accountStatusWatchers'],
+    announcementWatchers: {} as NetworkServices['announcementWatchers'],
     pushNotifier: { push: async () => undefined },
     webPush: {} as NetworkServices['webPush'],
     readMarkers: createReadMarkers(database),

@@ -1,4 +1,5 @@
 import { aboutTexts } from './catalogue/about.ts';
+import { announcementsTexts } from './catalogue/announcements.ts';
 import { appTexts } from './catalogue/app.ts';
 import { blocksTexts } from './catalogue/blocks.ts';
 import { generalTexts } from './catalogue/general.ts';
@@ -6,6 +7,7 @@ import { composerTexts } from './catalogue/composer.ts';
 import { dashboardTexts } from './catalogue/dashboard.ts';
 import { decisionsTexts } from './catalogue/decisions.ts';
 import { directMessagesTexts } from './catalogue/direct-messages.ts';
+import { directoryTexts } from './catalogue/directory.ts';
 import { editsTexts } from './catalogue/edits.ts';
 import { emailTexts } from './catalogue/email.ts';
 import { exportTexts } from './catalogue/export.ts';
@@ -42,6 +44,7 @@ import type { Language, Translation, ValuesOf } from './text.ts';
 /** The messages of the website, emails and Web Push notifications, by id. The translations were made by a model. */
 export const catalogue = {
   ...aboutTexts,
+  ...announcementsTexts,
   ...appTexts,
   ...blocksTexts,
   ...generalTexts,
@@ -49,6 +52,7 @@ export const catalogue = {
   ...dashboardTexts,
   ...decisionsTexts,
   ...directMessagesTexts,
+  ...directoryTexts,
   ...editsTexts,
   ...emailTexts,
   ...exportTexts,

@@ -55,6 +55,15 @@ test('a user token or a server key can read and subscribe, and a compiled query 
   expect(await eventually(() => live.entries[0], 'the post arrives')).toEqual({ node: { text: 'Live' } });
 });
 
+test('only a server key can list the members', async () => {
+  await ensureUser(url, 'quiet', { handle: 'quiet' });
+  await system.caughtUp();
+  const query = '{ directory { edges { node { handle } } } }';
+  expect(JSON.stringify(await gql(url, query, {}, serverKey))).toContain('quiet');
+  expect(codesIn(await gqlResponse(url, query, {}, token))).toEqual(['FORBIDDEN']);
+  expect(await gql(url, '{ suggestions { user { handle } } }', {}, token)).toEqual({ suggestions: [] });
+});
+
 test('REST reads need credentials', async () => {
   for (const { path, input = {} } of endpoints.filter(({ method }) => method === 'GET')) {
     const query = new URLSearchParams(Object.entries(input).map(([name, { example }]): [string, string] => [name, example]));

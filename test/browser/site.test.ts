@@ -423,6 +423,7 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
 
     await replies.filter({ hasText: 'Go away' }).getByRole('button', { name: 'More' }).click();
     await window.getByRole('menuitem', { name: 'Block @rude' }).click();
+    await window.getByRole('dialog').getByRole('button', { name: 'Block', exact: true }).click();
     await replies.filter({ hasText: 'I like it' }).getByRole('button', { name: 'More' }).click();
     await window.getByRole('menuitem', { name: 'Mute @kind' }).click();
     await window.getByText('Unavailable post').waitFor();

@@ -13,6 +13,7 @@ import { createAbout, defaultAbout } from '../../src/network/instance/about/abou
 import { eventTypes } from '../../src/network/events.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { linkPreviewsStream } from '../../src/network/content/link-previews/events.ts';
+import { appendAnnouncement } from '../support/announcements.ts';
 import { newApp } from '../support/oauth-app.ts';
 import { gql } from '../support/graphql-client.ts';
 import { signUp } from '../support/user-client.ts';
@@ -115,6 +116,7 @@ async function inspect(system: WholeSystem, token: string | undefined) {
   const query = `{ about { name } email { address } mutedWords { word } filters { title keywords { keyword } } followedTags lists { title } standing { history { kind words } }
     user(handle: "${friend}") { privateNote }
     scheduledPosts { text scheduledAt failure { code } }
+    announcements { text viewerDismissed }
     homeTimeline { edges { node { text visibility } } } notifications { edges { node { kind } } } }`;
   return { faults: faults.flatMap(({ examples }) => examples), seen: await gql(system.urls[1], query, {}, token) };
 }
@@ -238,6 +240,10 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
   });
   for (const type of ['MakeNote', 'Appeal'] as const) await execute(type, { ...decided, words: publicText });
   for (const type of ['AnswerAppeal', 'EndMeasures', 'RecordResetLink'] as const) await execute(type, { ...decided, granted: false });
+  await appendAnnouncement(node.log, me, secret, { isRemoved: true });
+  await execute('DismissAnnouncement', { announcementId: await appendAnnouncement(node.log, me, 'Welcome') });
+  const guest = `guest${handles.indexOf(handle)}`;
+  await execute('RegisterUser', { handle: guest, name: 'Guest', passwordHash: 'none', inviterId: me }, guest);
   await execute('RecordAdmission', { kind: 'APPLICATION_APPROVED', by: other, count: null, until: null });
   for (const moderator of [true, false]) await execute('SetRole', { by: other, moderator });
   await execute('SetRateLimitExemption', { exempt: true, byOperator: true });

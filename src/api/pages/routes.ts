@@ -37,6 +37,8 @@ const clientRoutes = [
   'everyone',
   'search',
   'requests',
+  'members',
+  'announcements',
   'notifications',
   'bookmarks',
   'likes',

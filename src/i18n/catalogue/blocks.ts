@@ -89,6 +89,14 @@ export const blocksTexts = {
     ja: '@{handle} のブロックを解除',
     ar: 'إلغاء حظر @{handle}',
   },
+  'blocks.confirm': {
+    en: 'You will not see each other’s posts or be able to message each other. Any follows between you will end.',
+    de: 'Ihr seht die Beiträge des anderen nicht mehr, könnt euch keine Nachrichten senden und folgt einander nicht mehr.',
+    es: 'Ninguno podrá ver las publicaciones del otro ni enviarle mensajes. También dejarán de seguirse.',
+    fr: 'Vous ne pourrez plus voir vos publications respectives ni vous écrire. Les abonnements entre vous prendront fin.',
+    ja: 'お互いの投稿が表示されなくなり、メッセージも送れなくなります。お互いのフォローも解除されます。',
+    ar: 'لن يرى أي منكما منشورات الآخر ولن تتمكنا من التراسل. وستنتهي أي متابعة بينكما.',
+  },
   'blocks.done': {
     en: 'You blocked @{handle}.',
     de: '@{handle} ist blockiert.',

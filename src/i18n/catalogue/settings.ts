@@ -120,12 +120,12 @@ export const settingsTexts = {
     ar: 'التصفية والخصوصية',
   },
   'settings.notSuggested': {
-    en: 'Do not suggest my account to others',
-    de: 'Mich anderen nicht vorschlagen',
-    es: 'No sugerirme a otras personas',
-    fr: 'Ne pas me suggérer aux autres',
-    ja: '自分をおすすめに表示しない',
-    ar: 'عدم اقتراح حسابي على الآخرين',
+    en: 'Hide my account from the member directory and suggestions',
+    de: 'Mein Konto nicht im Mitgliederverzeichnis und in Vorschlägen zeigen',
+    es: 'Ocultar mi cuenta del directorio de miembros y de las sugerencias',
+    fr: 'Masquer mon compte dans l’annuaire des membres et les suggestions',
+    ja: '自分をメンバー一覧とおすすめに表示しない',
+    ar: 'إخفاء حسابي من دليل الأعضاء والاقتراحات',
   },
   'settings.noReadReceipts': {
     en: 'Turn off read receipts',

@@ -7,6 +7,7 @@ import { newApp } from '../../support/oauth-app.ts';
 import { gql } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { password } from '../../support/lived-in/people.ts';
+import { appendAnnouncement } from '../../support/announcements.ts';
 import { appAt, requestLog } from '../../support/mastodon-app.ts';
 import type { App } from '../../support/mastodon-app.ts';
 import { schemaViolationsOf, hasMastodonSchema, templateOf } from '../../support/mastodon-schema.ts';
@@ -502,6 +503,10 @@ describe('API coverage', () => {
     await ada.get('/api/v2/notifications/policy');
     expect(await ada.get('statuses/1/card')).toEqual({});
     await ada.post(`accounts/${amy.id}/note`, { comment: 'Met at the harbour' });
+    expect(await ada.get('directory')).not.toEqual([]);
+    await appendAnnouncement(system.node.log, (await gql(url, '{ viewer { id } }', {}, ada.token)).viewer.id, 'Welcome');
+    await system.caughtUp();
+    await ada.post(`announcements/${(await ada.get('announcements'))[0].id}/dismiss`);
     const lines = routes.filter(({ scope }) => scope).map(({ method, path }) => `${method} ${path}`);
     const covered = new Set(requestLog.filter(({ status }) => status === 200).map(({ line }) => templateOf(line, lines)));
     expect(lines.filter((line) => !covered.has(line))).toEqual([]);

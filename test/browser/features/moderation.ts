@@ -87,7 +87,7 @@ export function moderation(stage: () => Stage): void {
   test('appoints a moderator, detects their concurrent decision, and lets the suspended user delete the account', async () => {
     await operator.follow(`${system.urls[0]}/moderation/people`);
     await operator.getByLabel('Username').fill('@Hiro');
-    await operator.keyboard.press('Enter');
+    await operator.getByRole('feed').getByText('@hiro', { exact: true }).click();
     await button(operator, 'Create password reset link').click();
     await button(operator, 'Create link').click();
     await operator.getByText('/reset#').waitFor();

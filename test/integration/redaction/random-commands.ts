@@ -42,7 +42,8 @@ const conversationSettings: Generator = ({ all, pick, state, oneIn }) => {
 
 /** Every command needs a generator. Put a `marker()` in each personal field. */
 export const generators: Partial<Record<Command['type'], Generator>> = {
-  RegisterUser: ({ all, marker, digest, pick }) => ({
+  RegisterUser: ({ all, marker, digest, pick, otherId }) => ({
+    inviterId: otherId,
     handle: `user_${all('UserRegistered').length}`,
     name: marker(),
     passwordHash: marker(),
@@ -214,6 +215,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   MakeNote: ({ otherId, marker }) => ({ by: otherId, words: marker() }),
   SetRole: ({ otherId, oneIn }) => ({ by: otherId, moderator: oneIn(2) }),
   RecordResetLink: otherUser,
+  DismissAnnouncement: ({ any }) => any('AnnouncementSaved'),
   RecordAdmission: ({ otherId }) => ({ kind: 'APPLICATION_APPROVED', by: otherId, count: null, until: null }),
   DeleteSuspendedAccount: nothing,
 };

@@ -7,10 +7,12 @@ import type { CommandId } from '../../../src/events/ids.ts';
 import { decider } from '../../../src/network/commands.ts';
 import type { UserState } from '../../../src/network/commands.ts';
 import { invitationStreamOf } from '../../../src/network/identity/registration/invitations/events.ts';
+import { announcementStream } from '../../../src/network/moderation/announcements/events.ts';
 import { readAll } from '../../support/whole-log.ts';
 import { createWriter, startTime } from '../projections/writer.ts';
 import { createChoices, markersIn } from './choices.ts';
 import type { Past, Turn } from './choices.ts';
+import { nextAnnouncementEvent } from './random-announcements.ts';
 import { generators, weights } from './random-commands.ts';
 import { nextInvitationEvent } from './random-invitations.ts';
 
@@ -74,6 +76,12 @@ export async function writeRandomHistory(seed: number): Promise<History> {
     }
   }
 
+  async function changeAnnouncement(turn: Turn): Promise<void> {
+    const event = nextAnnouncementEvent(turn);
+    await log.append(announcementStream, await log.head(announcementStream), { time: turn.time, events: [event] });
+    past.push({ ...event, owner: turn.state.userId });
+  }
+
   async function changeInvitation(turn: Turn): Promise<void> {
     const event = nextInvitationEvent(turn);
     const stream = invitationStreamOf(event.invitationId);
@@ -94,6 +102,7 @@ export async function writeRandomHistory(seed: number): Promise<History> {
     // Commands whose preconditions are rarely met get extra attempts.
     const unused = step > steps / 3 && choices.oneIn(5) ? round.filter((type) => !commandTypes.has(type)) : [];
     const [type, user] = [pick(unused) ?? pick(round)!, pick(choices.oneIn(20) ? users : present)!];
+    if (step % 100 === 50) await changeAnnouncement(turnOf(user, time));
     if (step % 100 === 0) await changeInvitation(turnOf(user, time));
     // The first two users stay, so that their content is erased only by its own rules.
     if (users.indexOf(user) >= 2 || !/^Delete\w*Account$/.test(type)) await send(type, turnOf(user, time));

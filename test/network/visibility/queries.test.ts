@@ -8,6 +8,7 @@ const exemptions = {
   'content/posts/export.ts': 'the user’s own posts',
   'content/posts/position-queries.ts': 'converts between ids, positions and times, and returns no content',
   'content/threads/export.ts': 'the URLs of replies that the user has hidden',
+  'feeds/directory/queries.ts': 'sorts members by their last post that is not followers-only',
   'feeds/search/queries.ts': 'only public posts are indexed',
   'feeds/search/search-hashtags.ts': 'only public posts have hashtag rows',
   'feeds/suggestions/queries.ts': 'public posts, and those that mention the viewer',

@@ -35,6 +35,11 @@ export const graphqlProbes: readonly Probe[] = [
     share: 0,
     exemption: 'Ranking counts up to 20,000 uses (countedMax).',
   }),
+  fieldPages('Query.directory', 'reader', `directory(order: NEW, $page) ${edges('handle staffRole')}`),
+  fieldPages('Query.directory, by activity', 'reader', `directory($page) ${edges('handle')}`, {
+    share: 0,
+    exemption: 'Sorting reads the newest 2,000 posts (limits.directoryPostsMax).',
+  }),
   field('Query.suggestions', 'reader', 'suggestions { user { handle } }', {
     exemption: 'Ranking reads the newest 2,000 posts (postsMax).',
   }),
@@ -96,6 +101,8 @@ export const graphqlProbes: readonly Probe[] = [
     share: 0,
   }),
   fieldPages('Moderation.appeals', 'root', 'moderation { appeals($page) { words viewerMayDecide } }', { share: 0 }),
+  fieldPages('Moderation.members', 'root', `moderation { members($page) ${edges('handle invitedBy')} }`),
+  field('Moderation.members, by name', 'root', `moderation { members(text: "hermit") ${edges('handle')} }`),
   fieldPages('Moderation.record', 'root', 'moderation { record($page) { cursor: id kind handle } }'),
   field('Moderation.waiting', 'root', 'moderation { waiting }', {
     exemption: 'It is an exact count of the open items that this moderator may decide.',

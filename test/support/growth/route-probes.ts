@@ -20,6 +20,7 @@ export const routeProbes: readonly Probe[] = [
   routePages(...request('/api/v2/search?type=statuses&q=sunrise', 'reader'), { share: 0 }),
   route(...request('/api/v1/tags/:name', 'reader', 'birds')),
 
+  route(...v1('directory?order=new', 'reader')),
   route(...v1('accounts/:id', 'reader', 'star')),
   route(...v1('accounts?id[]=:id', 'reader', 'star')),
   route(...v1('accounts/lookup?acct=star', 'reader')),

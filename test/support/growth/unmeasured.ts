@@ -5,6 +5,7 @@ const v1 = (...paths: string[]) => paths.map((path) => `/api/v1/${path}`);
 export const unmeasured: ReadonlyMap<string, string> = new Map([
   ...because('limits.editsMax', 'Post.edits', ...v1('statuses/:id/history')),
   ...because('limits.mediaPerPostMax', 'PostVersion.removedMediaCount'),
+  ...because('limits.announcementsMax', ...v1('announcements')),
   ...because('limits.pinsMax', 'User.pinnedPosts'),
   ...because('limits.conversationPeopleMax', 'Conversation.others', 'Conversation.unavailableCount', 'Message.likeCount'),
   ...because('limits.trackersPerUserMax', 'Query.trackers'),

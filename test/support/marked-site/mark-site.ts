@@ -72,7 +72,7 @@ export async function markSite(site: Site): Promise<MarkedSite> {
   await keeper.send('setPrivateNote', { handle: 'leaver', text: leaver.mark("another user's note") });
   await markModeration(operator, leaver, markers);
   await markHeldPosts(operator, keeper, await signUp('reported', 'kept', 'kept'));
-  removals.push(await markRegistration(operator, site, markers));
+  removals.push(await markAdministration(operator, site, markers));
   await leaver.send('changePassword', { oldPassword: password, newPassword: `new ${password}` }, 'position');
   removals.push(() => leaver.send('deleteAccount', { password: `new ${password}` }, 'position'));
   await markGeneratedValues('kept', 'keeper');
@@ -126,9 +126,10 @@ async function markHeldPosts(
   );
 }
 
-/** Returns a function that revokes the invitation and refuses the application. */
-async function markRegistration(operator: Client, site: Site, markers: Markers): Promise<() => Promise<void>> {
+/** Returns a function that removes the announcement, revokes the invitation and refuses the application. */
+async function markAdministration(operator: Client, site: Site, markers: Markers): Promise<() => Promise<void>> {
   const mark = (label: string): string => markers.add('erased', label);
+  const announcement = await operator.send('publishAnnouncement', { text: mark('announcement') }, 'id');
   await operator.mutate('setJoining(way: APPROVAL)');
   const { code } = (await operator.send('createInvitation', { note: mark('invitation note') }, 'invitation { code }')).invitation;
   markers.add('erased', 'invitation code', code);
@@ -136,6 +137,7 @@ async function markRegistration(operator: Client, site: Site, markers: Markers):
   await gql(site.url, `mutation { register(input: ${toLiteral({ handle: 'applicant', password, name, reason, email })}) { token } }`);
   const [{ id }] = (await operator.query('applications { id }')).applications;
   return async () => {
+    await operator.send('removeAnnouncement', { id: announcement.id });
     await operator.mutate(`endInvitation(code: "${code}")`);
     await operator.mutate(`refuseApplication(id: "${id}")`);
   };

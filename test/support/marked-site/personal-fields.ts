@@ -19,8 +19,8 @@ export interface PersonalValue {
   readonly handle: string | undefined;
 }
 
-/** These values are too short for a search. */
-const unmarkable = new Set(['PollVoted.choices', 'DefaultLanguageChosen.language']);
+/** These values are too short for a search, or are user ids. */
+const unmarkable = new Set(['PollVoted.choices', 'InvitationUsed.userIds', 'DefaultLanguageChosen.language']);
 
 /** Reads the values of all `personal` fields from the site's log. */
 export async function readPersonalValues({ directory }: Site): Promise<PersonalValue[]> {

@@ -132,6 +132,8 @@ test('every field that depends on the viewer is marked by its name or by @perVie
     .map(([coordinate]) => coordinate);
   // If you add a field whose value depends on the viewer, mark it and add it here.
   expect(found.toSorted()).toEqual([
+    'Announcement.viewerDismissed',
+    'AnnouncementChange.announcements',
     'Appeal.viewerMayDecide',
     'BlockPayload.viewer',
     'Conversation.viewerMayWrite',

@@ -18,6 +18,7 @@ import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
 import { relationshipMenuItems } from '../graph/relationships/menu-items.ts';
 import { PostRow } from '../content/posts/post.tsx';
 import { conversationPath } from '../messaging/direct-messages/unread.ts';
+import { RoleBadge } from '../identity/roles/badge.tsx';
 import { moderatorItems } from '../identity/roles/role.ts';
 import { openReportDialog } from '../model/report-target.ts';
 import { LongText } from '../components/long-text.tsx';
@@ -121,7 +122,8 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
         <bdi>{name}</bdi>
       </h2>
       <p class="profile-handle">
-        <bdi>@{handle}</bdi> {followsViewer && <span>{t('profile.followsYou')}</span>}
+        <bdi>@{handle}</bdi> {profile.staffRole && <RoleBadge of={profile.staffRole} />}{' '}
+        {followsViewer && <span>{t('profile.followsYou')}</span>}
       </p>
       {profile.locked && (
         <p class="profile-muted">

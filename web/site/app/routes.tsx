@@ -42,13 +42,15 @@ const publicRoutes: Routes = {
   '/oauth/authorize': lazy(async () => (await import('../identity/oauth/authorize.tsx')).Authorize),
   '/everyone': Everyone,
   '/join': lazy(async () => (await import('../identity/registration/join.tsx')).Join),
-  '/about': lazy(async () => (await import('../instance/about/about.tsx')).AboutPage),
+  '/about': lazy(async () => (await import('./about.tsx')).About),
   '/privacy': lazy(async () => (await import('../instance/about/about.tsx')).PrivacyPage),
   '/search': lazy(async () => (await import('../feeds/search/search.tsx')).Search),
 };
 
 const loggedInRoutes: Routes = {
   '/notifications': lazy(async () => (await import('../feeds/notifications/page.tsx')).Notifications),
+  '/members': lazy(async () => (await import('../feeds/directory/page.tsx')).DirectoryPage),
+  '/announcements': lazy(async () => (await import('../moderation/announcements/page.tsx')).AnnouncementsPage),
   '/requests': lazy(async () => (await import('../graph/follow-requests/requests.tsx')).Requests),
   '/messages': lazy(async () => (await import('../messaging/direct-messages/page.tsx')).MessagesPage),
   '/moderation': ModerationPage,

@@ -10,11 +10,13 @@ import { site } from '../../base/site.ts';
 import { Connection } from './connection.tsx';
 import { unread, unreadMessages, unreadNotices } from '../model/unread.ts';
 import { viewer, formerViewer } from '../model/viewer.ts';
+import { suspensionPass } from '../model/suspension-pass.ts';
 import { UserAvatar } from '../components/user-avatar.tsx';
 import { Sidebar } from './sidebar.tsx';
 import { ModerationAlerts } from '../moderation/account-status/alerts.tsx';
 import { role } from '../identity/roles/role.ts';
 import { queueLength } from '../moderation/account-status/live.ts';
+import { Blocking } from '../graph/blocks/blocking.tsx';
 import { Muting } from '../graph/blocks/muting.tsx';
 import { PostDialog } from '../content/posts/post-dialog.tsx';
 import { ReportDialog } from '../moderation/reports/dialog.tsx';
@@ -45,6 +47,7 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
       </div>
       <ComposerDialog />
       <Muting />
+      <Blocking />
       <PostDialog />
       <ReportDialog />
       {formerViewer.value && <SessionEnded />}
@@ -70,10 +73,12 @@ function TopBar() {
     <header class="top-bar">
       <Brand />
       <LanguageButton />
-      <a class="button small" href={siteUrl('/login')}>
-        {t('login.logIn')}
-      </a>
-      {!site.isBackendOnly && (
+      {!suspensionPass.value && (
+        <a class="button small" href={siteUrl('/login')}>
+          {t('login.logIn')}
+        </a>
+      )}
+      {!suspensionPass.value && !site.isBackendOnly && (
         <a class="button main small" href={siteUrl('/join')}>
           {t('signUp.submit')}
         </a>
@@ -91,6 +96,7 @@ function Rail({ handle }: { readonly handle: string }) {
       <Brand />
       <RailLink icon="home" text={t('nav.home')} path="/" />
       <RailLink icon="flock" text={t('nav.everyone')} path="/everyone" />
+      {!site.isBackendOnly && <RailLink icon="person" text={t('directory.title')} path="/members" isMinor />}
       <RailLink icon="search" text={t('search.title')} path="/search" />
       <RailLink icon="bell" text={t('notifications.title')} path="/notifications" count={unread.value + unreadNotices.value} />
       <RailLink icon="letter" text={t('messages.title')} path="/messages" count={unreadMessages()} />

@@ -1,9 +1,12 @@
+import { site } from '../../base/site.ts';
 import { t } from '../../base/texts.ts';
 import { navigate, route } from '../navigation/router.ts';
 
 /** The pages about the whole community. On phones, they share one item of the navigation bar. */
 export const communityPages: readonly { readonly path: string; readonly title: string }[] = [
   { path: '/everyone', title: t('nav.everyone') },
+  ...(site.isBackendOnly ? [] : [{ path: '/members', title: t('directory.title') }]),
+  { path: '/announcements', title: t('announcements.title') },
 ];
 
 export function CommunityTabs() {

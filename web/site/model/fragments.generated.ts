@@ -8,6 +8,8 @@ export type PostVisibility = 'FOLLOWERS' | 'PUBLIC' | 'UNLISTED';
 
 export type QuoteState = 'REVOKED' | 'SHOWN' | 'UNAVAILABLE';
 
+export type Role = 'MODERATOR' | 'OPERATOR';
+
 export type User = {
   readonly id: string;
   readonly handle: string;
@@ -32,9 +34,10 @@ export type Profile = User & {
   readonly followerCount: number;
   readonly followingCount: number;
   readonly followsViewer: boolean;
+  readonly staffRole: Role | null;
   readonly pinnedPosts: ReadonlyArray<{ readonly id: string }>;
 };
-export const profileFragment = "fragment Profile on User{...User bio header{url description}createdAt postCount followerCount followingCount followsViewer pinnedPosts{id}}";
+export const profileFragment = "fragment Profile on User{...User bio header{url description}createdAt postCount followerCount followingCount followsViewer staffRole pinnedPosts{id}}";
 
 export type Relationship = {
   readonly handle: string;

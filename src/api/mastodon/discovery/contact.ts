@@ -3,8 +3,9 @@ import type { Context } from '../../../network/model/context.ts';
 import { toAccount } from '../entities/account.ts';
 import type { Account } from '../entities/account.ts';
 
-/** The operator with the oldest account. */
+/** The operator with the oldest account. Anyone can read the instance document, so a members-only site names nobody. */
 export async function loadContactAccount(context: Context): Promise<Account | null> {
+  if (context.services.membersOnly.isOn) return null;
   const [first] = await listVisibleStaff(context);
   return first && context.services.operators.named.includes(first.id) ? toAccount(first, context) : null;
 }

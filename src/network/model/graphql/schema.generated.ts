@@ -8,6 +8,8 @@ export type AccountLinkPurpose = 'RESET' | 'CONFIRM' | 'UNDO';
 
 export type AppealState = 'OPEN' | 'GRANTED' | 'DECLINED';
 
+export type DirectoryOrder = 'ACTIVE' | 'NEW';
+
 export type FilterAction = 'WARN' | 'HIDE';
 
 export type FilterContext = 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD' | 'ACCOUNT';
@@ -18,6 +20,10 @@ export type ListReplyPolicy = 'FOLLOWED' | 'LIST' | 'NONE';
 
 export type Measure = 'MESSAGE' | 'WARN' | 'DELETE' | 'REMOVE_AVATAR' | 'REMOVE_HEADER' | 'LIMIT' | 'SUSPEND' | 'UNLIMIT' | 'RESTORE';
 
+export type MemberRole = 'OPERATOR' | 'MODERATOR' | 'NONE';
+
+export type MemberState = 'ACTIVE' | 'LIMITED' | 'SUSPENDED';
+
 export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
 
 export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE' | 'QUOTE' | 'EDIT' | 'POLL';
@@ -26,7 +32,7 @@ export type PostVisibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
 
 export type QuoteState = 'SHOWN' | 'REVOKED' | 'UNAVAILABLE';
 
-export type RecordKind = 'DECISION' | 'ENDED' | 'NOTE' | 'APPEAL' | 'APPEAL_GRANTED' | 'APPEAL_DECLINED' | 'ROLE_GIVEN' | 'ROLE_TAKEN' | 'RESET_LINK' | 'PASSWORD_SET' | 'ACCOUNT_DELETED' | 'REPORT_CLOSED' | 'INVITATION_CREATED' | 'INVITATION_REVOKED' | 'APPLICATION_APPROVED' | 'APPLICATIONS_REFUSED';
+export type RecordKind = 'DECISION' | 'ENDED' | 'NOTE' | 'APPEAL' | 'APPEAL_GRANTED' | 'APPEAL_DECLINED' | 'ROLE_GIVEN' | 'ROLE_TAKEN' | 'RESET_LINK' | 'PASSWORD_SET' | 'ACCOUNT_DELETED' | 'REPORT_CLOSED' | 'INVITATION_CREATED' | 'INVITATION_REVOKED' | 'APPLICATION_APPROVED' | 'APPLICATIONS_REFUSED' | 'ANNOUNCEMENT_PUBLISHED' | 'ANNOUNCEMENT_EDITED' | 'ANNOUNCEMENT_REMOVED';
 
 export type ReportOutcome = 'OPEN' | 'ACTED' | 'DISMISSED' | 'CLOSED';
 
@@ -35,6 +41,8 @@ export type Role = 'OPERATOR' | 'MODERATOR';
 export type SearchType = 'USERS' | 'POSTS' | 'HASHTAGS';
 
 export type SuggestionReason = 'FRIENDS' | 'CHOSEN' | 'POPULAR';
+
+export type SuggestionSource = 'INVITER' | 'FRIENDS' | 'CHOSEN' | 'POPULAR' | 'NEW_MEMBERS';
 
 export type SuspendedRelation = 'FOLLOWERS' | 'FOLLOWING' | 'REQUESTS';
 
@@ -216,6 +224,18 @@ export interface DescribeSiteInput {
   readonly version: number;
 }
 
+export interface DismissAnnouncementInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
+export interface EditAnnouncementInput {
+  readonly id: string;
+  readonly revision: number;
+  readonly text: string;
+  readonly endsAt?: number | null;
+}
+
 export interface EditPostInput {
   readonly id: string;
   readonly text?: string | null;
@@ -368,6 +388,12 @@ export interface ProviderAnswerInput {
   readonly answer: string;
 }
 
+export interface PublishAnnouncementInput {
+  readonly text: string;
+  readonly endsAt?: number | null;
+  readonly commandId?: string | null;
+}
+
 export interface RecoverAccountInput {
   readonly handle: string;
   readonly code: string;
@@ -383,6 +409,10 @@ export interface RegisterInput {
   readonly email?: string | null;
   readonly language?: string | null;
   readonly commandId?: string | null;
+}
+
+export interface RemoveAnnouncementInput {
+  readonly id: string;
 }
 
 export interface RemoveEmailInput {
@@ -551,6 +581,24 @@ export interface ObjectTypes {
     readonly url?: string | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  Announcement: {
+    readonly endsAt?: number | null;
+    readonly id: string;
+    readonly publishedAt: number;
+    readonly revision: number;
+    readonly text: string;
+    readonly updatedAt: number;
+    readonly viewerDismissed: boolean;
+  };
+  AnnouncementChange: {
+    readonly announcements: ReadonlyArray<Source<'Announcement'>>;
+  };
+  AnnouncementPayload: {
+    readonly commandId?: string | null;
+    readonly id?: string | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
   App: {
     readonly name: string;
     readonly scopes: ReadonlyArray<string>;
@@ -594,6 +642,7 @@ export interface ObjectTypes {
   };
   Case: {
     readonly above: ReadonlyArray<Source<'Evidence'>>;
+    readonly appeals: ReadonlyArray<Source<'Appeal'>>;
     readonly otherReports: ReadonlyArray<Source<'Report'>>;
     readonly person: Source<'ModeratedPerson'>;
     readonly post?: Source<'Evidence'> | null;
@@ -790,6 +839,7 @@ export interface ObjectTypes {
     readonly note: string;
     readonly url: string;
     readonly used: number;
+    readonly usedBy: ReadonlyArray<string>;
     readonly uses: number;
   };
   InvitationPayload: {
@@ -927,6 +977,7 @@ export interface ObjectTypes {
     readonly handle: string;
     readonly header?: Source<'EvidencePicture'> | null;
     readonly history: ReadonlyArray<Source<'RecordEntry'>>;
+    readonly invitedBy?: string | null;
     readonly lastDecision?: string | null;
     readonly limited: boolean;
     readonly name: string;
@@ -934,10 +985,20 @@ export interface ObjectTypes {
     readonly suspended: boolean;
     readonly viewerMayChangeSuspension: boolean;
   };
+  ModeratedPersonConnection: {
+    readonly edges: ReadonlyArray<Source<'ModeratedPersonEdge'>>;
+    readonly pageInfo: Source<'PageInfo'>;
+  };
+  ModeratedPersonEdge: {
+    readonly cursor: string;
+    readonly node: Source<'ModeratedPerson'>;
+  };
   Moderation: {
     readonly appeals: ReadonlyArray<Source<'Appeal'>>;
     readonly case?: Source<'Case'> | null;
     readonly cases: ReadonlyArray<Source<'Case'>>;
+    readonly endedAnnouncements: ReadonlyArray<Source<'Announcement'>>;
+    readonly members: Source<'ModeratedPersonConnection'>;
     readonly record: ReadonlyArray<Source<'RecordEntry'>>;
     readonly staff: ReadonlyArray<Source<'ModeratedPerson'>>;
     readonly waiting: number;
@@ -985,6 +1046,8 @@ export interface ObjectTypes {
     readonly deleteSuspendedAccount: Source<'ModerationPayload'>;
     readonly deleteUser: Source<'DeleteAccountPayload'>;
     readonly describeSite: Source<'AboutPayload'>;
+    readonly dismissAnnouncement: Source<'AnnouncementPayload'>;
+    readonly editAnnouncement: Source<'AnnouncementPayload'>;
     readonly editPost: Source<'PostPayload'>;
     readonly endInvitation: Source<'JoiningPayload'>;
     readonly endSession: Source<'LogoutPayload'>;
@@ -1022,12 +1085,14 @@ export interface ObjectTypes {
     readonly proveByPasskey: Source<'WaysInPayload'>;
     readonly proveByPassword: Source<'WaysInPayload'>;
     readonly proveByProvider: Source<'WaysInPayload'>;
+    readonly publishAnnouncement: Source<'AnnouncementPayload'>;
     readonly recoverAccount: Source<'SessionPayload'>;
     readonly refuseApplication: Source<'JoiningPayload'>;
     readonly refuseApplications: Source<'RefuseApplicationsPayload'>;
     readonly refuseFollower: Source<'FollowPayload'>;
     readonly register: Source<'SessionPayload'>;
     readonly rejoinThread: Source<'PostPayload'>;
+    readonly removeAnnouncement: Source<'AnnouncementPayload'>;
     readonly removeBookmark: Source<'BookmarkPayload'>;
     readonly removeEmail: Source<'MailPayload'>;
     readonly removeFollower: Source<'FollowPayload'>;
@@ -1268,6 +1333,7 @@ export interface ObjectTypes {
   Query: {
     readonly about: Source<'About'>;
     readonly accountLink?: Source<'AccountLink'> | null;
+    readonly announcements: ReadonlyArray<Source<'Announcement'>>;
     readonly appRequest: Source<'AppRequest'>;
     readonly applicationCount: number;
     readonly applications: ReadonlyArray<Source<'Application'>>;
@@ -1276,6 +1342,7 @@ export interface ObjectTypes {
     readonly cluster: Source<'Cluster'>;
     readonly conversation?: Source<'Conversation'> | null;
     readonly conversations: Source<'ConversationConnection'>;
+    readonly directory: Source<'UserConnection'>;
     readonly email?: Source<'Email'> | null;
     readonly filters: ReadonlyArray<Source<'Filter'>>;
     readonly followRequests: Source<'UserConnection'>;
@@ -1308,6 +1375,7 @@ export interface ObjectTypes {
     readonly search: Source<'SearchConnection'>;
     readonly sendsMail: boolean;
     readonly sessions: ReadonlyArray<Source<'Session'>>;
+    readonly staff: ReadonlyArray<Source<'User'>>;
     readonly standing: Source<'Standing'>;
     readonly statistics: Source<'Statistics'>;
     readonly suggestions: ReadonlyArray<Source<'Suggestion'>>;
@@ -1484,6 +1552,7 @@ export interface ObjectTypes {
     readonly count: number;
   };
   Subscription: {
+    readonly announcementChanges: Source<'AnnouncementChange'>;
     readonly events: Source<'FeedEvent'>;
     readonly hashtagTimeline: Source<'PostEdge'>;
     readonly homeTimeline: Source<'PostEdge'>;
@@ -1502,6 +1571,7 @@ export interface ObjectTypes {
   Suggestion: {
     readonly followedBy: ReadonlyArray<Source<'User'>>;
     readonly reason: SuggestionReason;
+    readonly source: SuggestionSource;
     readonly user: Source<'User'>;
   };
   SuspendedAccount: {
@@ -1608,6 +1678,7 @@ export interface ObjectTypes {
     readonly posts: Source<'PostConnection'>;
     readonly privateNote?: string | null;
     readonly requestedViewer: boolean;
+    readonly staffRole?: Role | null;
     readonly url: string;
     readonly viewerBlocks: boolean;
     readonly viewerFollows: boolean;
@@ -1681,6 +1752,18 @@ export interface FieldArguments {
   };
   'Moderation.cases': {
     readonly first: number | null;
+  };
+  'Moderation.members': {
+    readonly text?: string | null;
+    readonly state?: MemberState | null;
+    readonly role?: MemberRole | null;
+    readonly joinedAfter?: number | null;
+    readonly joinedBefore?: number | null;
+    readonly invitedBy?: string | null;
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
   };
   'Moderation.record': {
     readonly first: number | null;
@@ -1782,6 +1865,12 @@ export interface FieldArguments {
   'Mutation.describeSite': {
     readonly input: DescribeSiteInput;
   };
+  'Mutation.dismissAnnouncement': {
+    readonly input: DismissAnnouncementInput;
+  };
+  'Mutation.editAnnouncement': {
+    readonly input: EditAnnouncementInput;
+  };
   'Mutation.editPost': {
     readonly input: EditPostInput;
   };
@@ -1880,6 +1969,9 @@ export interface FieldArguments {
   'Mutation.proveByProvider': {
     readonly input: ProviderAnswerInput;
   };
+  'Mutation.publishAnnouncement': {
+    readonly input: PublishAnnouncementInput;
+  };
   'Mutation.recoverAccount': {
     readonly input: RecoverAccountInput;
   };
@@ -1897,6 +1989,9 @@ export interface FieldArguments {
   };
   'Mutation.rejoinThread': {
     readonly input: ThreadInput;
+  };
+  'Mutation.removeAnnouncement': {
+    readonly input: RemoveAnnouncementInput;
   };
   'Mutation.removeBookmark': {
     readonly input: BookmarkInput;
@@ -2057,6 +2152,9 @@ export interface FieldArguments {
   'Query.accountLink': {
     readonly token: string;
   };
+  'Query.announcements': {
+    readonly atLeast?: Position | null;
+  };
   'Query.appRequest': {
     readonly query: string;
   };
@@ -2083,6 +2181,14 @@ export interface FieldArguments {
   };
   'Query.conversations': {
     readonly requests: boolean | null;
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.directory': {
+    readonly order: DirectoryOrder;
     readonly first?: number | null;
     readonly after?: string | null;
     readonly last?: number | null;

@@ -39,6 +39,8 @@ function Administration() {
       <h2>{t('settings.administration')}</h2>
       {isOperator && <PageLink path="/settings/site" icon="settings" title={t('about.edit')} />}
       <PageLink path="/settings/joining" icon="letter" title={t('registration.title')} />
+      <PageLink path="/moderation/people" icon="person" title={t('directory.manage')} />
+      <PageLink path="/announcements" icon="bell" title={t('announcements.title')} />
       <PageLink path="/moderation" icon="flag" title={t('moderation.openQueue')} />
       {isOperator && <PageLink path="/machine-room" icon="poll" title={t('dashboard.title')} />}
     </section>

@@ -3,12 +3,16 @@ import type { Operation } from '../../../base/operation.ts';
 import type { User } from '../../model/fragments.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
+export type SuggestionSource = 'CHOSEN' | 'FRIENDS' | 'INVITER' | 'NEW_MEMBERS' | 'POPULAR';
+
 export type SuggestionsQuery = {
+  readonly viewer: { readonly followingCount: number } | null;
   readonly suggestions: ReadonlyArray<{
+    readonly source: SuggestionSource;
     readonly user: User;
     readonly followedBy: ReadonlyArray<{ readonly handle: string; readonly name: string }>;
   }>;
 };
 export const suggestionsQuery = (
-  "{suggestions(first:15){user{...User}followedBy(first:2){handle name}}}" + userFragment
+  "{viewer{followingCount}suggestions(first:15){source user{...User}followedBy(first:2){handle name}}}" + userFragment
 ) as Operation<SuggestionsQuery, Record<string, never>>;

@@ -16,6 +16,8 @@ const shownMax = 5;
 const cacheMs = 5 * 60_000;
 
 const suggested = signal<readonly Suggestion[]>([]);
+/** As of the last request, so it stays true while the viewer is choosing their first follows. */
+export const followsNobody = signal(false);
 let lastRequest: { readonly of: string | undefined; readonly at: number; readonly route: string } | undefined;
 
 /**
@@ -34,14 +36,17 @@ export function useSuggestions(): readonly Suggestion[] {
   const me = viewer.value?.handle;
   const { key } = route.value;
   useEffect(() => {
+    // On a new site, people join by the minute.
+    const mayBeStale = hasFollowedSuggestion.peek() || followsNobody.peek() || suggested.peek().length < shownMax;
     if (!lastRequest || lastRequest.of !== me) suggested.value = [];
-    else if (lastRequest.route === key || (Date.now() - lastRequest.at < cacheMs && !hasFollowedSuggestion.peek())) return;
+    else if (lastRequest.route === key || (Date.now() - lastRequest.at < cacheMs && !mayBeStale)) return;
     const request = (lastRequest = { of: me, at: Date.now(), route: key });
     void execute(suggestionsQuery).then(
-      ({ suggestions }) => {
+      ({ suggestions, viewer: own }) => {
         if (lastRequest !== request) return;
         for (const { user } of suggestions) storeUser(user);
         suggested.value = suggestions;
+        followsNobody.value = own?.followingCount === 0;
       },
       () => (lastRequest = undefined),
     );

@@ -7,11 +7,12 @@ import type { Timeline } from './timeline.ts';
 import { viewer } from '../../model/viewer.ts';
 import { CommunityTabs } from '../../components/community-tabs.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
-import { hasFollowedSuggestion } from '../suggestions/suggestions.ts';
+import { followsNobody, hasFollowedSuggestion } from '../suggestions/suggestions.ts';
 import { SuggestedUsers } from '../suggestions/suggested-users.tsx';
 import { TimelineView } from './timeline-view.tsx';
 import { AddressPrompt } from '../../identity/email/prompt.tsx';
 import { Composer, Outbox } from '../../content/posts/composer/lazy.tsx';
+import { announcements } from '../../moderation/announcements/live.ts';
 import { route } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
 import {
@@ -23,24 +24,35 @@ import {
   bookmarkedPostsQuery,
 } from './operations.generated.ts';
 
+const UnreadAnnouncements = lazy(async () => (await import('../../moderation/announcements/card.tsx')).UnreadAnnouncements, {
+  hideSpinner: true,
+});
+
 export function Home() {
   const timeline = getTimeline('home', { query: homeQuery, live: homeChangesSubscription });
+  const showsEmptyState = useEmptyState(timeline);
   return (
     <>
       <PageHeader title={t('nav.home')} />
+      {announcements.value?.some(({ viewerDismissed }) => !viewerDismissed) && <UnreadAnnouncements />}
       <div class="home-composer">
         <Composer />
       </div>
       <AddressPrompt />
       <Outbox />
-      <EmptyHome timeline={timeline} />
+      {showsEmptyState && (
+        <Empty title={t('timelines.homeEmpty')} text={t('timelines.homeEmptyHint')}>
+          <SuggestedUsers />
+        </Empty>
+      )}
       <TimelineView label={t('timelines.home')} timeline={timeline} empty={null} />
+      {!showsEmptyState && followsNobody.value && timeline.state.value === 'end' && <SuggestedUsers />}
     </>
   );
 }
 
-/** Stays visible after the first follow, so that posts do not replace the suggestions while the user is still clicking them. */
-function EmptyHome({ timeline }: { readonly timeline: Timeline }) {
+/** Stays true after the first follow, so that posts do not replace the suggestions while the user is still clicking them. */
+function useEmptyState(timeline: Timeline): boolean {
   const isEmpty = timeline.state.value === 'end' && timeline.pages.value.flat().length === 0;
   const hasPendingPosts = outbox.value.length > 0;
   const [isOpen, setOpen] = useState(false);
@@ -48,12 +60,7 @@ function EmptyHome({ timeline }: { readonly timeline: Timeline }) {
     if (isEmpty) setOpen(true);
     else if (hasPendingPosts) setOpen(false);
   }, [isEmpty, hasPendingPosts]);
-  if (!isEmpty && !(isOpen && hasFollowedSuggestion.value)) return null;
-  return (
-    <Empty title={t('timelines.homeEmpty')} text={t('timelines.homeEmptyHint')}>
-      <SuggestedUsers />
-    </Empty>
-  );
+  return isEmpty || (isOpen && hasFollowedSuggestion.value);
 }
 
 export function Everyone() {

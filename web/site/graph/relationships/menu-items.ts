@@ -3,6 +3,7 @@ import type { MenuItem } from '../../../ui/menu.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { cachedUser } from '../../model/users.ts';
 import { toggleRelationship } from './toggle-relationship.ts';
+import { blocking } from '../blocks/blocking.tsx';
 import { muting } from '../blocks/muting.tsx';
 
 /** The menu items for muting, blocking and removing a follower. */
@@ -30,7 +31,7 @@ export function relationshipMenuItems(handle: string): readonly MenuItem[] {
           icon: 'block',
           text: t('blocks.blockUser', { handle }),
           isDanger: true,
-          run: change('block', t('blocks.done', { handle })),
+          run: () => (blocking.value = handle),
         },
   ];
 }

@@ -7,6 +7,7 @@ import { Query } from '../../components/query.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { copyToClipboard } from '../../components/clipboard.ts';
 import { reportOutcome } from './actions.ts';
+import { InvitedMembers } from './invited-members.tsx';
 import { Applications } from './applications.tsx';
 import { MembersOnlySettings } from './members-only-settings.tsx';
 import { registrationModeTexts } from '../../instance/about/registration-modes.ts';
@@ -147,7 +148,7 @@ function NewInvitation({ onSubmit }: { readonly onSubmit: (entered: FormValues) 
   );
 }
 
-function InvitationCard({ code, url, note, uses, used, expiresAt, createdBy, onChange }: Invitation & Changing) {
+function InvitationCard({ code, url, note, uses, used, usedBy, expiresAt, createdBy, onChange }: Invitation & Changing) {
   return (
     <article class="card registration-card">
       {note && (
@@ -157,6 +158,7 @@ function InvitationCard({ code, url, note, uses, used, expiresAt, createdBy, onC
       )}
       <code dir="ltr">{url}</code>
       <small>{t('invitations.usage', { used, uses, time: fullTime(expiresAt) })}</small>
+      {usedBy.length > 0 && <InvitedMembers handles={usedBy} />}
       {createdBy && <small>{rich('common.by', { name: <bdi dir="ltr">@{createdBy}</bdi> })}</small>}
       <div class="about-row">
         <button class="button main small" type="button" onClick={() => void copyToClipboard(url)}>

@@ -42,13 +42,14 @@ export type RegistrationSettingsQuery = {
     readonly note: string;
     readonly uses: number;
     readonly used: number;
+    readonly usedBy: ReadonlyArray<string>;
     readonly expiresAt: string;
     readonly createdBy: string | null;
   }>;
   readonly applicationCount: number;
 };
 export const registrationSettingsQuery = (
-  "{viewerRole about{joining membersOnly}invitations{code url note uses used expiresAt createdBy}applicationCount}"
+  "{viewerRole about{joining membersOnly}invitations{code url note uses used usedBy expiresAt createdBy}applicationCount}"
 ) as Operation<RegistrationSettingsQuery, Record<string, never>>;
 
 export type ApplicationsQuery = {

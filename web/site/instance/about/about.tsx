@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { privacyParagraphs } from '../../../../src/i18n/privacy.ts';
 import { mailtoOf } from '../../../../src/text/contact.ts';
 import { siteUrl } from '../../../base/urls.ts';
@@ -11,7 +12,7 @@ import type { About } from './operations.generated.ts';
 import { aboutQuery } from './operations.generated.ts';
 import './about.css';
 
-export function AboutPage() {
+export function AboutPage({ staff }: { readonly staff: ComponentChildren }) {
   return (
     <>
       <PageHeader title={t('about.title', { site: site.name })} hasBack />
@@ -26,6 +27,7 @@ export function AboutPage() {
               <h2>{t('registration.mode')}</h2>
               <p>{registrationModeTexts[about.joining]}</p>
             </section>
+            {staff}
             <Contact contact={about.contact} />
             <div class="about-row">
               <a class="button" href={siteUrl('/privacy')}>

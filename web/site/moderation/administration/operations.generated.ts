@@ -1,11 +1,17 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { ModeratedUser } from '../evidence/fragments.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
+import type { PageInfo } from '../../model/fragments.generated.ts';
 import type { UserError } from '../../model/operations.generated.ts';
 import { moderatedUserFragment } from '../evidence/fragments.generated.ts';
+import { pageInfoFragment } from '../../model/fragments.generated.ts';
 import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type GiveResetLinkInput = { readonly handle: string; readonly password?: string | null };
+
+export type MemberRole = 'MODERATOR' | 'NONE' | 'OPERATOR';
+
+export type MemberState = 'ACTIVE' | 'LIMITED' | 'SUSPENDED';
 
 export type SetModeratorInput = {
   readonly commandId?: string | null;
@@ -13,10 +19,30 @@ export type SetModeratorInput = {
   readonly moderator: boolean;
 };
 
-export type StaffQuery = { readonly moderation: { readonly staff: ReadonlyArray<ModeratedUser> } };
-export const staffQuery = (
-  "{moderation{staff{...ModeratedUser}}}" + moderatedUserFragment
-) as Operation<StaffQuery, Record<string, never>>;
+export type SearchMembersQuery = {
+  readonly parent: {
+    readonly page: {
+      readonly edges: ReadonlyArray<{ readonly node: ModeratedUser }>;
+      readonly pageInfo: PageInfo;
+    };
+  };
+};
+export const searchMembersQuery = (
+  "query($text:String$state:MemberState$role:MemberRole$joinedAfter:DateTime$invitedBy:String$first:Int$after:String){parent:moderation{page:members(text:$text state:$state role:$role joinedAfter:$joinedAfter invitedBy:$invitedBy first:$first after:$after){edges{node{...ModeratedUser}}pageInfo{...PageInfo}}}}" + moderatedUserFragment + pageInfoFragment
+) as Operation<SearchMembersQuery, {
+  readonly text?: string | null;
+  readonly state?: MemberState | null;
+  readonly role?: MemberRole | null;
+  readonly joinedAfter?: string | null;
+  readonly invitedBy?: string | null;
+  readonly first?: number | null;
+  readonly after?: string | null;
+}>;
+
+export type StaffHandlesQuery = { readonly moderation: { readonly staff: ReadonlyArray<{ readonly handle: string }> } };
+export const staffHandlesQuery = (
+  "{moderation{staff{handle}}}"
+) as Operation<StaffHandlesQuery, Record<string, never>>;
 
 export type SetModeratorMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
 export const setModeratorMutation = (

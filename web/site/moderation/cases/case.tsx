@@ -3,16 +3,17 @@ import { siteUrl } from '../../../base/urls.ts';
 import { execute } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
-import { fullTime, Time } from '../../../ui/time.tsx';
+import { Time } from '../../../ui/time.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { PageHeader } from '../../components/page-header.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { Query } from '../../components/query.tsx';
 import type { Reload } from '../../components/query.tsx';
+import { AppealCard } from '../decisions/appeal-card.tsx';
 import { DecisionForm } from '../decisions/decide.tsx';
 import { Handle, PlainText, MessageField } from '../evidence/text.tsx';
-import { PostEvidence, UserSummary } from '../evidence/evidence.tsx';
+import { AccountOrigin, PostEvidence, UserSummary } from '../evidence/evidence.tsx';
 import { RecordEntry } from '../record/entry.tsx';
 import { AccountActions } from '../administration/account-actions.tsx';
 import type { Case } from './operations.generated.ts';
@@ -37,6 +38,10 @@ export function CasePage({ handle, postId }: CaseTarget) {
             <div class="mod-page">
               <Reported {...found} />
               <OtherViewers handle={handle} postId={postId} />
+              {found.appeals.length > 0 && <h2>{t('appeals.title')}</h2>}
+              {found.appeals.map((appeal) => (
+                <AppealCard key={appeal.decision.id} appeal={appeal} reload={reload} />
+              ))}
               {found.person.role && viewerRole !== 'OPERATOR' ? (
                 <p class="mod-hint">{t('moderation.staffAccount')}</p>
               ) : (
@@ -61,7 +66,7 @@ function Reported({ person, post, above, quoted, profiles, reports }: Case) {
         <UserSummary person={person} />
       </a>
       <p class="mod-meta">
-        {t('moderation.accountCreated', { time: fullTime(person.createdAt) })}
+        <AccountOrigin person={person} />
         {strikes.length > 0 && <span class="mod-tag severe">{t('moderation.previousActions', { count: strikes.length })}</span>}
       </p>
       {above.map((each) => (

@@ -47,6 +47,7 @@ export type Case = {
     readonly by: string | null;
     readonly reason: string;
   }>;
+  readonly appeals: ReadonlyArray<Appeal>;
   readonly above: ReadonlyArray<Evidence>;
   readonly quoted: Evidence | null;
   readonly profiles: ReadonlyArray<{
@@ -56,7 +57,7 @@ export type Case = {
     readonly header: { readonly url: string } | null;
   }>;
 };
-export const caseFragment = "fragment Case on Case{person{...ModeratedUser header{url}viewerMayChangeSuspension lastDecision history{...Entry}}post{...Evidence}reports{id at by reason}otherReports{id at by reason}above{...Evidence}quoted{...Evidence}profiles{name bio avatar{url}header{url}}}";
+export const caseFragment = "fragment Case on Case{person{...ModeratedUser header{url}viewerMayChangeSuspension lastDecision history{...Entry}}post{...Evidence}reports{id at by reason}otherReports{id at by reason}appeals{...Appeal}above{...Evidence}quoted{...Evidence}profiles{name bio avatar{url}header{url}}}";
 
 export type QueueQuery = {
   readonly moderation: {
@@ -81,7 +82,7 @@ export type CaseQuery = {
   readonly moderation: { readonly case: Case | null };
 };
 export const caseQuery = (
-  "query($handle:String!$postId:ID){viewerRole about{rules}moderation{case(handle:$handle postId:$postId){...Case}}}" + caseFragment + moderatedUserFragment + entryFragment + evidenceFragment
+  "query($handle:String!$postId:ID){viewerRole about{rules}moderation{case(handle:$handle postId:$postId){...Case}}}" + caseFragment + moderatedUserFragment + entryFragment + evidenceFragment + appealFragment
 ) as Operation<CaseQuery, { readonly handle: string; readonly postId?: string | null }>;
 
 export type LookAtCaseMutation = { readonly lookAtCase: ReadonlyArray<string> };

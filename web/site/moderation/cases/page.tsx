@@ -6,12 +6,12 @@ import { CasePage } from './case.tsx';
 import { role } from '../../identity/roles/role.ts';
 import { Queue } from './queue.tsx';
 import { RecordPage } from '../record/page.tsx';
-import { Staff } from '../administration/staff.tsx';
+import { Members } from '../administration/members.tsx';
 
 const tabs = [
   { path: '/moderation', name: 'moderation.queue', View: Queue },
   { path: '/moderation/record', name: 'moderation.log', View: RecordPage },
-  { path: '/moderation/people', name: 'common.people', View: Staff },
+  { path: '/moderation/people', name: 'directory.title', View: Members },
 ] as const;
 
 export function ModerationPage() {
@@ -30,7 +30,7 @@ export function ModerationPage() {
       </div>
       <div class="mod-page">
         <chosen.View />
-        {role.value && chosen.View !== RecordPage && <SiteLinks />}
+        {role.value && chosen.View === Queue && <SiteLinks />}
       </div>
     </>
   );

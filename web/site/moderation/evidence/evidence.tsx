@@ -1,5 +1,5 @@
 import { siteUrl } from '../../../base/urls.ts';
-import { t } from '../../../base/texts.ts';
+import { rich, t } from '../../../base/texts.ts';
 import { Avatar } from '../../../ui/avatar.tsx';
 import { fullTime, Time } from '../../../ui/time.tsx';
 import { Handle, PlainText } from './text.tsx';
@@ -18,6 +18,15 @@ export function UserSummary({ person }: { readonly person: ModeratedUser }) {
         {deleted && <span class="mod-tag severe">{t('moderationLog.accountDeleted')}</span>}
       </p>
     </div>
+  );
+}
+
+export function AccountOrigin({ person: { createdAt, invitedBy } }: { readonly person: ModeratedUser }) {
+  return (
+    <>
+      <span>{t('moderation.accountCreated', { time: fullTime(createdAt) })}</span>
+      {invitedBy && <span>{rich('directory.invitedBy', { name: <Handle of={invitedBy} /> })}</span>}
+    </>
   );
 }
 

@@ -34,10 +34,11 @@ export type ModeratedUser = {
   readonly handle: string;
   readonly name: string;
   readonly createdAt: string;
+  readonly invitedBy: string | null;
   readonly role: Role | null;
   readonly limited: boolean;
   readonly suspended: boolean;
   readonly deleted: boolean;
   readonly avatar: { readonly url: string } | null;
 };
-export const moderatedUserFragment = "fragment ModeratedUser on ModeratedPerson{handle name createdAt role limited suspended deleted avatar{url}}";
+export const moderatedUserFragment = "fragment ModeratedUser on ModeratedPerson{handle name createdAt invitedBy role limited suspended deleted avatar{url}}";

@@ -1,0 +1,12 @@
+import { rich } from '../../../base/texts.ts';
+import { siteUrl } from '../../../base/urls.ts';
+import { casePath } from '../roles/role.ts';
+
+export function InvitedMembers({ handles }: { readonly handles: readonly string[] }) {
+  const links = handles.map((handle) => (
+    <a key={handle} href={siteUrl(casePath(handle))} dir="ltr" translate={false}>
+      @{handle}
+    </a>
+  ));
+  return <small class="invited-members">{rich('directory.usedBy', { names: <>{links}</> })}</small>;
+}

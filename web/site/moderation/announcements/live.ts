@@ -1,0 +1,26 @@
+import { effect, signal, untracked } from '@preact/signals';
+import { token } from '../../../base/api.ts';
+import { subscribe } from '../../../base/live.ts';
+import { t } from '../../../base/texts.ts';
+import { siteUrl } from '../../../base/urls.ts';
+import { showToast } from '../../../ui/toast.tsx';
+import { route } from '../../navigation/router.ts';
+import { announcementChangesSubscription } from './live.generated.ts';
+import type { Announcement } from './live.generated.ts';
+
+/** The current announcements, kept up to date on every page. Undefined until they have loaded. */
+export const announcements = signal<readonly Announcement[] | undefined>(undefined);
+
+effect(() => {
+  announcements.value = undefined;
+  if (token.value === null) return undefined;
+  return untracked(() => subscribe({ query: announcementChangesSubscription, onNext: ({ change }) => receive(change.announcements) }));
+});
+
+function receive(next: readonly Announcement[]): void {
+  const known = announcements.peek() ?? next;
+  announcements.value = next;
+  const hasNew = next.some(({ id, viewerDismissed }) => !viewerDismissed && !known.some((other) => other.id === id));
+  if (hasNew && route.peek().path !== '/announcements')
+    showToast(t('announcements.new'), { text: t('common.view'), href: siteUrl('/announcements') });
+}
