@@ -1,7 +1,6 @@
 import { dismissAnnouncement, listAnnouncements } from '../../../network/moderation/announcements/service/read.ts';
 import { completeWrite } from '../complete-write.ts';
 import { toAnnouncement } from '../entities/announcement.ts';
-import { packedPositionToNumericId } from '../ids.ts';
 import { publicRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
@@ -18,7 +17,7 @@ async function list({ context }: Call) {
 }
 
 async function dismiss({ context, params }: Call) {
-  const found = (await listAnnouncements(context)).find(({ place }) => packedPositionToNumericId(place, context) === params.required('id'));
+  const found = (await listAnnouncements(context)).find(({ place }) => place === params.required('id'));
   await completeWrite(context, dismissAnnouncement(context, { id: orNotFound(found).id }));
   return {};
 }

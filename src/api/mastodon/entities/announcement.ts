@@ -3,7 +3,6 @@ import type { Context } from '../../../network/model/context.ts';
 import type { Announcement } from '../../../network/moderation/announcements/queries.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { extractEntities } from '../../../text/entities.ts';
-import { packedPositionToNumericId } from '../ids.ts';
 import { awaitNonNull } from '../pagination.ts';
 import { textToHtml } from './html.ts';
 import { toMentions } from './status.ts';
@@ -15,7 +14,8 @@ export async function toAnnouncement({ place, text, publishedAt, updatedAt, ends
   const { handles, hashtags } = extractEntities(text);
   const users = await awaitNonNull(handles.map((handle) => loaders.users.load(userIdOf(handle as Handle, services.namespace))));
   return {
-    id: packedPositionToNumericId(place, context),
+    // The masto library parses the payload of `announcement.delete` as a number, which would round one of our 18-digit ids.
+    id: place,
     content: textToHtml(text, clientInfo.publicUrl, (handle) => users.some((user) => user.handle === handle)),
     // Mastodon sets both ends of the period, or neither.
     starts_at: endsAt === null ? null : formatTime(publishedAt),

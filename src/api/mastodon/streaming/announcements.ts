@@ -1,7 +1,6 @@
 import { getAnnouncementPlace, listAnnouncements, watchAnnouncements } from '../../../network/moderation/announcements/service/read.ts';
 import { AnnouncementItem } from '../../../network/moderation/announcements/watchers.ts';
 import { toAnnouncement } from '../entities/announcement.ts';
-import { packedPositionToNumericId } from '../ids.ts';
 import { relay } from './sources.ts';
 import type { Listener } from './sources.ts';
 
@@ -14,7 +13,6 @@ export async function relayAnnouncements(listener: Listener): Promise<void> {
     const current = (await listAnnouncements(context)).find(({ id }) => id === item.changedId);
     if (current) return [['announcement', await toAnnouncement(current, context)]];
     if (!places.has(item)) places.set(item, getAnnouncementPlace(context, item.changedId));
-    const place = await places.get(item);
-    return [['announcement.delete', place && packedPositionToNumericId(place, context)]];
+    return [['announcement.delete', await places.get(item)]];
   });
 }

@@ -141,5 +141,5 @@ test('a Mastodon app lists, dismisses and streams announcements', async () => {
   expect(events[0]).toMatchObject({ event: 'announcement', payload: { id: shown.id, read: true } });
   await remove(id);
   const removal = await eventually(() => events.find(({ event }) => event === 'announcement.delete'), 'the removal arrives');
-  expect(removal.payload).toBe(shown.id);
+  expect(String(removal.payload)).toBe(shown.id);
 });
