@@ -12,6 +12,7 @@ import { sanitizeLines } from '../text/control-characters.ts';
 
 export const commands: Readonly<Record<string, { readonly summary: string; load(): Promise<CommandModule | CommandGroup> }>> = {
   start: { summary: 'start a complete server, or one node of a cluster', load: () => import('./commands/start.ts') },
+  setup: { summary: 'print a one-time link to set up the site in a browser', load: () => import('./commands/setup.ts') },
   actors: { summary: 'add an actor node to a running cluster', load: () => import('./commands/actors.ts') },
   cluster: { summary: 'run a whole cluster on this machine', load: () => import('./commands/cluster.ts') },
   import: { summary: 'import archives, follows and posts from files', load: () => import('./commands/import.ts') },
@@ -33,6 +34,7 @@ export const commands: Readonly<Record<string, { readonly summary: string; load(
     summary: 'list, create, suspend, export and delete accounts, and reset passwords',
     load: async () => (await import('./commands/user.ts')).group,
   },
+  operator: { summary: 'list, add and remove operators', load: async () => (await import('./commands/operator.ts')).group },
   post: { summary: "delete any user's post", load: async () => (await import('./commands/post.ts')).group },
   report: {
     summary: 'list and close reports',

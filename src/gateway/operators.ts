@@ -4,26 +4,38 @@ import { userIdOf } from '../events/ids.ts';
 import { serverMessage } from '../i18n/server-message.ts';
 import { apiError } from './errors.ts';
 
-/** The users listed in `--operators`. */
+/** The users listed in `--operators`, and those whom the event log appoints. */
 export class Operators {
-  readonly #named: ReadonlySet<UserId> | 'everybody';
+  readonly #isDashboardPublic: boolean;
+  readonly #configured: readonly UserId[];
+  #appointed: readonly UserId[] | undefined;
 
   constructor(handles: readonly Handle[] | 'everybody', namespace: string) {
-    this.#named = handles === 'everybody' ? handles : new Set(handles.map((handle) => userIdOf(handle, namespace)));
+    this.#isDashboardPublic = handles === 'everybody';
+    this.#configured = handles === 'everybody' ? [] : handles.map((handle) => userIdOf(handle, namespace));
   }
 
-  /** Only explicitly listed operators have power over other users. `*` merely makes the operations dashboard public. */
+  /** Only these users have power over others. `*` merely makes the operations dashboard public. */
   get named(): readonly UserId[] {
-    return this.#named === 'everybody' ? [] : [...this.#named];
+    return [...new Set([...this.#configured, ...(this.#appointed ?? [])])];
+  }
+
+  /** Whether someone missing from `named` has certainly lost the role. An empty `--operators` may be a forgotten flag. */
+  get isComplete(): boolean {
+    return this.#configured.length > 0 && this.#appointed !== undefined;
+  }
+
+  setAppointed(userIds: readonly UserId[]): void {
+    this.#appointed = userIds;
   }
 
   has(viewerId: UserId | null): boolean {
-    return this.#named === 'everybody' || (viewerId !== null && this.#named.has(viewerId));
+    return this.#isDashboardPublic || (viewerId !== null && this.named.includes(viewerId));
   }
 
   /** Operators' handles are reserved, because anyone who registered one would become an operator. */
   isReserved(userId: UserId): boolean {
-    return this.#named !== 'everybody' && this.#named.has(userId);
+    return this.named.includes(userId);
   }
 
   /** @throws FORBIDDEN unless the viewer is an operator. */

@@ -33,6 +33,7 @@ import { reportsTexts } from './catalogue/reports.ts';
 import { searchTexts } from './catalogue/search.ts';
 import { sessionsTexts } from './catalogue/sessions.ts';
 import { settingsTexts } from './catalogue/settings.ts';
+import { setupTexts } from './catalogue/setup.ts';
 import { threadsTexts } from './catalogue/threads.ts';
 import { timelinesTexts } from './catalogue/timelines.ts';
 import { webPushTexts } from './catalogue/web-push.ts';
@@ -79,6 +80,7 @@ export const catalogue = {
   ...serverTexts,
   ...sessionsTexts,
   ...settingsTexts,
+  ...setupTexts,
   ...threadsTexts,
   ...timelinesTexts,
   ...webPushTexts,

@@ -9,6 +9,7 @@ import { nodeEventTexts } from './catalogue/server/node-events.ts';
 import { postErrorTexts } from './catalogue/server/post-errors.ts';
 import { rateLimitErrorTexts } from './catalogue/server/rate-limit-errors.ts';
 import { relationshipErrorTexts } from './catalogue/server/relationship-errors.ts';
+import { setupErrorTexts } from './catalogue/server/setup-errors.ts';
 import type { ValuesOf } from './text.ts';
 import { scheduledPostErrorTexts } from './catalogue/server/scheduled-post-errors.ts';
 
@@ -26,6 +27,7 @@ export const serverTexts = {
   ...scheduledPostErrorTexts,
   ...rateLimitErrorTexts,
   ...relationshipErrorTexts,
+  ...setupErrorTexts,
 };
 
 export type ServerMessageId = keyof typeof serverTexts;

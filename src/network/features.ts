@@ -21,6 +21,7 @@ export { postingDefaultsFeature } from './identity/posting-defaults/feature.ts';
 export { privacyFeature } from './identity/privacy/feature.ts';
 export { registrationFeature } from './identity/registration/feature.ts';
 export { rolesFeature } from './identity/roles/feature.ts';
+export { setupFeature } from './identity/setup/feature.ts';
 
 export { blocksFeature } from './graph/blocks/feature.ts';
 export { filtersFeature } from './graph/filters/feature.ts';

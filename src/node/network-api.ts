@@ -33,6 +33,7 @@ import { startLinkPreviews } from '../network/content/link-previews/worker.ts';
 import type { InternetFeature } from '../config/internet-access.ts';
 import { createRegistrationModeStore, startRegistrationSync } from '../network/identity/registration/mode-store.ts';
 import { startInvitationExpiry } from '../network/identity/registration/invitations/expiry.ts';
+import { AppointmentWatcher } from '../network/identity/roles/appointments.ts';
 import { createAbout } from '../network/instance/about/about.ts';
 import { startDependencyHealth } from '../network/instance/health/health.ts';
 import { startMail } from '../network/instance/mail/mail.ts';
@@ -97,6 +98,9 @@ async function start(
   stack.push('rates', () => rateLimiter.stop());
   const messageWatchers = new MessageWatchers(ports);
   stack.push('watchers of messages', () => messageWatchers.close());
+  const appointments = new AppointmentWatcher(ports.log, engineServices.operators);
+  // A failure must not keep the gateway from starting. The log subscriber tries again.
+  await appointments.load().catch(() => undefined);
   const requirement = new RequirementWatcher(ports, extension?.name);
   const membersOnly = await watchMembersOnly(ports, stack);
   const bytesPerGateway = (megabytes: number) => Math.floor((megabytes * 1024 ** 2) / siblings.count);
@@ -109,7 +113,7 @@ async function start(
     throughput,
     sessions,
     posts: dashboard.posts,
-    followers: [requirement, membersOnly],
+    followers: [requirement, membersOnly, appointments],
   });
   stack.push('timelines', close);
   const outbound = createOutboundGate(ports.log);
@@ -134,6 +138,7 @@ async function start(
   const services: NetworkServices = {
     ...engineServices,
     about,
+    appointments,
     actAs: (externalId) => actAs(services, externalId),
     backendOnly: config.backendOnly,
     membersOnly,

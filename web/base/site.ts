@@ -10,6 +10,8 @@ export const identity = signal({
 
 /** Whether only logged-in users can read the site. */
 export const isMembersOnly = signal(metaContent('name="members-only"') !== undefined);
+/** Null if the site has no logo of its own. */
+export const logoUrl = signal(document.querySelector<HTMLLinkElement>('link[rel=icon][type="image/webp"]')?.href ?? null);
 
 export const site = {
   /** With `--backend-only`, visitors can only log in. */

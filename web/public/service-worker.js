@@ -11,7 +11,7 @@ addEventListener('push', (event) => {
     lang,
     dir,
     renotify: true,
-    icon: 'icon-192.png',
+    icon: 'logo',
     badge: 'badge.png',
     data: new URL(path, self.registration.scope).href,
   };

@@ -1,10 +1,12 @@
 import { useId, useState } from 'preact/hooks';
+import { site } from '../base/site.ts';
 import { language, t } from '../base/texts.ts';
+import { isGuessable } from './guessable-password.ts';
 
 interface PasswordFieldProps {
   readonly name?: string;
   readonly label?: string;
-  /** Marks a new password, which must have the minimum length. */
+  /** Marks a new password, which must have the minimum length and must not be obvious. */
   readonly isNew?: boolean;
   readonly hint?: string;
 }
@@ -28,6 +30,7 @@ export function PasswordField({ name = 'password', label = t('password.title'), 
           autocapitalize="none"
           spellcheck={false}
           required
+          onInput={isNew ? (event) => refuseGuessable(event.currentTarget) : undefined}
           minLength={isNew ? 8 : undefined}
           aria-describedby={hint === undefined ? undefined : `${id}-hint`}
         />
@@ -42,4 +45,10 @@ export function PasswordField({ name = 'password', label = t('password.title'), 
       {hint && <small id={`${id}-hint`}>{hint}</small>}
     </div>
   );
+}
+
+function refuseGuessable(input: HTMLInputElement): void {
+  const username = input.form?.querySelector<HTMLInputElement>('[autocomplete=username]')?.value ?? '';
+  const isRefused = input.value.length >= input.minLength && isGuessable(input.value, [username, site.name]);
+  input.setCustomValidity(isRefused ? t('password.guessable') : '');
 }

@@ -9,6 +9,7 @@ import { MediaError } from '../../media/image.ts';
 import type { Variant } from '../../media/image.ts';
 import { receiveForm } from '../../media/receive.ts';
 import { createFileServer } from '../../media/serve.ts';
+import { addLogoRoutes } from './logo.ts';
 import { isMediaKey, MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { createLogLimiter } from '../../platform/log-limiter.ts';
 import { parseCaption } from '../../network/instance/media/caption.ts';
@@ -30,6 +31,7 @@ export function mediaRoutes(services: NetworkServices, clientInfoOf: ClientInfoO
     app.removeAllContentTypeParsers();
     app.addContentTypeParser('*', (_, __, done) => done(null));
     handleErrors(app, services);
+    addLogoRoutes(app, services);
     addUpload(app, services, clientInfoOf);
     addDownload(app, services);
   };
@@ -53,7 +55,8 @@ function addUpload(app: FastifyInstance, services: NetworkServices, clientInfoOf
 
 function parseFields(fields: ReadonlyMap<string, string>) {
   const purpose = fields.get('purpose') || 'post';
-  if (!Object.hasOwn(crops, purpose)) throw new MediaError('media-field-invalid', '"purpose" must be "post", "avatar" or "header".');
+  if (!Object.hasOwn(crops, purpose))
+    throw new MediaError('media-field-invalid', '"purpose" must be "post", "avatar", "header" or "logo".');
   const rawFocus = fields.get('focus');
   const [, x, y] = /^([^,]+),([^,]+)$/.exec(rawFocus ?? '') ?? [];
   const focus = rawFocus ? { x: Number(x), y: Number(y) } : undefined;

@@ -46,6 +46,7 @@ const clientRoutes = [
   'settings',
   'login',
   'join',
+  'setup',
   'tags',
   'moderation',
   'standing',

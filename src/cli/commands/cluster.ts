@@ -14,9 +14,11 @@ import { demoInternetAccess } from '../../config/internet-access.ts';
 import { findNatsServer } from '../../operations/cluster/nats-server-binary.ts';
 import { countNatsServers } from '../../operations/cluster/nats-servers.ts';
 import { openPidFiles } from '../../operations/cluster/orphans.ts';
-import { waitUntilReady } from '../../operations/cluster/readiness.ts';
+import { requestFromGateway, waitUntilReady } from '../../operations/cluster/readiness.ts';
 import { startNodes } from '../../operations/cluster/start-nodes.ts';
 import { startSharedServers } from '../../operations/cluster/start-servers.ts';
+import type { ControlRequest } from '../../operations/control/protocol.ts';
+import { describeSetup } from '../output/setup.ts';
 import type { CommandContext } from '../command.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { UsageError } from '../../config/usage-error.ts';
@@ -113,6 +115,8 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
     await writeLocalCluster(directory.path, { url: address, natsUrl: servers.natsUrl, databaseUrl: servers.databaseUrl });
 
     if (await waitUntilReady(gatewayPorts, clock, interrupts.signal)) {
+      const runJob = (request: ControlRequest) => requestFromGateway(directory.inside('gateway-1'), request, clock, interrupts.signal);
+      const setup = demo ? [] : await describeSetup(config, runJob);
       const lines = [
         '',
         terminal.bold('The cluster is ready'),
@@ -125,6 +129,7 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
         '',
         'Add an actor node:     NATS_URL=… npx starling actors',
         `Show the status:       npx starling status --data ${directory.inside('gateway-1')}`,
+        ...(setup.length > 0 ? ['', ...setup, ''] : []),
         'Ctrl-C stops it.',
       ];
       for (const line of lines) terminal.print(line);

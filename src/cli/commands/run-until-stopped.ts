@@ -9,6 +9,8 @@ import { roles as allRoles } from '../../config/settings.ts';
 import { demoInternetAccess } from '../../config/internet-access.ts';
 import type { CommandContext } from '../command.ts';
 import type { LocalNode } from '../../operations/run-node.ts';
+import { findLocalCluster } from '../../operations/cluster/local-cluster.ts';
+import { describeSetup } from '../output/setup.ts';
 import { aborted } from '../terminal/interrupts.ts';
 import { duration } from '../terminal/progress.ts';
 import type { Terminal } from '../terminal/terminal.ts';
@@ -54,6 +56,7 @@ export async function runUntilStopped(
     const extraLines = [
       ...(demo?.welcome ?? []),
       ...(await missingOperators(running.node, config)),
+      ...(wantsDemo ? [] : await offerSetup(running, config, stopping)),
       ...(await describeUnfinishedLoad(running.node)),
     ];
     if (!stopping.aborted) printBanner(terminal, running.node, config, (clock.monotonicMs() - startedAt) / 1000, extraLines);
@@ -92,6 +95,14 @@ function printBanner(terminal: Terminal, { id, roles, url }: Node, config: Confi
     'Ctrl-C stops it.',
   ];
   for (const line of lines) terminal.print(line);
+}
+
+async function offerSetup({ node, runJob }: LocalNode, config: Config, signal: AbortSignal): Promise<string[]> {
+  // `starling cluster` prints one link for all its gateways.
+  if (node.url === undefined || signal.aborted || (await findLocalCluster(config.dataDirectory))) return [];
+  return describeSetup({ ...config, dataDirectory: node.directory.path }, (request) =>
+    runJob(request, { signal, report: () => undefined }),
+  );
 }
 
 /** Returns a hint for each configured operator who has no account yet. */

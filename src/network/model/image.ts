@@ -20,7 +20,12 @@ export interface Caption {
 }
 
 /** The size that an image is cropped to, by purpose. */
-export const crops = { post: undefined, avatar: { width: 400, height: 400 }, header: { width: 1_500, height: 500 } } as const;
+export const crops = {
+  post: undefined,
+  avatar: { width: 400, height: 400 },
+  header: { width: 1_500, height: 500 },
+  logo: { width: 512, height: 512 },
+} as const;
 export type Purpose = keyof typeof crops;
 
 export const isImageId = (id: unknown): boolean => typeof id === 'string' && /^[\da-f]{32}$/.test(id);

@@ -5,7 +5,7 @@ import { apiError } from '../../gateway/errors.ts';
 import { serverMessage } from '../../i18n/server-message.ts';
 
 /**
- * Returns the viewer's id if `--operators` lists them.
+ * Returns the viewer's id if they are an operator.
  * @throws UNAUTHENTICATED
  * @throws FORBIDDEN
  */

@@ -1,9 +1,10 @@
-import { parseHandle, streamOwner, userStreamOf } from '../../events/ids.ts';
+import { parseHandle, userStreamOf } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { createPasswords, hashPassword } from '../../gateway/sessions/passwords.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { seededRandom } from '../../platform/random.ts';
+import { findFirstRegistration } from '../jobs/first-registration.ts';
 import { readExamples } from './examples.ts';
 import { forEachConcurrently, simulateActivity, seedTown } from './simulation.ts';
 import { formerHandles, handles, people } from './people.ts';
@@ -65,17 +66,6 @@ export async function startDemo(node: DemoNode, options: { signal: AbortSignal; 
       await simulation;
     },
   };
-}
-
-/** The commit in which the first user registered. */
-async function findFirstRegistration(log: EventLog): Promise<RecordedCommit | undefined> {
-  const tail = await log.tail();
-  if (tail === undefined) return undefined;
-  for await (const batch of log.subscribe('start', new AbortController().signal)) {
-    const found = batch.find((commit) => streamOwner(commit.stream) !== undefined);
-    if (found !== undefined || batch.at(-1)!.commit >= tail.position.commit) return found;
-  }
-  return undefined;
 }
 
 /** Reads at least the first two commits of a user, if they exist. */

@@ -1,11 +1,12 @@
 import { runsStream, userIdOf, streamOwner, userStreamOf } from '../../events/ids.ts';
 import { upgradeExemptionStream } from '../../network/instance/rate-limits/events.ts';
-import { siteStream } from '../../network/instance/about/events.ts';
+import { logoStream, siteStream } from '../../network/instance/about/events.ts';
 import { outboundStream } from '../../network/instance/outbound/events.ts';
 import { extensionStream } from '../../network/extension/rule/events.ts';
 import { appStreamOf } from '../../network/identity/oauth/events.ts';
 import { invitationStreamOf } from '../../network/identity/registration/invitations/events.ts';
 import { registrationStream } from '../../network/identity/registration/events.ts';
+import { operatorsStream } from '../../network/identity/roles/events.ts';
 import { webhookStream } from '../../network/reporting/webhooks/events.ts';
 import type { Handle } from '../../platform/handle.ts';
 import { membersOnlyStream } from '../../network/instance/members-only/events.ts';
@@ -54,6 +55,8 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
     if (event.type === 'OutboundBlocked' || event.type === 'OutboundAllowed')
       return stream !== outboundStream && 'is outside the outbound stream';
     if (event.type === 'UpgradeExemptionSet') return stream !== upgradeExemptionStream && 'is outside the rate-limits stream';
+    if (event.type === 'OperatorsChanged') return stream !== operatorsStream && 'is outside the operators stream';
+    if (event.type === 'SiteLogoChanged') return stream !== logoStream && 'is outside the logo stream';
     if (event.type === 'SiteDescribed') return stream !== siteStream && 'is outside the site stream';
     if (event.type === 'RegistrationModeChanged') return stream !== registrationStream && 'is outside the registration stream';
     if (event.type === 'MembersOnlyEnabled' || event.type === 'MembersOnlyDisabled')

@@ -33,6 +33,7 @@ export function createNetworkModel(namespace: string, findings: Findings): Netwo
       const id = streamOwner(commit.stream);
       for (const [index, event] of commit.events.entries()) {
         if (isErasureEvent(event)) continue;
+        if (event.type === 'OperatorsChanged' || event.type === 'SiteLogoChanged') continue;
         if (event.type === 'WebhookCheckpointed' || event.type === 'SiteDescribed' || event.type === 'RegistrationModeChanged') continue;
         if (event.type === 'RequiredExtensionChanged') continue;
         if (event.type === 'OutboundBlocked' || event.type === 'OutboundAllowed') continue;

@@ -25,6 +25,7 @@ const FollowsPage = lazy(async () => (await import('../graph/follows/follows-pag
 
 /** The pages for logging in and for regaining access to an account. */
 const loginRoutes: Routes = {
+  '/setup': lazy(async () => (await import('../identity/setup/page.tsx')).SetupPage),
   '/recover': lazy(async () => (await import('../identity/accounts/recover.tsx')).Recover),
   '/forgot': lazy(async () => (await import('../identity/password-reset/forgot.tsx')).Forgot),
   '/reset': AccountLink,

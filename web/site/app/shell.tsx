@@ -6,7 +6,7 @@ import type { IconName } from '../../ui/icon.tsx';
 import { LanguageButton } from '../../ui/language-picker.tsx';
 import { lazy } from '../../ui/lazy.tsx';
 import { Toasts } from '../../ui/toast.tsx';
-import { site } from '../../base/site.ts';
+import { logoUrl, site } from '../../base/site.ts';
 import { Connection } from './connection.tsx';
 import { unread, unreadMessages, unreadNotices } from '../model/unread.ts';
 import { viewer, formerViewer } from '../model/viewer.ts';
@@ -60,7 +60,7 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
 export function Brand() {
   return (
     <a class="brand" href={siteUrl('/')} aria-label={t('nav.brand', { site: site.name })}>
-      <img src={new URL('icon.svg', new URL(siteUrl('/'), location.origin)).href} alt="" width="36" height="36" />
+      <img src={logoUrl.value ?? new URL('icon.svg', new URL(siteUrl('/'), location.origin)).href} alt="" width="36" height="36" />
       <span translate={false} dir="auto">
         {site.name}
       </span>

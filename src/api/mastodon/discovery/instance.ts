@@ -46,8 +46,10 @@ function instanceV2(site: SiteInfo, contact: Account | null) {
     source_url: `${root}/about`,
     api_versions: { mastodon: reported.api },
     usage: { users: { active_month: counts.activeUsers } },
-    thumbnail: { url: `${root}/preview.png`, blurhash: null, versions: {} },
-    icon: [192, 512].map((size) => ({ src: `${root}/icon-${size}.png`, size: `${size}x${size}` })),
+    thumbnail: { url: site.logoUrl ?? `${root}/preview.png`, blurhash: null, versions: {} },
+    icon: site.logoUrl
+      ? [{ src: site.logoUrl, size: '512x512' }]
+      : [192, 512].map((size) => ({ src: `${root}/icon-${size}.png`, size: `${size}x${size}` })),
     registrations: {
       enabled: isOpen,
       approval_required: needsApproval,
@@ -69,7 +71,7 @@ function instanceV1(site: SiteInfo, contact: Account | null) {
     short_description: about.description,
     urls: { streaming_api: common.configuration.urls.streaming },
     stats: { user_count: counts.users, status_count: counts.posts, domain_count: 1 },
-    thumbnail: `${root}/preview.png`,
+    thumbnail: site.logoUrl ?? `${root}/preview.png`,
     registrations: isOpen,
     approval_required: needsApproval,
     invites_enabled: false,

@@ -1,4 +1,5 @@
 import { getRegistrationMode } from '../../../network/identity/registration/service/mode.ts';
+import { findLogoUrl } from '../../../network/instance/about/logo.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { getSiteCounts } from '../../../network/reporting/statistics/site-counts.ts';
 import { readVersion } from '../../../platform/version.ts';
@@ -9,13 +10,14 @@ let version: string | undefined;
 /** The data shared by the instance and NodeInfo documents. */
 export async function readSiteInfo(context: Context) {
   const { services, clientInfo } = context;
-  const [about, mode, counts, pushKey] = await Promise.all([
+  const [about, logoUrl, mode, counts, pushKey] = await Promise.all([
     services.about.read(),
+    findLogoUrl(services.about, clientInfo.publicUrl),
     getRegistrationMode(context),
     getSiteCounts(services),
     services.webPush.publicKey(),
   ]);
   version ??= readVersion().version;
   const registration = { isOpen: mode === 'OPEN' || mode === 'APPROVAL', needsApproval: mode === 'APPROVAL' };
-  return { about, counts, pushKey, version, root: clientInfo.publicUrl, isMembersOnly: services.membersOnly.isOn, ...registration };
+  return { about, logoUrl, counts, pushKey, version, root: clientInfo.publicUrl, isMembersOnly: services.membersOnly.isOn, ...registration };
 }

@@ -2,12 +2,12 @@ import type { Texts } from '../../text.ts';
 
 export const moderationErrorTexts = {
   'error.operatorRequired': {
-    en: 'Only operators have access to this. Operators are listed in the --operators setting.',
-    de: 'Darauf haben nur Betreiber Zugriff. Sie werden mit der Einstellung --operators festgelegt.',
-    es: 'Solo los administradores tienen acceso. Se definen con el ajuste --operators.',
-    fr: 'Seuls les administrateurs y ont accès. Ils sont définis par le paramètre --operators.',
-    ja: '運営者のみ利用できます。運営者は --operators 設定で指定します。',
-    ar: 'هذا متاح للمشغّلين فقط، ويُحدَّدون في الإعداد ‎--operators.',
+    en: 'Only operators have access to this.',
+    de: 'Darauf haben nur Betreiber Zugriff.',
+    es: 'Solo los administradores tienen acceso.',
+    fr: 'Seuls les administrateurs y ont accès.',
+    ja: '運営者のみ利用できます。',
+    ar: 'هذا متاح للمشغّلين فقط.',
   },
   'error.moderatorRequired': {
     en: 'Only moderators have access to this. An operator can make you a moderator.',

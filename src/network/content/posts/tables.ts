@@ -4,6 +4,7 @@ import { createdAtOf } from './history.ts';
 import { isPublicOrUnlisted, isPublic } from './details.ts';
 import type { PostContent } from './events.ts';
 import { isErasedPreview } from '../link-previews/events.ts';
+import { logoOwner } from '../../instance/about/events.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { changedHandles } from '../edits/events.ts';
 import { extractEntities } from '../../../text/entities.ts';
@@ -142,7 +143,10 @@ export const imageUses = readModelTable({
   },
   key: ['id', 'place'],
   indexes: { picture_uses_shown_by: '(shown_by)', picture_uses_of: '(owner, purpose)' },
+  readsSystemStreams: true,
   addedBy: {
+    SiteLogoChanged: ({ logo }) =>
+      logo ? { id: logo.id, ended: null, owner: logoOwner, shown_by: logoOwner, purpose: 'logo', open: true } : [],
     PostCreated: toImageRows,
     PostEdited: toImageRows,
     PostScheduled: ({ scheduleId, details }, { user }) =>
@@ -160,6 +164,7 @@ export const imageUses = readModelTable({
     PostScheduled: ({ scheduleId }, { user }) => ({ shown_by: scheduleId, owner: user }),
     ScheduledPostCanceled: ({ scheduleId }, { user }) => ({ shown_by: scheduleId, owner: user }),
     ScheduledPostPublished: ({ scheduleId }, { user }) => ({ shown_by: scheduleId, owner: user }),
+    SiteLogoChanged: () => ({ shown_by: logoOwner, purpose: 'logo' }),
     PostEdited: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
     PostDeleted: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
     ProfileChanged: (event, { user }) =>

@@ -67,7 +67,7 @@ export async function applyOperatorChanges({
   operators,
   logger,
 }: Pick<GatewayServices, 'database' | 'operators' | 'logger'>): Promise<void> {
-  if (operators.named.length === 0) return;
+  if (!operators.isComplete) return;
   const revoked = await database.query({
     text: `delete from starling.links where (${isByFormerOperator}) or (ends_on_promotion and user_id = any($1::uuid[])) returning 1`,
     values: [operators.named],

@@ -46,7 +46,7 @@ interface NewLink {
   readonly recipient?: Recipient;
   readonly place?: string | undefined;
   readonly issuer?: Issuer;
-  /** Revokes the link if `--operators` names its user later. */
+  /** Revokes the link if its user becomes an operator. */
   readonly endsOnPromotion?: boolean;
 }
 

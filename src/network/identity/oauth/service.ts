@@ -28,7 +28,7 @@ export async function allowApp(
 
 /** Signs a user up through an app, which gets the session. */
 export async function registerThroughApp(context: Context, app: AppGrant, input: RegisterInput): Promise<SessionResult> {
-  const result = await register(context, input, app);
+  const result = await register(context, input, { app });
   if (result.ok) await makeAppPermanent(context.services, app.id);
   return result;
 }

@@ -24,7 +24,7 @@ export interface SignUpRequest {
   readonly name: string;
   readonly invitation?: string | null | undefined;
   readonly reason?: string | null | undefined;
-  /** A trusted identity provider has admitted this person, even if registration is closed. */
+  /** A trusted identity provider or a setup link has admitted this person, even if registration is closed. */
   readonly admitted?: boolean | undefined;
   /** The same person has already applied, possibly for another handle. */
   readonly hasPendingApplication?: boolean;

@@ -1,5 +1,6 @@
 import type { Feature } from '../../model/feature.ts';
 import { roleEvents } from './events.ts';
+import type { AppointmentWatcher } from './appointments.ts';
 import { moderators } from './table.ts';
 
 /** The moderator and operator roles. */
@@ -13,5 +14,11 @@ export const rolesFeature: Feature<'roles'> = {
 declare module '../../model/feature.ts' {
   interface FeatureTypes {
     roles: { events: typeof roleEvents };
+  }
+}
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    readonly appointments: AppointmentWatcher;
   }
 }

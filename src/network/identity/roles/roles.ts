@@ -8,7 +8,7 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 
-/** Operators are listed in `--operators`, and appoint the moderators. `*` gives no one a role. */
+/** Operators come from the event log or `--operators`, and appoint the moderators. `*` gives no one a role. */
 export type Role = 'OPERATOR' | 'MODERATOR';
 
 type Services = Pick<GatewayServices, 'operators'> & { readonly database: Queryable };
@@ -20,7 +20,7 @@ export async function findRole({ operators, database }: Services, userId: UserId
 }
 
 /**
- * Returns the viewer's id if they are a moderator or a listed operator.
+ * Returns the viewer's id if they are a moderator or an operator.
  * @throws UNAUTHENTICATED
  * @throws FORBIDDEN
  */

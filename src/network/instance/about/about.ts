@@ -6,8 +6,9 @@ import type { EventLog, ExpectedVersion } from '../../../events/event-log.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { noSiblings } from '../../../gateway/siblings.ts';
 import type { Siblings } from '../../../gateway/siblings.ts';
-import { siteStream } from './events.ts';
+import { logoStream, siteStream } from './events.ts';
 import type { Description } from './events.ts';
+import { readLastEvent } from '../../model/system-stream.ts';
 import { daysUntilErased, readSchedule } from '../erasure/schedule.ts';
 
 export interface About extends Description {
@@ -18,6 +19,13 @@ export interface About extends Description {
 export interface AboutSite {
   /** Cached for one second. Never fails: while the log is unavailable, it returns the last known value. */
   read(): Promise<About>;
+  /** The image id of the site's logo, or null. It is cached like `read`. */
+  logoId(): Promise<string | null>;
+  /**
+   * Like `logoId`, but reads the log.
+   * @throws {LogUnavailable}
+   */
+  reloadLogoId(): Promise<string | null>;
   /** Null if the site has no erasure schedule. It is cached like `read`. */
   erasedWithinDays(): Promise<number | null>;
   /**
@@ -42,6 +50,15 @@ export function createAbout(ports: { readonly log: EventLog; readonly clock: Clo
   const refreshDescription = refreshWhenStale(clock, () => log.head(siteStream, { allowStale: true }).then(load));
   const refreshDays = refreshWhenStale(clock, async () => (days = daysUntilErased(await readSchedule(log))));
 
+  let logo: { readonly id: string | null; readonly commit: number } = { id: null, commit: 0 };
+  const refreshLogo = refreshWhenStale(clock, reloadLogoId);
+
+  async function reloadLogoId(): Promise<string | null> {
+    const { event } = await readLastEvent(log, logoStream, 'SiteLogoChanged');
+    if (event && event.commit > logo.commit) logo = { id: event.logo?.id ?? null, commit: event.commit };
+    return logo.id;
+  }
+
   async function load(head: ExpectedVersion): Promise<void> {
     if (head === 'no-stream' || versionOf(head) <= cached.version) return;
     const event = (await log.commitAt(head.position))?.events[0];
@@ -59,6 +76,13 @@ export function createAbout(ports: { readonly log: EventLog; readonly clock: Clo
       await refreshDescription();
       return cached;
     },
+
+    async logoId() {
+      await refreshLogo();
+      return logo.id;
+    },
+
+    reloadLogoId,
 
     async erasedWithinDays() {
       await refreshDays();

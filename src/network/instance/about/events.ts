@@ -1,6 +1,8 @@
 import { defineEvent, isId, isText } from '../../../events/event-types.ts';
 import type { StreamName, UserId } from '../../../events/ids.ts';
 import type { Language } from '../../../i18n/text.ts';
+import { isImage } from '../../model/image.ts';
+import type { Image } from '../../model/image.ts';
 
 /** This stream belongs to no user, so it survives the deletion of an operator's account. */
 export const siteStream = 'site' as StreamName;
@@ -19,7 +21,22 @@ export interface Description {
 /** Each event contains the full description. The latest is current, and earlier ones record which rules applied at the time. */
 export type SiteDescribed = { readonly type: 'SiteDescribed'; readonly by: UserId } & Description;
 
+export const logoStream = 'site-logo' as StreamName;
+
+/** Stands in for a user as the owner of the logo, which must outlast the account of the operator who uploaded it. */
+export const logoOwner = '00000000-0000-0000-0000-000000000000' as UserId;
+
+export type SiteLogoChanged = { readonly type: 'SiteLogoChanged'; readonly logo: Image | null };
+
 export const aboutEvents = {
+  SiteLogoChanged: defineEvent<SiteLogoChanged, [Image | null]>({
+    version: 1,
+    generation: 5,
+    personal: [],
+    toFields: ({ logo }) => [logo],
+    fits: (fields) => fields.length === 1 && (fields[0] === null || isImage(fields[0])),
+    fromFields: ([logo]) => ({ type: 'SiteLogoChanged', logo }),
+  }),
   SiteDescribed: defineEvent<SiteDescribed, [UserId, string, string, string, string, string, Language]>({
     version: 1,
     generation: 4,

@@ -5,7 +5,8 @@ import { fullTime } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { Query } from '../../components/query.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
-import { copyToClipboard } from '../../components/clipboard.ts';
+import { LocalLinkNote, ShareButtons } from './invitation-link.tsx';
+import { ModeField, modeNames } from './mode-field.tsx';
 import { reportOutcome } from './actions.ts';
 import { InvitedMembers } from './invited-members.tsx';
 import { Applications } from './applications.tsx';
@@ -23,13 +24,6 @@ type Invitation = RegistrationSettingsQuery['invitations'][number];
 interface Changing {
   readonly onChange: () => void;
 }
-
-const modeNames: Readonly<Record<Joining, string>> = {
-  OPEN: t('registration.open'),
-  INVITED: t('registration.byInvitation'),
-  APPROVAL: t('registration.byApproval'),
-  CLOSED: t('registration.closed'),
-};
 
 /** For operators and moderators. */
 export function RegistrationSettings() {
@@ -84,6 +78,7 @@ function Sections({
         {joining === 'CLOSED' && <p class="registration-note">{t('invitations.whileClosed')}</p>}
         {joining === 'OPEN' && <p class="registration-note">{t('invitations.whileOpen')}</p>}
         <NewInvitation onSubmit={invite} />
+        {invitations[0] && <LocalLinkNote url={invitations[0].url} />}
         {invitations.map((each) => (
           <InvitationCard key={each.code} {...each} onChange={onChange} />
         ))}
@@ -101,15 +96,7 @@ function ModePicker({
 }: Changing & { readonly mode: Joining; readonly chosen: Joining; readonly choose: (mode: Joining) => void }) {
   return (
     <>
-      <div class="registration-modes" role="radiogroup" aria-label={t('registration.mode')}>
-        {(Object.keys(modeNames) as Joining[]).map((each) => (
-          <label key={each}>
-            <input type="radio" name="way" checked={each === chosen} onChange={() => choose(each)} />
-            <b>{modeNames[each]}</b>
-            <small>{registrationModeTexts[each]}</small>
-          </label>
-        ))}
-      </div>
+      <ModeField chosen={chosen} choose={choose} />
       <div class="registration-save">
         <button
           class="button main"
@@ -161,9 +148,7 @@ function InvitationCard({ code, url, note, uses, used, usedBy, expiresAt, create
       {usedBy.length > 0 && <InvitedMembers handles={usedBy} />}
       {createdBy && <small>{rich('common.by', { name: <bdi dir="ltr">@{createdBy}</bdi> })}</small>}
       <div class="about-row">
-        <button class="button main small" type="button" onClick={() => void copyToClipboard(url)}>
-          {t('common.copyLink')}
-        </button>
+        <ShareButtons url={url} />
         <button
           class="button danger small"
           type="button"

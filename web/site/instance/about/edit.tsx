@@ -7,6 +7,7 @@ import { PageHeader } from '../../components/page-header.tsx';
 import { navigate } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
 import { Contact, Paragraph, Rules } from './about.tsx';
+import { LogoField } from './logo-field.tsx';
 import { Query } from '../../components/query.tsx';
 import { identity } from '../../../base/site.ts';
 import type { About } from './operations.generated.ts';
@@ -43,6 +44,7 @@ function Editor({ about }: { readonly about: About }) {
   };
   return (
     <div class="about">
+      <LogoField />
       <Form submit={t('common.save')} onSubmit={save}>
         <label class="field">
           <span>{t('common.name')}</span>

@@ -13,7 +13,7 @@ const retryMs = 1_000;
 export function startInvitationExpiry(services: NetworkServices): () => Promise<void> {
   const { caughtUp, clock, operators, logger } = services;
   // As for links (see `applyOperatorChanges`), a gateway applies its list of operators once, unless it is empty.
-  let mustApplyOperators = operators.named.length > 0;
+  let mustApplyOperators = operators.isComplete;
   const failure = 'could not end expired invitations; retrying in ten minutes';
 
   return repeat(services, { firstMs: 0, intervalMs, failure }, async (signal) => {

@@ -28,8 +28,15 @@ export interface RegisterInput {
   readonly commandId?: string | null;
 }
 
-/** Signs a user up with a password. If `app` is set, the new session belongs to that app. */
-export async function register(context: Context, input: RegisterInput, app?: AppGrant): Promise<SessionResult> {
+interface RegisterOptions {
+  /** The new session belongs to this app. */
+  readonly app?: AppGrant | undefined;
+  /** Ignores the registration mode. */
+  readonly admitted?: boolean;
+}
+
+/** Signs a user up with a password. */
+export async function register(context: Context, input: RegisterInput, { app, admitted }: RegisterOptions = {}): Promise<SessionResult> {
   const { services } = context;
   const { password, invitation, reason, commandId } = input;
   checkStorable(password, 'password');
@@ -46,6 +53,7 @@ export async function register(context: Context, input: RegisterInput, app?: App
     invitation,
     reason,
     mailbox,
+    admitted,
     commandId,
     command: async () => ({ type: 'RegisterUser', handle, name, passwordHash: await services.passwords.hash(password) }),
     async ownsApplication(application) {

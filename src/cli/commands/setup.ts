@@ -1,0 +1,21 @@
+import { setupLinkJob } from '../../operations/admin/setup.ts';
+import { adminJobTarget, jsonOption, printResult, systemSettings } from '../command.ts';
+import type { CommandContext } from '../command.ts';
+import { setupLinkNotice } from '../output/setup.ts';
+import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
+
+export const spec: CommandSpec = {
+  ...systemSettings,
+  settings: [...systemSettings.settings, 'publicUrl'],
+  name: 'setup',
+  summary: 'Print a one-time link that makes a new or existing account an operator, and leads through the site settings.',
+  options: jsonOption,
+  notes: ['Earlier setup links stop working. Existing operators keep their role.'],
+};
+
+export async function run(args: Arguments, context: CommandContext): Promise<number> {
+  const target = await adminJobTarget(args);
+  const link = await context.doJob(setupLinkJob, { publicUrl: target.config.publicUrl }, target);
+  context.terminal.notice(setupLinkNotice);
+  return printResult(args, context, link, link.url);
+}

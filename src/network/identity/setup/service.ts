@@ -1,0 +1,60 @@
+import type { UserId } from '../../../events/ids.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
+import { rethrowAsApiError } from '../../model/append-failure.ts';
+import type { Context } from '../../model/context.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
+import { fail } from '../../model/result.ts';
+import type { Failure, Result } from '../../model/result.ts';
+import { forbidDelegatedSession } from '../accounts/reauthentication.ts';
+import { register } from '../registration/service/register.ts';
+import type { RegisterInput } from '../registration/service/register.ts';
+import { roleEvents } from '../roles/events.ts';
+import { checkSetupLink, trySetupLock } from './links.ts';
+import type { SetupLinkState } from './links.ts';
+import { appointOperator } from './operators.ts';
+
+interface RedeemInput {
+  readonly token: string;
+  readonly account?: RegisterInput | null;
+}
+
+type RedeemResult = Result<{ readonly userId: UserId }>;
+
+export function getSetupLinkState({ services }: Context, token: string): Promise<SetupLinkState> {
+  return checkSetupLink(services.systemStreams, token).catch(rethrowAsApiError);
+}
+
+/** Makes a new account, or else the viewer, an operator. A failure leaves the link valid. */
+export async function redeemSetupLink(context: Context, input: RedeemInput): Promise<RedeemResult> {
+  const { database, cluster } = context.services;
+  forbidDelegatedSession(context);
+  // Checked before the lock too, so that someone without a link cannot hold it.
+  const failure = await requireValidLink(context, input.token);
+  if (failure) return failure;
+  if (!cluster.understands?.(roleEvents.OperatorsChanged.generation))
+    throw apiError('OVERLOADED', serverMessage('error.upgradeRequired'), { retryAfterMs });
+  const result = await trySetupLock(database, async () => (await requireValidLink(context, input.token)) ?? appoint(context, input)).catch(
+    rethrowAsApiError,
+  );
+  return result ?? fail('setup-link-in-use', 'token');
+}
+
+/** The account comes first, because a role for an unregistered handle could go to someone else. After a crash in between, its owner logs in. */
+async function appoint(context: Context, { account }: RedeemInput): Promise<RedeemResult> {
+  const { services } = context;
+  const result: RedeemResult = account
+    ? await register(context, { ...account, invitation: null }, { admitted: true })
+    : { ok: true, userId: viewerOf(context) };
+  if (!result.ok) return { ...result, error: { ...result.error, field: ['account', ...(result.error.field ?? [])] } };
+  await appointOperator(services.systemStreams, result.userId);
+  // The client's next request needs the role. If this fails, the log subscription delivers it, and the client must still get its session.
+  await Promise.allSettled([services.appointments.load(), waitForLogTail(services)]);
+  return result;
+}
+
+async function requireValidLink(context: Context, token: string): Promise<Failure | undefined> {
+  const state = await getSetupLinkState(context, token);
+  return state === 'VALID' ? undefined : fail(state === 'USED' ? 'setup-link-used' : 'setup-link-invalid', 'token');
+}

@@ -1,0 +1,34 @@
+import { readAppointments } from '../../network/identity/roles/appointments.ts';
+import { createSetupLink, revokeSetupLinks } from '../../network/identity/setup/links.ts';
+import { isAnyActive } from '../../network/identity/setup/operators.ts';
+import { findFirstRegistration } from '../jobs/first-registration.ts';
+import { booleanArg, defineJob, optional, requireReadSide, textArg } from '../jobs/job.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+
+export const setupLinkJob = defineJob('setup-link', { publicUrl: optional(textArg) }, async (node, { publicUrl }) => {
+  const site = siteUrlOf(publicUrl ?? node.publicUrl ?? node.url);
+  const { database } = requireReadSide(node);
+  await revokeSetupLinks(database);
+  return { url: await createSetupLink({ log: node.log, database }, node.random, site) };
+});
+
+export interface SetupOffer {
+  readonly hasOperator: boolean;
+  readonly url?: string;
+}
+
+/** Runs at startup. A site with users gets no link, because whoever can read the server's output could take it over. */
+export const offerSetupJob = defineJob('offer-setup', { withLink: booleanArg }, async (node, { withLink }): Promise<SetupOffer> => {
+  const { log, random } = node;
+  const { database } = requireReadSide(node);
+  const hasOperator = await isAnyActive(database, (await readAppointments(log)).operatorIds);
+  if (hasOperator || !withLink || (await findFirstRegistration(log))) return { hasOperator };
+  return { hasOperator, url: await createSetupLink({ log, database }, random, siteUrlOf(node.publicUrl ?? node.url)) };
+});
+
+/** Browsers cannot open a wildcard address, and passkeys require a host name. */
+function siteUrlOf(url: string | undefined): string {
+  if (url === undefined)
+    throw new JobFailed('URL_UNKNOWN', 'no gateway is running on this data directory: start Starling first, or pass --public-url');
+  return url.replace(/^http:\/\/(?:127\.0\.0\.1|0\.0\.0\.0|\[::\]):/, 'http://localhost:');
+}

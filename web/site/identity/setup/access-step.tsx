@@ -1,0 +1,60 @@
+import { t } from '../../../base/texts.ts';
+import { Form } from '../../../ui/form.tsx';
+import { Query } from '../../components/query.tsx';
+import { LinkPreviewsField, saveLinkPreviews } from '../../instance/link-previews/setting.tsx';
+import { saveMembersOnly } from '../../instance/members-only/save.ts';
+import { mutateOnce } from '../../model/mutate.ts';
+import { useHistoryState } from '../../navigation/use-history-state.ts';
+import { MembersOnlyField } from '../registration/members-only-field.tsx';
+import { ModeField } from '../registration/mode-field.tsx';
+import { setJoiningMutation } from '../registration/operations.generated.ts';
+import { ensureInvitation } from './invite-step.tsx';
+import { setupAccessQuery } from './operations.generated.ts';
+import type { SetupAccessQuery } from './operations.generated.ts';
+import { goToStep, progress, updateProgress } from './progress.ts';
+import { Step } from './step.tsx';
+
+type Access = SetupAccessQuery['about'];
+
+export function AccessStep() {
+  return (
+    <Step number={3} title={t('setup.accessTitle')} hint={t('setup.accessHint')} previous="site">
+      <Query query={setupAccessQuery}>{(data) => <AccessForm {...data} />}</Query>
+    </Step>
+  );
+}
+
+function AccessForm({ about, publicTimeline }: SetupAccessQuery) {
+  // A new site starts private. One that is in use must not change just because its new operator clicks through.
+  const hasPosts = publicTimeline.edges.length > 0;
+  const suggested: Access = { ...about, joining: about.joining === 'OPEN' ? 'INVITED' : about.joining, membersOnly: true };
+  const [chosen, choose] = useHistoryState('access', progress.peek().suggestsAccess && !hasPosts ? suggested : about);
+  return (
+    <Form submit={t('common.continue')} onSubmit={() => save(chosen)}>
+      <h2>{t('registration.mode')}</h2>
+      <ModeField chosen={chosen.joining} choose={(joining) => choose({ ...chosen, joining })} />
+      <h2>{t('membersOnly.whoCanRead')}</h2>
+      <MembersOnlyField
+        value={chosen.membersOnly}
+        onChange={(membersOnly) => choose({ ...chosen, membersOnly })}
+        isRegistrationOpen={chosen.joining === 'OPEN'}
+      />
+      {about.membersOnly && !chosen.membersOnly && (
+        <p class="registration-note" role="alert">
+          {t('membersOnly.disableWarning')}
+        </p>
+      )}
+      <LinkPreviewsField checked={chosen.linkPreviews} onChange={(linkPreviews) => choose({ ...chosen, linkPreviews })} />
+    </Form>
+  );
+}
+
+/** Every call is idempotent, so the form can be submitted again after a failure. */
+async function save({ joining, membersOnly, linkPreviews }: Access): Promise<void> {
+  await mutateOnce(setJoiningMutation, { way: joining });
+  await saveMembersOnly(membersOnly);
+  await saveLinkPreviews(linkPreviews);
+  if (joining !== 'CLOSED') await ensureInvitation();
+  updateProgress({ suggestsAccess: false });
+  goToStep('invite');
+}

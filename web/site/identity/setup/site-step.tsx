@@ -1,0 +1,51 @@
+import { execute } from '../../../base/api.ts';
+import { identity, site } from '../../../base/site.ts';
+import { language, t } from '../../../base/texts.ts';
+import { Form } from '../../../ui/form.tsx';
+import { Query } from '../../components/query.tsx';
+import { LogoField } from '../../instance/about/logo-field.tsx';
+import { aboutQuery, describeSiteMutation } from '../../instance/about/operations.generated.ts';
+import type { About } from '../../instance/about/operations.generated.ts';
+import { mutateOnce } from '../../model/mutate.ts';
+import { navigate } from '../../navigation/router.ts';
+import { goToStep, progress, updateProgress } from './progress.ts';
+import { Step } from './step.tsx';
+
+export function SiteStep() {
+  return (
+    <Step number={2} title={t('setup.siteTitle')} hint={t('setup.siteHint')}>
+      <Query query={aboutQuery}>{({ about }) => <SiteForm about={about} />}</Query>
+    </Step>
+  );
+}
+
+function SiteForm({ about }: { readonly about: About }) {
+  const { draft } = progress.value;
+  const { name = about.version === 0 ? '' : about.name, description = about.description } = draft ?? {};
+  const onInput = ({ currentTarget }: { readonly currentTarget: HTMLInputElement | HTMLTextAreaElement }) =>
+    updateProgress({ draft: { ...draft, [currentTarget.name]: currentTarget.value } });
+  return (
+    <Form submit={t('common.continue')} onSubmit={() => save(name, description)}>
+      <label class="field">
+        <span>{t('common.name')}</span>
+        <input class="input" name="name" dir="auto" autocomplete="off" required value={name} onInput={onInput} />
+      </label>
+      <label class="field">
+        <span>{t('about.description')}</span>
+        <textarea class="input" name="description" dir="auto" rows={3} value={description} onInput={onInput} />
+      </label>
+      <LogoField />
+    </Form>
+  );
+}
+
+async function save(name: string, description: string): Promise<void> {
+  // The mutation replaces all fields, so those that this form lacks must be current.
+  const { about } = await execute(aboutQuery);
+  const { rules, contact, privacy, version } = about;
+  const input = { name, description, rules, contact, privacy, version, language: version === 0 ? language : about.language };
+  identity.value = (await mutateOnce(describeSiteMutation, { input })).about;
+  updateProgress({ draft: undefined });
+  if (site.isBackendOnly) navigate('/moderation');
+  else goToStep('access');
+}
