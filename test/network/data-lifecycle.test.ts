@@ -48,6 +48,9 @@ test('data from every feature stays consistent through a backup, a restore and l
   const [{ token }] = await signUp(system.urls[0], ...handles, friend);
   for (const handle of handles) await doEverything(system, handle);
   await system.setRegistration('INVITED');
+  await system.runJob({ job: 'set-operator', arguments: { handle: handles[0] } }, quiet);
+  await eventually(async () => (await gql(system!.urls[0], '{ viewerRole }', {}, token)).viewerRole, 'the role arrives');
+  await gql(system.urls[0], 'mutation { setSiteLogo(mediaId: null) { userErrors { code } } }', {}, token);
   await (await newApp(system.urls[0])).allow(token!);
   const { code } = (await system.runJob({ job: 'create-invitation', arguments: { note: 'private_note' } }, quiet)) as { code: string };
   await gql(

@@ -584,6 +584,8 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["CommandNoted",1]]]`,
     recordedOf({ type: 'CommandNoted' }),
   ],
+  OperatorsChanged: written(`["OperatorsChanged",1,"${otherId}"]`, { type: 'OperatorsChanged', operatorIds: [otherId] }),
+  SiteLogoChanged: written('["SiteLogoChanged",1,null]', { type: 'SiteLogoChanged', logo: null }),
   SiteDescribed: [
     `[1,"site",3,8,1763700000123,null,[["SiteDescribed",1,"9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21","Be kind","7b","A class","Room 4","None","de"]]]`,
     recordedOf(
@@ -861,6 +863,8 @@ describe('the codec', () => {
       MessageLiked: [],
       MessageUnliked: [],
       MessageDeleted: [],
+      OperatorsChanged: [],
+      SiteLogoChanged: [],
       SiteDescribed: [],
       RunStarted: [],
       RunEnded: [],
