@@ -71,6 +71,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     dashboard: {} as Dashboard,
     eventFeed: {} as EventFeed,
     evidenceLog: log,
+    appointments: { load: async () => undefined },
     operators: new Operators([], log.namespace),
     sessions,
     images: {} as NetworkServices['images'],

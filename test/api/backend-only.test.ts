@@ -33,7 +33,16 @@ test('anonymous clients can run only the queries that logging in needs', async (
   const allowed: string[] = [];
   for (const operation of operationsOf('Query'))
     if (!codesIn(await gqlResponse(url, documentFor(operation, post.id))).includes('UNAUTHENTICATED')) allowed.push(operation.field.name);
-  expect(allowed.sort()).toEqual(['about', 'accountLink', 'identityProvider', 'registrationOpen', 'sendsMail', 'viewer', 'viewerRole']);
+  expect(allowed.sort()).toEqual([
+    'about',
+    'accountLink',
+    'identityProvider',
+    'registrationOpen',
+    'sendsMail',
+    'setupLink',
+    'viewer',
+    'viewerRole',
+  ]);
 });
 
 test('anonymous clients cannot subscribe to anything', async () => {

@@ -71,6 +71,8 @@ export const anonymousRoutes: ReadonlySet<string> = new Set([
   'GET /@:handle/:number',
   'GET /.well-known/change-password',
   'GET /about',
+  'GET /logo',
+  'GET /logo/:id',
   'GET /manifest.webmanifest',
   'GET /privacy',
   'GET /robots.txt',

@@ -166,10 +166,11 @@ export async function addSiteRoutes(
   ): Promise<FastifyReply> {
     const site = await siteFor(request);
     void reply.header('vary', 'Origin, Accept-Language');
+    const logoId = await about.logoId();
     return sendPage(
       reply,
       status,
-      renderPage(pathOf(request), renderContent(site), publicUrlOf(request.raw, publicUrl), site, membersOnly.isOn),
+      renderPage(pathOf(request), renderContent(site), publicUrlOf(request.raw, publicUrl), { ...site, logoId }, membersOnly.isOn),
       policy,
     );
   }

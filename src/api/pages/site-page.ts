@@ -34,8 +34,15 @@ const membersOnlyTags = '<meta name="members-only" content="true" /><meta name="
 export function createSitePage(
   index: string,
   backendOnly = false,
-): (path: string, content: PageContent, publicUrl: string, site: About, isMembersOnly: boolean) => string {
+): (
+  path: string,
+  content: PageContent,
+  publicUrl: string,
+  site: About & { readonly logoId: string | null },
+  isMembersOnly: boolean,
+) => string {
   const title = /<title>[^<]*<\/title>/;
+  const icons = /<link rel="(icon|apple-touch-icon)"[^>]*>/g;
   const mode = backendOnly ? '<meta name="backend-only" content="true" />' : '';
   return (path, content, publicUrl, site, isMembersOnly) => {
     // URLs in the page are relative to the site's root, which may be behind a path prefix.
@@ -43,11 +50,13 @@ export function createSitePage(
     // Without `<base>`, relative URLs such as the icon's would change with client-side navigation.
     const base = html`<base href="${'../'.repeat(depth) || './'}" />`.markup;
     const noscript = html`<noscript><main class="plain">${content.body}${renderFooter(site)}</main></noscript>`.markup;
-    const image = content.image ?? {
-      url: `${publicUrl}/preview.png`,
-      description: translatorOf(site.language)('page.previewAlt'),
-    };
-    return index
+    const logo = site.logoId === null ? undefined : { url: `${publicUrl}/logo/${site.logoId}`, description: site.name };
+    const image = content.image ??
+      logo ?? {
+        url: `${publicUrl}/preview.png`,
+        description: translatorOf(site.language)('page.previewAlt'),
+      };
+    return (logo ? index.replace(icons, `<link rel="$1" href="./logo/${site.logoId}" type="image/webp" />`) : index)
       .replace('<html lang="en"', `<html lang="${site.language}" dir="${directionOf(site.language)}"`)
       .replace(title, () => renderHead(content, image, site).markup)
       .replace('<head>', (head) => head + base + mode + (isMembersOnly ? membersOnlyTags : ''))

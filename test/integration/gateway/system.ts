@@ -154,6 +154,7 @@ export async function startSystem(
     dashboard: new Dashboard({ ...ports, cluster }),
     eventFeed: openEventFeed({ log, clock: systemClock }),
     evidenceLog: log,
+    appointments: { load: async () => undefined },
     operators: new Operators([operator], log.namespace),
     attempts: createPostgresAttemptLimits({ clock: systemClock, database: counted, namespace: log.namespace }),
   };

@@ -83,13 +83,14 @@ test('the tutorial sets up a site with TLS, email, an operator and a working bac
   const mutate = async (name: string, input: string, token?: string) =>
     (await graphql(`mutation { ${name}(input: { ${input} }) { userErrors { code } } }`, token))[name].userErrors;
 
-  const [password] = /\w{5}(?:-\w{5}){3}/.exec(await followUntil('user create'))!;
   await followUntil('restart caddy');
   for (const path of ['metrics', 'readyz', 'healthz'])
     expect(await shell(`curl -s -w '%{http_code}' https://${domain}/${path}`), path).toBe('404');
 
-  const { token } = (await graphql(`mutation { login(input: { handle: "ada", password: "${password}" }) { token } }`)).login;
-  expect(await mutate('changeEmail', 'address: "ada@example.org"', token)).toEqual([]);
+  const password = 'seven herons at dawn';
+  const secret = new URL(await followUntil('starlingctl setup')).hash.slice(1);
+  const input = `token: "${secret}", account: { handle: "ada", password: "${password}", email: "ada@example.org" }`;
+  const { token } = (await graphql(`mutation { redeemSetupLink(input: { ${input} }) { token } }`)).redeemSetupLink;
   await expect.poll(() => readFile(join(home, 'mail.log'), 'utf8'), { timeout: 30_000 }).toContain('END MESSAGE');
   const link = new URL(/^https:\S+#\S+$/m.exec(await followUntil('mail.log'))![0]);
   expect(link.host).toBe(domain);

@@ -7,7 +7,7 @@ import { tempDir } from '../../support/temp-dir.ts';
 
 // The README's other examples are checked in test/cluster/readme.test.ts and test/lab/lab.test.ts.
 
-const readme = readPage('README.md').replaceAll('npx starling', 'node bin/starling.js');
+const readme = readPage('README.md').replaceAll('npx starling', 'node bin/starling.js').replaceAll(' --data data-demo', '');
 
 async function start(...args: string[]) {
   const dataDirectory = await tempDir('readme');
@@ -41,6 +41,7 @@ test('the demo can be queried, subscribed to and replayed as the README shows', 
 
 test("the README's import command creates a user who can log in", async () => {
   const { starling, env } = await start();
+  await expect.poll(() => starling.output()).toContain(/Set up your site.*?localhost:/s.exec(readme)![0]);
   await runShell(findExample(readme, 'import').command, { env });
   expect(await logIn(starling.url, 'correct horse')).not.toBeNull();
 });

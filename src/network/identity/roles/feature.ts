@@ -19,6 +19,6 @@ declare module '../../model/feature.ts' {
 
 declare module '../../model/context.ts' {
   interface NetworkServices {
-    readonly appointments: AppointmentWatcher;
+    readonly appointments: Pick<AppointmentWatcher, 'load'>;
   }
 }
