@@ -40,6 +40,8 @@ export type Role = 'OPERATOR' | 'MODERATOR';
 
 export type SearchType = 'USERS' | 'POSTS' | 'HASHTAGS';
 
+export type SetupLinkState = 'VALID' | 'USED' | 'INVALID';
+
 export type SuggestionReason = 'FRIENDS' | 'CHOSEN' | 'POPULAR';
 
 export type SuggestionSource = 'INVITER' | 'FRIENDS' | 'CHOSEN' | 'POPULAR' | 'NEW_MEMBERS';
@@ -400,6 +402,11 @@ export interface RecoverAccountInput {
   readonly newPassword: string;
 }
 
+export interface RedeemSetupLinkInput {
+  readonly token: string;
+  readonly account?: RegisterInput | null;
+}
+
 export interface RegisterInput {
   readonly handle: string;
   readonly password: string;
@@ -556,6 +563,7 @@ export interface ObjectTypes {
     readonly joining: Joining;
     readonly language: string;
     readonly linkPreviews: boolean;
+    readonly logoUrl?: string | null;
     readonly membersOnly: boolean;
     readonly name: string;
     readonly privacy: string;
@@ -1087,6 +1095,7 @@ export interface ObjectTypes {
     readonly proveByProvider: Source<'WaysInPayload'>;
     readonly publishAnnouncement: Source<'AnnouncementPayload'>;
     readonly recoverAccount: Source<'SessionPayload'>;
+    readonly redeemSetupLink: Source<'SessionPayload'>;
     readonly refuseApplication: Source<'JoiningPayload'>;
     readonly refuseApplications: Source<'RefuseApplicationsPayload'>;
     readonly refuseFollower: Source<'FollowPayload'>;
@@ -1115,6 +1124,7 @@ export interface ObjectTypes {
     readonly setMembersOnly: Source<'MembersOnlyPayload'>;
     readonly setModerator: Source<'ModerationPayload'>;
     readonly setPrivateNote: Source<'PrivateNotePayload'>;
+    readonly setSiteLogo: Source<'AboutPayload'>;
     readonly setWhoMayAnswer: Source<'PostPayload'>;
     readonly stopTracker: Source<'TrackerPayload'>;
     readonly subscribeWebPush: Source<'LogoutPayload'>;
@@ -1375,6 +1385,7 @@ export interface ObjectTypes {
     readonly search: Source<'SearchConnection'>;
     readonly sendsMail: boolean;
     readonly sessions: ReadonlyArray<Source<'Session'>>;
+    readonly setupLink: SetupLinkState;
     readonly staff: ReadonlyArray<Source<'User'>>;
     readonly standing: Source<'Standing'>;
     readonly statistics: Source<'Statistics'>;
@@ -1975,6 +1986,9 @@ export interface FieldArguments {
   'Mutation.recoverAccount': {
     readonly input: RecoverAccountInput;
   };
+  'Mutation.redeemSetupLink': {
+    readonly input: RedeemSetupLinkInput;
+  };
   'Mutation.refuseApplication': {
     readonly id: string;
   };
@@ -2056,6 +2070,9 @@ export interface FieldArguments {
   };
   'Mutation.setPrivateNote': {
     readonly input: SetPrivateNoteInput;
+  };
+  'Mutation.setSiteLogo': {
+    readonly mediaId?: string | null;
   };
   'Mutation.setWhoMayAnswer': {
     readonly input: WhoMayAnswerInput;
@@ -2308,6 +2325,9 @@ export interface FieldArguments {
     readonly first?: number | null;
     readonly after?: string | null;
     readonly atLeast?: Position | null;
+  };
+  'Query.setupLink': {
+    readonly token: string;
   };
   'Query.standing': {
     readonly pass?: string | null;

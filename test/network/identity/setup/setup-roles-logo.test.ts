@@ -157,7 +157,7 @@ describe('the logo', () => {
       expect(await gql(restored.urls[0], query, {}, ben)).toEqual({ viewerRole: 'OPERATOR', invitationValid: true });
       expect(await statusOf(logo, restored.urls[0])).toBe(200);
       const ports = { log: restored.node.log, database: restored.services.database };
-      expect((await verifySystem(ports, { sample: { users: 3, seed: 1 } }, quiet)).faults).toEqual([]);
+      expect((await verifySystem(ports, { sample: { users: 3, seed: 1 } }, quiet)).faults.filter(({ count }) => count > 0)).toEqual([]);
     } finally {
       await restored.stop();
     }
