@@ -30,6 +30,7 @@ import { profileTexts } from './catalogue/profile.ts';
 import { quotesTexts } from './catalogue/quotes.ts';
 import { registrationTexts } from './catalogue/registration.ts';
 import { reportsTexts } from './catalogue/reports.ts';
+import { scheduledPostsTexts } from './catalogue/scheduled-posts.ts';
 import { searchTexts } from './catalogue/search.ts';
 import { sessionsTexts } from './catalogue/sessions.ts';
 import { settingsTexts } from './catalogue/settings.ts';
@@ -76,6 +77,7 @@ export const catalogue = {
   ...quotesTexts,
   ...registrationTexts,
   ...reportsTexts,
+  ...scheduledPostsTexts,
   ...searchTexts,
   ...serverTexts,
   ...sessionsTexts,

@@ -9,6 +9,7 @@ import { messages } from './features/direct-messages.ts';
 import { moderation } from './features/moderation.ts';
 import { mutes } from './features/mutes.ts';
 import { privateAccounts } from './features/follow-requests.ts';
+import { scheduledPosts } from './features/scheduled-posts.ts';
 import { privateNotes } from './features/private-notes.ts';
 import { threads } from './features/threads.ts';
 import { composing } from './features/posts.ts';
@@ -24,6 +25,7 @@ const suites = {
   'mutes and notification filters': mutes,
   'filters on the site': filters,
   'private accounts': privateAccounts,
+  'scheduled posts on a phone': scheduledPosts,
   'private notes on a phone': privateNotes,
   'a thread with three users, on phones and a desktop': threads,
 };

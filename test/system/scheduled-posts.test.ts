@@ -16,7 +16,7 @@ test('each scheduled post is published once although the server is killed midway
   const { token } = await register(node.url, 'ann');
   const ask = (document: string) => gql(node.url, document, {}, token);
   const published = async (): Promise<string[]> =>
-    (await ask('{ userTimeline(handle: "ann", first: 100) { edges { node { text } } } }')).userTimeline.edges.map(
+    (await ask('{ publicTimeline(first: 100) { edges { node { text } } } }')).publicTimeline.edges.map(
       (edge: { node: { text: string } }) => edge.node.text,
     );
 

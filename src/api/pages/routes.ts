@@ -41,6 +41,7 @@ const clientRoutes = [
   'announcements',
   'notifications',
   'bookmarks',
+  'scheduled',
   'likes',
   'lists',
   'settings',

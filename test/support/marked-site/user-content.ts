@@ -4,7 +4,6 @@ import { gqlAs, serverKey } from '../server-api.ts';
 import { eventually } from '../wait-for.ts';
 import { clientOf, password, toLiteral } from './site.ts';
 import type { Client, Site } from './site.ts';
-import { gql } from '../graphql-client.ts';
 
 export interface MarkedUser extends Client {
   readonly handle: string;
@@ -40,7 +39,7 @@ export const writers: Readonly<Record<string, Writer>> = {
     return () => send('editPost', { id, media: [] });
   },
 
-  async scheduledPost({ token, send, mark, upload }, site) {
+  async scheduledPost({ mutate, send, mark, upload }) {
     const input = {
       text: mark('scheduled post'),
       contentWarning: mark('scheduled warning'),
@@ -54,6 +53,8 @@ export const writers: Readonly<Record<string, Writer>> = {
       token,
     );
     return () => send('cancelScheduledPost', schedulePost.scheduledPost);
+    const { scheduledPost } = await mutate(`schedulePost(input: ${toLiteral(input)}, scheduledAt: "${time}")`, 'scheduledPost { id }');
+    return () => send('cancelScheduledPost', scheduledPost);
   },
 
   async linkPreview({ send, query, mark }, { env }) {

@@ -154,6 +154,9 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
           <a class="button small" href={siteUrl('/likes')}>
             <Icon name="heart" /> {t('posts.likes')}
           </a>
+          <a class="button small" href={siteUrl('/scheduled')}>
+            <Icon name="clock" /> {t('scheduled.title')}
+          </a>
           <a class="button small" href={siteUrl('/lists')}>
             <Icon name="list" /> {t('lists.title')}
           </a>

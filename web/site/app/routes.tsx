@@ -62,6 +62,7 @@ const loggedInRoutes: Routes = {
   '/settings/site': lazy(async () => (await import('../instance/about/edit.tsx')).EditSite),
   '/settings/joining': lazy(async () => (await import('../identity/registration/manage.tsx')).RegistrationSettings),
   '/lists': lazy(async () => (await import('../feeds/lists/overview.tsx')).ListsOverview),
+  '/scheduled': lazy(async () => (await import('../content/scheduled-posts/page.tsx')).ScheduledPosts),
   '/likes': () => <Saved name="liked" title={t('posts.likes')} />,
   '/settings': Settings,
   '/settings/account': Settings,

@@ -14,6 +14,8 @@ export interface Audience {
 export interface Extras {
   readonly quote?: string | undefined;
   readonly poll?: PollInput | undefined;
+  /** An ISO time, or empty while the field is incomplete. */
+  readonly scheduledAt?: string | undefined;
 }
 
 /** An unsent post or direct message. It is saved to `localStorage` on every keystroke. */
@@ -38,6 +40,7 @@ export interface Attachment {
 export const emptyDraft: Draft = {
   quote: undefined,
   poll: undefined,
+  scheduledAt: undefined,
   text: '',
   further: [],
   warning: null,
@@ -69,7 +72,7 @@ export function saveDraft(draftKey: string, draft: Partial<Draft>): void {
   // Clearing the text must not widen the audience.
   const hasAudience = next.isForFollowers || next.isUnlisted || next.without?.length || (next.whoMayAnswer ?? 'EVERYBODY') !== 'EVERYBODY';
   drafts.value =
-    isDraftEmpty(next) && !hasAudience && !next.quote && !next.poll && draft.text !== undefined
+    isDraftEmpty(next) && !hasAudience && !next.quote && !next.poll && next.scheduledAt === undefined && draft.text !== undefined
       ? others
       : { ...others, [keyOf(draftKey)]: next };
 }

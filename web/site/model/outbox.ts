@@ -11,6 +11,7 @@ export interface PendingPost {
   readonly author: string;
   readonly input: Omit<CreatePostInput, 'commandId' | 'media'>;
   readonly pictures?: readonly Attachment[];
+  readonly scheduledAt?: string | undefined;
   /** The rest of a thread. The command ids are assigned in advance, so that two tabs cannot post duplicates. */
   readonly further?: readonly { readonly commandId: string; readonly text: string }[];
   /** Why the post failed. The author can then edit or discard it. */
@@ -22,7 +23,7 @@ export const pendingPosts = storedSignal<readonly PendingPost[]>('outbox', []);
 export const outbox = computed(() => pendingPosts.value.filter(({ author }) => author === viewer.value?.handle));
 
 /** Copies a failed post into a draft of its own, so that other drafts are not overwritten. */
-export function restoreDraft({ commandId, input, further = [], pictures = [] }: PendingPost): void {
+export function restoreDraft({ commandId, input, scheduledAt, further = [], pictures = [] }: PendingPost): void {
   const { text, contentWarning = null, visibility, whoMayAnswer, without } = input;
   if (isDraftEmpty(draftOf(commandId)))
     saveDraft(commandId, {
@@ -30,6 +31,7 @@ export function restoreDraft({ commandId, input, further = [], pictures = [] }: 
       poll: input.poll ?? undefined,
       further: further.map((next) => next.text),
       text,
+      scheduledAt,
       pictures,
       whoMayAnswer: whoMayAnswer ?? undefined,
       without: without ?? undefined,

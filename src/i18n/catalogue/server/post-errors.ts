@@ -1,6 +1,14 @@
 import type { Texts } from '../../text.ts';
 
 export const postErrorTexts = {
+  'error.postRejected': {
+    en: 'The rules of this site do not allow this post.',
+    de: 'Die Regeln dieser Website erlauben diesen Beitrag nicht.',
+    es: 'Las normas de este sitio no permiten esta publicación.',
+    fr: 'Les règles de ce site n’autorisent pas cette publication.',
+    ja: 'このサイトのルールでは、この投稿は許可されていません。',
+    ar: 'قواعد هذا الموقع لا تسمح بهذا المنشور.',
+  },
   'error.postNotFound': {
     en: 'Post not found.',
     de: 'Beitrag nicht gefunden.',

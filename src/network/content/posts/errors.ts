@@ -5,6 +5,6 @@ export const postErrors = {
   'not-the-author': 'You can only delete your own posts.',
   'post-empty': serverMessage('error.postEmpty'),
   'post-too-long': serverMessage('error.postTooLong', { max: limits.postGraphemesMax, bytes: limits.postBytesMax }),
-  'post-rejected': 'The rules of this site do not allow this post.',
+  'post-rejected': serverMessage('error.postRejected'),
   'post-closed': serverMessage('error.postFollowersOnly'),
 };

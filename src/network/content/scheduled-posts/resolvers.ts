@@ -6,6 +6,7 @@ import { toCreatePostInput } from '../posts/resolvers.ts';
 import type { ScheduledPost } from './queries.ts';
 import { cancelScheduledPost, schedulePost, updateScheduledPost } from './service/manage.ts';
 import { getScheduledPost, listScheduledPosts } from './service/read.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -33,6 +34,9 @@ export const resolvers = {
     failure: ({ failure }) => failure && { code: failure, field: null },
   },
   ScheduledPostPayload: {
-    scheduledPost: ({ submitted, position }, _, context) => submitted && getScheduledPost(context, submitted.id, position),
+    async scheduledPost({ submitted, position }, _, context) {
+      await waitForAtLeast(context, ['network'], position);
+      return submitted && getScheduledPost(context, submitted.id);
+    },
   },
 } satisfies Resolvers;

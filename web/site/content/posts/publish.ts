@@ -23,7 +23,8 @@ export function publishDraft(draftKey: string, input: PendingPost['input']): voi
   const further = (draftOf(draftKey).further ?? []).flatMap((text) =>
     text.trim() ? { commandId: newCommandId(), text: text.trim() } : [],
   );
-  const pending = { commandId: newCommandId(), author: viewer.peek()!.handle, input, further, pictures: draftOf(draftKey).pictures ?? [] };
+  const { pictures = [], scheduledAt } = draftOf(draftKey);
+  const pending = { commandId: newCommandId(), author: viewer.peek()!.handle, input, further, pictures, scheduledAt };
   pendingPosts.value = [...pendingPosts.peek(), pending];
   discardDraft(draftKey);
   void deliverWithImages(pending);
@@ -63,6 +64,12 @@ async function deliver(): Promise<void> {
   isDelivering = true;
   for (let pending; (pending = unsent().find(toCreatePostInput));) {
     try {
+      if (pending.scheduledAt !== undefined) {
+        const { sendScheduled } = await import('../scheduled-posts/send.ts').catch(() => Promise.reject(new Error(t('common.loadFailed'))));
+        await sendScheduled(toCreatePostInput(pending)!, pending.scheduledAt);
+        removePendingPost(pending.commandId);
+        continue;
+      }
       const { post: posted } = await mutateOnce(createPostMutation, { input: toCreatePostInput(pending)! });
       advance(pending, posted);
       if (!posted) continue;

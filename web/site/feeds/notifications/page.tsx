@@ -25,6 +25,7 @@ import './page.css';
 import { NotificationRow } from './row.tsx';
 import { changePrivacyMutation } from '../../identity/privacy/operations.generated.ts';
 import { readMarkerQuery } from './operations.generated.ts';
+import { ScheduleFailureNotice } from '../../content/scheduled-posts/failure-notice.tsx';
 
 const tabs = { ALL: t('notifications.all'), MENTIONS: t('notifications.mentions'), STRANGERS: t('notifications.filtered') };
 
@@ -62,6 +63,7 @@ export function Notifications() {
           {t('filters.title')}
         </button>
       </PageHeader>
+      <ScheduleFailureNotice />
       <div class="tabs" role="group" aria-label={t('notifications.title')}>
         {visibleTabs.map((name) => (
           <button key={name} type="button" aria-pressed={tab === name} onClick={() => choose(name)}>

@@ -21,6 +21,8 @@ import { DraftQuote } from '../../quotes/draft.tsx';
 import { Addressees, replyControlLabels } from '../../threads/audience.tsx';
 import { participationOf } from '../../threads/participation.ts';
 import { guessLanguage } from './language.ts';
+import { findScheduleProblem, ScheduleToggle } from '../../scheduled-posts/toggle.tsx';
+import { DraftSchedule } from '../../scheduled-posts/draft.tsx';
 import './composer.css';
 
 interface ComposerProps {
@@ -37,7 +39,7 @@ interface ComposerProps {
 /** The form for writing a post. It saves a draft on every keystroke, and submits through the outbox, which retries. */
 export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused = false, onPosted, onDetach }: ComposerProps) {
   const { text, further = [], warning, pictures = [], whoMayAnswer = 'EVERYBODY', without = [] } = draftOf(draftKey);
-  const { quote, poll } = draftOf(draftKey);
+  const { scheduledAt, quote, poll } = draftOf(draftKey);
   const participation = inReplyTo === undefined ? undefined : participationOf(inReplyTo);
   const isReplyForbidden = participation?.viewerMayAnswer === false;
   const hasContent = text.trim() !== '' || pictures.length > 0;
@@ -46,7 +48,13 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
   const fits = [text, ...further].every((each) => overflowIndex(each) === undefined);
-  const canPost = hasContent && !isReplyForbidden && fits && pictures.every(isPostable) && (!poll || isValidPoll(poll));
+  const canPost =
+    hasContent &&
+    !isReplyForbidden &&
+    fits &&
+    pictures.every(isPostable) &&
+    (!poll || isValidPoll(poll)) &&
+    !findScheduleProblem(draftOf(draftKey));
   const onFiles = (files: readonly File[]) => {
     setAttachError(attach(draftKey, files));
     if (!form.current!.contains(document.activeElement)) field.current?.focus();
@@ -105,6 +113,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
   };
   const parent = inReplyTo === undefined ? null : cachedPost(inReplyTo).value;
   const label = parent ? t('composer.replyTo', { name: parent.author.name }) : t('composer.placeholder');
+  const postLabel = further.length > 0 ? t('composer.postAll') : inReplyTo === undefined ? t('composer.post') : t('posts.reply');
   return (
     <form
       class="composer"
@@ -159,6 +168,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
             )}
           </p>
         )}
+        {scheduledAt !== undefined && <DraftSchedule draftKey={draftKey} />}
         <AudienceControl draftKey={draftKey} isReply={inReplyTo !== undefined} />
         <footer>
           <FilePicker class="round-button" label={t('media.add')} from="many" onFiles={onFiles}>
@@ -178,9 +188,10 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
           >
             <Icon name="warning" />
           </button>
+          <ScheduleToggle draftKey={draftKey} />
           <Counter id={`${id}-left`} text={text} />
           <button class="button main small" type="submit" aria-disabled={!canPost}>
-            {further.length > 0 ? t('composer.postAll') : inReplyTo === undefined ? t('composer.post') : t('posts.reply')}
+            {scheduledAt === undefined ? postLabel : t('scheduled.submit')}
           </button>
         </footer>
       </div>
