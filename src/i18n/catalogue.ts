@@ -11,6 +11,7 @@ import { directoryTexts } from './catalogue/directory.ts';
 import { editsTexts } from './catalogue/edits.ts';
 import { emailTexts } from './catalogue/email.ts';
 import { exportTexts } from './catalogue/export.ts';
+import { followOptionsTexts } from './catalogue/follow-options.ts';
 import { filtersTexts } from './catalogue/filters.ts';
 import { followsTexts } from './catalogue/follows.ts';
 import { linkPreviewsTexts } from './catalogue/link-previews.ts';
@@ -27,6 +28,7 @@ import { pollsTexts } from './catalogue/polls.ts';
 import { postsTexts } from './catalogue/posts.ts';
 import { privateNotesTexts } from './catalogue/private-notes.ts';
 import { profileTexts } from './catalogue/profile.ts';
+import { quotePoliciesTexts } from './catalogue/quote-policies.ts';
 import { quotesTexts } from './catalogue/quotes.ts';
 import { registrationTexts } from './catalogue/registration.ts';
 import { reportsTexts } from './catalogue/reports.ts';
@@ -58,6 +60,7 @@ export const catalogue = {
   ...editsTexts,
   ...emailTexts,
   ...exportTexts,
+  ...followOptionsTexts,
   ...filtersTexts,
   ...followsTexts,
   ...linkPreviewsTexts,
@@ -74,6 +77,7 @@ export const catalogue = {
   ...postsTexts,
   ...privateNotesTexts,
   ...profileTexts,
+  ...quotePoliciesTexts,
   ...quotesTexts,
   ...registrationTexts,
   ...reportsTexts,

@@ -25,6 +25,7 @@ export { setupFeature } from './identity/setup/feature.ts';
 
 export { blocksFeature } from './graph/blocks/feature.ts';
 export { filtersFeature } from './graph/filters/feature.ts';
+export { followOptionsFeature } from './graph/follow-options/feature.ts';
 export { followRequestsFeature } from './graph/follow-requests/feature.ts';
 export { followedTagsFeature } from './graph/followed-tags/feature.ts';
 export { followsFeature } from './graph/follows/feature.ts';

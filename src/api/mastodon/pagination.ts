@@ -7,6 +7,7 @@ import { parseTimeId } from './time-ids.ts';
 import { MastodonError } from './transport/errors.ts';
 import { rowPosition, filterReader } from './readers.ts';
 import type { Reader, Positioned } from './readers.ts';
+import { limits } from '../../config/limits.ts';
 
 interface Listing<Row> {
   readonly read: Reader<Row>;
@@ -28,12 +29,19 @@ export async function respondWithPage<Row extends Positioned>(
     await boundedByIds(read, call)
   )({ take: hasMinId ? 'last' : 'first', count: parseLimit(call, size) });
   const [newest, oldest] = [rows[0], rows.at(-1)].map((row) => row && rowPosition(row));
+  setLinks(call, { newest, oldest, continuesAt }, isTimeline);
+  return awaitNonNull(rows.map((row) => serialize(row)));
+}
+
+type PageEnds = Record<'newest' | 'oldest' | 'continuesAt', Position | undefined>;
+
+export function setLinks(call: Call, { newest, oldest, continuesAt }: PageEnds, isTimeline = false): void {
+  const hasMinId = call.params.has('min_id');
   const next = hasMinId ? oldest : (continuesAt ?? (isTimeline ? oldest : undefined));
   const previous = (hasMinId ? continuesAt : undefined) ?? newest;
   // The toot client finds `next` only if it comes first.
   const links = [next && linkTo(call, 'next', 'max_id', next), previous && linkTo(call, 'prev', 'min_id', previous)].filter(Boolean);
   if (links.length > 0) call.reply.header('link', links.join(', '));
-  return awaitNonNull(rows.map((row) => serialize(row)));
 }
 
 /**
@@ -72,7 +80,17 @@ export function parseBound(name: string, { params, context: { services } }: Call
   const bound = params.text(name);
   if (bound === undefined) return undefined;
   if (!/^-?\d+$/.test(bound)) throw new MastodonError(400, `"${name}" must be a numeric id.`);
-  return parseNumericId(services.logId, /^[1-9]\d{18}/.test(bound) ? '9'.repeat(18) : bound) ?? startOfLog(services.logId);
+  return parseNumericId(services.logId, /^[1-9]\d{18}/.test(bound) ? '9'.repeat(18) : undoRounding(bound)) ?? startOfLog(services.logId);
+}
+
+/**
+ * Web apps parse `most_recent_notification_id` as a floating-point number, and send it back with a different last digit. If it was rounded
+ * down, their newest notification would stay unread. Such a number lies just before the start of a commit, where no real id is.
+ */
+function undoRounding(id: string): string {
+  if (String(Number(id)) !== id) return id;
+  const exact = BigInt(Number(id));
+  return exact > BigInt(id) && exact % BigInt(limits.eventsPerCommitMax) === 0n ? String(exact) : id;
 }
 
 const linkTo = (call: Call, relation: string, name: string, position: Position) => linkToId(call, relation, name, toNumericId(position));

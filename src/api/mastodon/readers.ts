@@ -37,6 +37,15 @@ export function fromPages<Row extends Positioned>(read: (range: PageRange) => Pr
   };
 }
 
+/** Paginates a list in memory, which is ordered newest first. */
+export function fromRows<Row extends Positioned>(all: readonly Row[]): Reader<Row> {
+  return async (range) => {
+    const { after, before } = range;
+    const isInRange = (at: Position) => (!after || comparePositions(at, after) < 0) && (!before || comparePositions(at, before) > 0);
+    return mergeSlices([{ rows: all.filter((row) => isInRange(rowPosition(row))), continuesAt: undefined }], range);
+  };
+}
+
 /** Adapts a use case that takes cursors. */
 export function fromConnection<Row>(kind: CursorKind, read: (args: PageArguments) => Promise<Connection<Row>>): Reader<Row> {
   const cursorAt = (position?: Position) => (position ? formatCursor(kind, position, '0'.repeat(32)) : null);

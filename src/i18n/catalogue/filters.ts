@@ -151,4 +151,12 @@ export const filtersTexts = {
     ja: '単語またはフレーズ',
     ar: 'كلمة أو عبارة',
   },
+  'filters.blur': {
+    en: 'Hide only media behind a warning',
+    de: 'Nur Medien hinter einer Warnung verbergen',
+    es: 'Ocultar solo los archivos multimedia tras un aviso',
+    fr: 'Masquer seulement les médias derrière un avertissement',
+    ja: 'メディアのみ警告付きで隠す',
+    ar: 'إخفاء الوسائط فقط خلف تحذير',
+  },
 } as const satisfies Texts;

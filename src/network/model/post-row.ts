@@ -10,6 +10,7 @@ import { userColumns, userRow } from './user-row.ts';
 import type { UserRow, UserColumns, UserCounts } from './user-row.ts';
 import { column, selectList } from './selection.ts';
 import type { Complete, Selected } from './selection.ts';
+import type { QuoteRestriction } from './quote-policy.ts';
 
 /** A post with its author. If you add a field, the compiler points at each function that has to set it. */
 export interface PostRow extends PostCounts {
@@ -34,6 +35,8 @@ export interface PostRow extends PostCounts {
   readonly edited?: { readonly at: number; readonly count: number };
   /** Set even if the quote was revoked. */
   readonly quotedId?: PostId;
+  /** Use `quotePolicyOf` or `canQuote`, which also consider the visibility. */
+  readonly quotePolicy?: QuoteRestriction;
   readonly poll?: Poll;
   readonly data?: DataJson;
   readonly linkPreview?: LinkPreview;
@@ -81,6 +84,7 @@ const selection = {
   edited_at: column<string | null>('post.edited_at'),
   edit_count: column<number | null>('post.edit_count'),
   quoted_id: column<PostId | null>('post.quoted_id'),
+  quote_policy: column<QuoteRestriction | null>('post.quote_policy'),
   poll: column<string | null>('post.poll'),
   data: column<DataJson | null>('post.data'),
   link_preview: column<string | null>('post.link_preview'),
@@ -118,6 +122,7 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     ...postCounts(found),
     ...(found.edit_count !== null && { edited: { at: Number(found.edited_at), count: found.edit_count } }),
     ...(found.quoted_id !== null && { quotedId: found.quoted_id }),
+    ...(found.quote_policy !== null && { quotePolicy: found.quote_policy }),
     ...(found.poll !== null && { poll: JSON.parse(found.poll) as Poll }),
     ...(found.data !== null && { data: found.data }),
     ...(found.link_preview !== null && { linkPreview: JSON.parse(found.link_preview) as LinkPreview }),
@@ -145,6 +150,7 @@ export function rowWithCounts(row: PostRow, { replyCount, repostCount, likeCount
     media: row.media,
     edited: row.edited,
     quotedId: row.quotedId,
+    quotePolicy: row.quotePolicy,
     poll: row.poll,
     data: row.data,
     linkPreview: row.linkPreview,

@@ -63,6 +63,7 @@ function rowsFor(viewers: readonly Viewer[]): TableSource {
     mutes: `muter = any(${ids})`,
     followed_tags: `user_id = any(${ids})`,
     follows: `follower = any(${ids})`,
+    follow_options: `follower = any(${ids})`,
     posts: `author_id in (${owners})`,
     reposts: `user_id in (${owners})`,
   };

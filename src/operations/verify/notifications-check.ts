@@ -37,8 +37,10 @@ export function createNotificationsCheck(
   /** Keys are users, posts, or pairs of them. The value becomes true if an event makes the related notifications optional. */
   const exemptions = new Map<string, boolean>();
   const deleted = new Set<UserId>();
-  /** The positions of edits, poll endings and repeated follow requests, whose recipients are not checked. */
+  /** The positions of edits, poll endings, posts of `notifyingAuthors` and repeated follow requests, whose recipients are not checked. */
   const unchecked = new Set<string>();
+  /** The users about whose new posts a subscriber has ever asked to be notified. */
+  const notifyingAuthors = new Set<UserId>();
   /** Maps each thread to the subscribers who left it. */
   const left = new Map<PostId | null, Set<UserId>>();
   /** Maps the replies in those threads to their thread. */
@@ -61,6 +63,7 @@ export function createNotificationsCheck(
   function survey(event: DomainEvent, actor: UserId, place: string): void {
     if (subscribed.has(actor)) trackSubscriber(event, actor, place);
     if ((event.type === 'PostEdited' || event.type === 'PollEnded') && delivered.has(place)) unchecked.add(place);
+    if (event.type === 'PostCreated' && notifyingAuthors.has(actor) && delivered.has(place)) unchecked.add(place);
     if (event.type === 'UserFollowed' && everPrivate.has(event.followeeId) && delivered.has(place)) unchecked.add(place);
     for (const { recipient, postId, key } of notificationsFor(event, actor, place)) {
       if (!delivered.has(place) && !subscribed.get(recipient)!.some((each) => isSubscribedAt(each, unpackPosition(logId, place)))) continue;
@@ -76,6 +79,7 @@ export function createNotificationsCheck(
       expectedByUser.set(user, new Map());
     }
     if (event.type === 'ThreadLeft') left.set(event.postId, (left.get(event.postId) ?? new Set<UserId>()).add(user));
+    if (event.type === 'FollowOptionChosen' && event.option === 'notify') notifyingAuthors.add(event.followeeId);
     if (event.type === 'AccountLocked') everPrivate.add(user);
     if (event.type === 'AccountDeleted') deleted.add(user);
     if (event.type === 'WordMuted' || event.type === 'FilterSaved' || (event.type === 'PrivacyChosen' && event.choice === 'strangersApart'))

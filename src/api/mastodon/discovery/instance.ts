@@ -14,8 +14,8 @@ import { readSiteInfo } from './site-info.ts';
 import type { SiteInfo } from './site-info.ts';
 import { linkLengthMax } from '../../../text/text-length.ts';
 
-/** The Mastodon version that we report. With 4.3 or API version 2, apps would request grouped notifications. */
-const reported = { version: '4.2.0', api: 1 };
+/** The Mastodon version that we report. Apps enable features by both numbers, such as quotes from API version 7. */
+const reported = { version: '4.5.0', api: 7 };
 
 export const instanceRoutes = [
   route('GET /api/v2/instance', null, async ({ context }) => instanceV2(await readSiteInfo(context), await loadContactAccount(context))),

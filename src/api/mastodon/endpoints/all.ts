@@ -9,6 +9,8 @@ import { linkRoutes } from './links.ts';
 import { listRoutes } from './lists.ts';
 import { markerRoutes } from './markers.ts';
 import { mediaRoutes } from './media.ts';
+import { notificationGroupRoutes } from './notification-groups.ts';
+import { notificationPolicyRoutes } from './notification-policy.ts';
 import { notificationRoutes } from './notifications.ts';
 import { pollRoutes } from './polls.ts';
 import { postingRoutes } from './posting.ts';
@@ -33,6 +35,8 @@ export const endpoints: readonly Route[] = [
   ...listRoutes,
   ...markerRoutes,
   ...mediaRoutes,
+  ...notificationGroupRoutes,
+  ...notificationPolicyRoutes,
   ...notificationRoutes,
   ...pollRoutes,
   ...postingRoutes,

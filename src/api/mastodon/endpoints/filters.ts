@@ -89,7 +89,9 @@ async function createV1(call: Call): Promise<object> {
 
 async function updateV1(call: Call): Promise<object> {
   const [oldFilter, oldKeyword] = await requireKeyword(call);
-  const [settings, keyword] = [readV1Settings(call), readKeyword(call.params, 'phrase', oldKeyword)];
+  const [sent, keyword] = [readV1Settings(call), readKeyword(call.params, 'phrase', oldKeyword)];
+  // Version 1 shows `blur` like `warn`, so sending the form back must not change it.
+  const settings = oldFilter.action === 'blur' && sent.action === 'warn' ? { ...sent, action: undefined } : sent;
   if (oldFilter.keywords.length > 1 && changesSettings(oldFilter, settings, call.context.services.clock.now()))
     throw invalid('These settings apply to several keywords. Change them on the website or in a newer app.');
   const title = oldFilter.title === oldKeyword.keyword ? keyword.keyword : undefined;
@@ -106,7 +108,7 @@ function changesSettings(filter: Filter, { action, contexts, seconds }: FilterIn
 
 function readFilter(params: Params): FilterInput {
   const action = params.text('filter_action');
-  if (action !== undefined && !isFilterAction(action)) throw invalid('"filter_action" must be warn or hide.');
+  if (action !== undefined && !isFilterAction(action)) throw invalid('"filter_action" must be warn, hide or blur.');
   const records = params.records('keywords_attributes');
   return {
     title: params.raw('title'),

@@ -19,6 +19,12 @@ import type { PostVisibility } from '../../../network/content/posts/input.ts';
 import { createPost } from '../../../network/content/posts/service/create.ts';
 import type { CreatePostInput } from '../../../network/content/posts/service/create.ts';
 import { getOwnPostFromLog } from '../../../network/content/posts/service/positions.ts';
+import { rowAfterPolicyChange } from '../../../network/content/quotes/events.ts';
+import { quotePolicyOf } from '../../../network/content/quotes/policy.ts';
+import { getDefaultQuotePolicy, setQuotePolicy } from '../../../network/content/quotes/policy-service.ts';
+import { parseQuotePolicy } from '../quote-policy.ts';
+import { redactStatus } from '../redaction.ts';
+import type { QuotePolicy } from '../../../network/model/quote-policy.ts';
 
 const visibilities = new Map<unknown, PostVisibility>([
   ['public', 'PUBLIC'],
@@ -26,7 +32,11 @@ const visibilities = new Map<unknown, PostVisibility>([
   ['private', 'FOLLOWERS'],
 ]);
 
-export const postingRoutes = [route('POST statuses', 'write:statuses', create), route('PUT statuses/:id', 'write:statuses', edit)];
+export const postingRoutes = [
+  route('POST statuses', 'write:statuses', create),
+  route('PUT statuses/:id', 'write:statuses', edit),
+  route('PUT statuses/:id/interaction_policy', 'write:statuses', setInteractionPolicy),
+];
 
 async function create(call: Call) {
   const { params, context } = call;
@@ -44,6 +54,7 @@ async function create(call: Call) {
     visibility: await resolveVisibility(params.text('visibility'), parent, context),
     media: await resolveMedia(call),
     quote: quoted ? orNotFound(await findPostByNumericId(quoted, context)).id : null,
+    quotePolicy: parseQuotePolicy(params),
     poll: parsePoll(params),
     commandId: deriveCommandId(call),
   };
@@ -74,9 +85,25 @@ async function edit(call: Call) {
     ...(poll && { poll: { options: poll.options, seconds: poll.seconds, repeatsDuration: true } }),
     commandId: deriveCommandId(call),
   };
+  const policy = parseQuotePolicy(params);
   const { isLate } = await completeWrite(context, editPost(context, input));
+  if (policy && policy !== quotePolicyOf(post)) await changeQuotePolicy(post, policy, context);
   const { text, contentWarning } = content;
   return toPostStatus(isLate ? { ...post, text, contentWarning } : orNotFound(await context.loaders.posts.load(post.id)), context);
+}
+
+async function setInteractionPolicy(call: Call) {
+  const { params, context } = call;
+  const post = await requirePost(call);
+  if (post.author.id !== context.viewerId) throw notFound();
+  const policy = parseQuotePolicy(params) ?? (await getDefaultQuotePolicy(context));
+  await changeQuotePolicy(post, policy, context);
+  return redactStatus(await toPostStatus(rowAfterPolicyChange(post, { policy }), context), post, context);
+}
+
+/** Like Mastodon, this ignores the policy that an app sends for a followers-only post. */
+async function changeQuotePolicy({ id, followersOnly }: PostRow, policy: QuotePolicy, context: Context): Promise<void> {
+  if (!followersOnly) await completeWrite(context, setQuotePolicy(context, { id, policy }));
 }
 
 function parseContent(params: Params) {

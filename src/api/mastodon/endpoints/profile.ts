@@ -15,6 +15,8 @@ import type { Params } from '../transport/params.ts';
 import { orNotFound, invalid, unsupported } from '../transport/errors.ts';
 import { completeWrite } from '../complete-write.ts';
 import { imageUploadHandler } from './media.ts';
+import { getDefaultQuotePolicy, setDefaultQuotePolicy } from '../../../network/content/quotes/policy-service.ts';
+import { parseQuotePolicy, toMastodonQuotePolicy } from '../quote-policy.ts';
 
 export const profileRoutes = [
   route('GET accounts/verify_credentials', 'profile', ({ context }) => loadCredentialAccount(context)),
@@ -34,6 +36,7 @@ export const profileRoutes = [
       'posting:default:visibility': defaults.privacy,
       'posting:default:sensitive': defaults.sensitive,
       'posting:default:language': defaults.language,
+      'posting:default:quote_policy': toMastodonQuotePolicy(await getDefaultQuotePolicy(context)),
       'reading:expand:media': 'default',
       'reading:expand:spoilers': false,
     };
@@ -59,7 +62,7 @@ async function loadCredentialAccount(context: Context, { exact = false } = {}) {
     discoverable: !notSuggested,
     indexable: true,
     attribution_domains: [],
-    quote_policy: 'public',
+    quote_policy: toMastodonQuotePolicy(await getDefaultQuotePolicy(context)),
   };
   return {
     ...account,
@@ -75,6 +78,7 @@ async function update({ params, context }: Call) {
   const before = await loadCredentialAccount(context, { exact: true });
   const [locked = before.locked, discoverable = before.discoverable] = [params.flag('locked'), params.flag('discoverable')];
   const { privacy, sensitive, language } = parseDefaults(params);
+  const policy = parseQuotePolicy(params, 'source[quote_policy]');
   const [avatar, header] = [params.text('avatar'), params.text('header')];
   const texts = { name: params.raw('display_name') ?? null, bio: params.raw('note')?.replaceAll('\r\n', '\n') ?? null };
   await completeWrite(context, updateProfile(context, { ...texts, ...(avatar && { avatar }), ...(header && { header }) }));
@@ -85,6 +89,8 @@ async function update({ params, context }: Call) {
   if (privacy && privacy !== before.source.privacy) await choose({ name: privacyName(locked), value: privacy });
   if (sensitive !== undefined && sensitive !== before.source.sensitive) await choose({ name: 'sensitive', value: sensitive });
   if (language !== undefined && language !== before.source.language) await choose({ name: 'language', value: language });
+  if (policy && toMastodonQuotePolicy(policy) !== before.source.quote_policy)
+    await completeWrite(context, setDefaultQuotePolicy(context, { policy }));
   return loadCredentialAccount(context, { exact: true });
 }
 
@@ -105,6 +111,4 @@ function rejectUnsupported(params: Params): void {
   if (params.flag('bot')) throw unsupported('the bot flag. Mention it in your bio instead');
   if (params.flag('hide_collections')) throw unsupported('hiding your followers and follows');
   if (params.flag('indexable') === false) throw unsupported('excluding public posts from search. Use unlisted posts instead');
-  if ((params.text('source[quote_policy]') ?? 'public') !== 'public')
-    throw unsupported('quote policies. You can revoke individual quotes instead');
 }

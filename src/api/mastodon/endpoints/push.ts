@@ -11,7 +11,7 @@ import { orNotFound, invalid } from '../transport/errors.ts';
 
 const types = [...new Set(Object.values(mastodonTypeByKind))];
 /** Apps enable every Mastodon alert type. The response reports these as disabled. */
-const unsupportedTypes = ['status', 'admin.sign_up', 'admin.report'];
+const unsupportedTypes = ['quoted_update', 'admin.sign_up', 'admin.report'];
 const policies = ['all', 'followed', 'follower', 'none'] as const;
 
 /** Each token has one subscription, which is deleted when the token is revoked. */

@@ -3,15 +3,16 @@ import { acceptFollower, removeFollower } from '../../../network/graph/follow-re
 import { followUser, unfollowUser } from '../../../network/graph/follows/service.ts';
 import { setPrivateNote } from '../../../network/graph/private-notes/service.ts';
 import type { ChangeRelationship } from '../../../network/graph/relationships/service.ts';
-import { toAccount } from '../entities/account.ts';
 import { toRelationship } from '../entities/relationship.ts';
 import { findAnyUserByNumericId, requireUser } from '../ids.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { orNotFound, unsupported } from '../transport/errors.ts';
 import { completeWrite } from '../complete-write.ts';
+import { pickOptions } from '../../../network/graph/follow-options/commands.ts';
+import { getFollowOptions, setFollowOptions } from '../../../network/graph/follow-options/service.ts';
 
-const notFollowing = { following: false, requested: false };
+const notFollowing = { following: false, requested: false, notifying: false, showing_reblogs: false };
 const notFollowed = { followed_by: false, requested_by: false };
 
 export const relationshipRoutes = [
@@ -39,11 +40,19 @@ function change(useCase: ChangeRelationship, outcome: object) {
 async function follow(call: Call) {
   const { params, context } = call;
   const user = await requireUser(call);
-  const [{ locked }, relation] = await Promise.all([toAccount(user, context), context.loaders.relations.load(user.id)]);
-  // On a new follow, these options are just the app's defaults. On an existing follow, the user chose them and should see an error.
-  if (relation.follows && (params.flag('reblogs') === false || params.flag('notify') || params.has('languages')))
-    throw unsupported('per-follow settings. Following an account shows all its posts and boosts, without notifications');
-  return change(followUser, locked && !relation.follows ? { requested: true } : { following: true })(call);
+  const [reblogs, notify] = [params.flag('reblogs'), params.flag('notify')];
+  const { locked, follows } = await context.loaders.relations.load(user.id);
+  // On a new follow, the languages are just the app's default. On an existing follow, the user chose them and should see an error.
+  if (follows && params.has('languages')) throw unsupported('following an account in only some languages');
+  const before = await change(followUser, locked && !follows ? { requested: true } : { following: true })(call);
+  // Apps send their defaults with every follow. Those need no command.
+  const current = (await getFollowOptions(context, user.id)) ?? { notify: false, hideReposts: false };
+  const changes = pickOptions({
+    notify: notify === !current.notify ? notify : undefined,
+    hideReposts: reblogs === current.hideReposts ? !reblogs : undefined,
+  });
+  if (Object.keys(changes).length > 0) await completeWrite(context, setFollowOptions(context, { handle: user.handle, ...changes }));
+  return { ...before, notifying: notify ?? current.notify, showing_reblogs: reblogs ?? !current.hideReposts };
 }
 
 async function setNote({ params, context }: Call) {

@@ -12,7 +12,7 @@ const emptyLists = [
   'featured_tags',
   'featured_tags/suggestions',
   '/api/v2/filters/:id/statuses',
-  'notifications/requests',
+  'timelines/link',
   'trends',
   'trends/links',
   'trends/statuses',
@@ -26,13 +26,13 @@ const routesByFeature: Readonly<Record<string, readonly Parameters<typeof route>
   'featured hashtags': ['POST featured_tags', 'DELETE featured_tags/:id', 'POST tags/:name/feature', 'POST tags/:name/unfeature'],
   'domain blocks, because it does not federate': ['POST domain_blocks', 'DELETE domain_blocks'],
   'filtering individual posts. Mute the thread or a word instead': ['POST /api/v2/filters/:id/statuses'],
-  'quote policies. You can revoke individual quotes instead': ['PUT statuses/:id/interaction_policy'],
   translations: ['POST statuses/:id/translate'],
   'dismissing suggestions. Mute an account to stop it from being suggested': ['DELETE suggestions/:id'],
 };
 
 export const unsupportedRoutes = [
   ...emptyLists.map((path) => route(`GET ${path}`, null, () => [])),
+  route('GET annual_reports', null, () => ({ annual_reports: [], accounts: [], statuses: [] })),
   ...Object.entries(routesByFeature).flatMap(([feature, lines]) =>
     lines.map((line) => route(line, null, () => Promise.reject(unsupported(feature)))),
   ),

@@ -14,6 +14,7 @@ import { toAttachment } from './attachment.ts';
 import { textToHtml } from './html.ts';
 import { toMentions } from './status.ts';
 import { formatTime } from './time.ts';
+import { toQuoteApproval } from '../quote-policy.ts';
 
 /** A message as a status. It mentions exactly its recipients, because apps address a reply to the mentioned users. */
 export async function toDirectStatus(message: MessageRow, context: Context, conversation?: ConversationRow) {
@@ -49,6 +50,7 @@ export async function toDirectStatus(message: MessageRow, context: Context, conv
     card: null,
     poll: null,
     quote: null,
+    quote_approval: toQuoteApproval('nobody', false),
     application: null,
     media_attachments: message.media.map((image) => toAttachment({ ...image, signed: true }, context)),
     emojis: [],

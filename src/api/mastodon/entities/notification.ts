@@ -5,9 +5,13 @@ import { toAccount } from './account.ts';
 import { mastodonTypeByKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import { toPostStatus } from './status.ts';
 import { formatTime } from './time.ts';
+import { toDirectNotification } from './direct.ts';
+import { groupKeyOf } from '../notifications/group-key.ts';
+import type { NotificationSource } from '../notifications/group-key.ts';
 
 /** Returns null if the post is no longer available, because apps fail on a notification without its status. */
-export async function toNotification({ position, kind, createdAt, actor, postId }: NotificationRow, context: Context) {
+export async function toNotification(row: NotificationRow, context: Context) {
+  const { position, kind, createdAt, actor, postId } = row;
   const [account, status] = await Promise.all([
     toAccount(actor, context),
     postId === null ? undefined : context.loaders.posts.load(postId).then((post) => post && toPostStatus(post, context)),
@@ -15,5 +19,9 @@ export async function toNotification({ position, kind, createdAt, actor, postId 
   const id = toNumericId(position);
   return status === null
     ? null
-    : { id, type: mastodonTypeByKind[kind], created_at: formatTime(createdAt), group_key: `ungrouped-${id}`, account, status };
+    : { id, type: mastodonTypeByKind[kind], created_at: formatTime(createdAt), group_key: groupKeyOf(row), account, status };
+}
+
+export async function toAnyNotification(row: NotificationSource, context: Context) {
+  return 'sender' in row ? toDirectNotification(row, context) : toNotification(row, context);
 }

@@ -5,21 +5,23 @@ import type { UserRow } from '../../../network/model/user-row.ts';
 import { hasScope } from '../transport/access.ts';
 import { toAccount } from './account.ts';
 import { formatTimeOrNull } from './time.ts';
+import { getFollowOptions } from '../../../network/graph/follow-options/service.ts';
 
 export async function toRelationship(user: UserRow, context: Context) {
   // Writes also respond with a relationship, which must not reveal the note to a write-only token.
   const canReadNote = context.session !== null && hasScope(context.session, 'read:follows');
-  const [{ id }, relation, mutedUntil, note] = await Promise.all([
+  const [{ id }, relation, options, mutedUntil, note] = await Promise.all([
     toAccount(user, context),
     context.loaders.relations.load(user.id),
+    getFollowOptions(context, user.id),
     getMuteExpiry(context, user.id),
     canReadNote ? getPrivateNote(context, user.id) : null,
   ]);
   return {
     id,
     following: relation.follows,
-    showing_reblogs: relation.follows,
-    notifying: false,
+    showing_reblogs: options !== null && !options.hideReposts,
+    notifying: options?.notify ?? false,
     languages: null,
     followed_by: relation.followedBy,
     blocking: relation.blocks,

@@ -20,6 +20,8 @@ import { getQuote } from '../../../network/content/quotes/service.ts';
 import { postTime } from '../../../network/model/post-id.ts';
 import { getPostPositions } from '../../../network/content/posts/service/positions.ts';
 import { getRepostTime } from '../../../network/content/reactions/service.ts';
+import { canQuote, quotePolicyOf } from '../../../network/content/quotes/policy.ts';
+import { toQuoteApproval } from '../quote-policy.ts';
 
 /** Serializes a visible post, or the repost in its `entry`. Returns null if the reposter is inactive. Queries are batched across a page. */
 export function toStatus(row: PostRow, context: Context): Promise<object | null> {
@@ -45,6 +47,7 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     post.poll ? toPoll(post, context) : null,
     post.quotedId ? toQuote(post, context, isQuoted) : null,
   ]);
+  const isQuotable = post.quotePolicy ? await canQuote(context, post) : !post.followersOnly;
   const viewerState = viewerId && summary;
   const id = toNumericId(post.position);
   const isMentioned = (handle: string) => mentions.some(({ acct }) => acct === handle);
@@ -70,7 +73,7 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     card: toCard(post, context),
     poll,
     quote: quoted?.quote ?? null,
-    quote_approval: post.followersOnly ? notQuotable : quotable,
+    quote_approval: toQuoteApproval(quotePolicyOf(post), isQuotable),
     application: null,
     media_attachments: attachmentsOf(post).map((image) => toAttachment(image, context)),
     emojis: [],
@@ -102,9 +105,6 @@ export const emptyContent = {
   mentions: [],
   tags: [],
 };
-
-const quotable = { automatic: ['public'], manual: [], current_user: 'automatic' };
-const notQuotable = { automatic: [], manual: [], current_user: 'denied' };
 
 /** A nested quote is `shallow`, and contains only the quoted post's id. */
 async function toQuote(post: PostRow, context: Context, shallow: boolean): Promise<{ readonly quote: object; readonly line?: string }> {

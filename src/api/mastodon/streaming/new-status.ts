@@ -15,7 +15,7 @@ export async function toStreamedStatus(post: PostRow, context: Context): Promise
   const { services, clientInfo, viewerId } = context;
   const differsByViewer =
     post.entry?.repostedBy || post.inReplyTo || post.followersOnly || post.quotedId || post.poll || /[@＠]/.test(post.text);
-  if (differsByViewer || post.author.id === viewerId) return toStatus(post, context);
+  if (differsByViewer || post.quotePolicy === 'followers' || post.author.id === viewerId) return toStatus(post, context);
   if (cache.get(post)?.root !== clientInfo.publicUrl)
     cache.set(post, { root: clientInfo.publicUrl, status: toStatus(post, createNetworkContext(services, null, clientInfo)) });
   const [status, filters] = await Promise.all([cache.get(post)!.status, matchingFilters(post, context)]);

@@ -185,4 +185,12 @@ export const postErrorTexts = {
     ja: '検索語は{max}文字以内にしてください（現在{length}文字）。',
     ar: 'الحد الأقصى لعدد أحرف البحث هو {max}، وقد أدخلت {length}.',
   },
+  'error.quoteNotAllowed': {
+    en: 'The author has limited who can quote this post. Remove the quote and try again.',
+    de: 'Dieser Beitrag darf nicht von allen zitiert werden. Entferne das Zitat und versuche es erneut.',
+    es: 'El autor ha limitado quién puede citar esta publicación. Quita la cita e inténtalo de nuevo.',
+    fr: 'L’auteur a limité les citations de cette publication. Retirez la citation et réessayez.',
+    ja: '投稿者が引用できる人を制限しています。引用を外してもう一度お試しください。',
+    ar: 'قيّد الكاتب من يمكنه اقتباس هذا المنشور. أزل الاقتباس وحاول مرة أخرى.',
+  },
 } as const satisfies Texts;

@@ -145,4 +145,12 @@ export const relationshipErrorTexts = {
     ja: '非公開メモは{max}件までです。先に1件削除してください。',
     ar: 'الحد الأقصى للملاحظات الخاصة هو {max}. احذف إحداها أولًا.',
   },
+  'error.followRequired': {
+    en: 'You do not follow this account. Follow it first.',
+    de: 'Du folgst diesem Konto nicht. Folge ihm zuerst.',
+    es: 'No sigues a esta cuenta. Síguela primero.',
+    fr: 'Vous ne suivez pas ce compte. Suivez-le d’abord.',
+    ja: 'このアカウントをフォローしていません。先にフォローしてください。',
+    ar: 'أنت لا تتابع هذا الحساب. تابعه أولًا.',
+  },
 } as const satisfies Texts;

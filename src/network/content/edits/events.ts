@@ -99,4 +99,4 @@ export function rowAfterEdit(before: PostRow, { text, details, number, history }
 }
 
 /** The events after which clients need to reload a post. */
-export const postChangeEventTypes: readonly EventType[] = ['PostEdited', 'QuoteRevoked', 'PollEnded', 'LinkPreviewAttached'];
+export const postChangeEventTypes: readonly EventType[] = ['PostEdited', 'QuoteRevoked', 'QuotePolicyChanged', 'PollEnded', 'LinkPreviewAttached'];

@@ -19,6 +19,8 @@ import { IdSet } from '../../../actors/id-set.ts';
 import { isWithinMediaLimits } from '../../model/image.ts';
 import { postCharges, withoutBystanders } from './charges.ts';
 import { postTextRejection, importedTextRejection } from './text-rules.ts';
+import { isQuotePolicy, isQuoteRestriction } from '../../model/quote-policy.ts';
+import type { QuotePolicy, QuoteRestriction } from '../../model/quote-policy.ts';
 
 /** The longest language tag that BCP 47 asks implementations to support. */
 const languageLengthMax = 35;
@@ -27,6 +29,10 @@ export interface PostsState {
   posts: IdSet | undefined;
   /** Kept forever, so that deleting a post again succeeds and its id is never reused. */
   deletedPosts: IdSet | undefined;
+}
+
+export interface QuoteDefaultState {
+  defaultQuotePolicy: QuoteRestriction | null;
 }
 
 /** The sender proposes `postId`. A retry returns the id of the original post. */
@@ -39,6 +45,8 @@ export type CreatePost = {
   readonly details?: PostDetails;
   /** Whether the post is followers-only if `details` has no visibility. Defaults to whether the account is private. */
   readonly closed?: boolean;
+  /** Overrides the author's default. */
+  readonly quotePolicy?: QuotePolicy;
   /** The quoted post is unavailable, so only a retry is accepted. */
   readonly quotesNothing?: true;
   /** The product's rule did not accept the post, so only a retry is accepted. */
@@ -51,7 +59,7 @@ export type DeletePost = { readonly type: 'DeletePost'; readonly postId: PostId;
 const rejections = ['post-not-found', 'not-the-author', 'post-empty', 'post-too-long', 'post-rejected'] as const;
 type PostCommandDefinition<Command extends { readonly type: string }> = CommandDefinition<
   Command,
-  PostsState & LockState & { readonly userId: UserId },
+  PostsState & LockState & QuoteDefaultState & { readonly userId: UserId },
   (typeof rejections)[number]
 >;
 
@@ -59,7 +67,8 @@ export const createPost: PostCommandDefinition<CreatePost> = {
   type: 'CreatePost',
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 3,
-  requiredFormat({ details, closed, refused }) {
+  requiredFormat({ details, closed, refused, quotePolicy }) {
+    if (isQuoteRestriction(quotePolicy)) return 7;
     if (refused || details?.data) return 7;
     if (closed || !isPublicOrUnlisted(details)) return 6;
     return details && (details.media || details.to || details.answers || details.quote || details.poll ? 6 : 4);
@@ -77,14 +86,15 @@ export const createPost: PostCommandDefinition<CreatePost> = {
       postId,
       text,
       ...closed,
+      ...(body['quotePolicy'] !== undefined && { quotePolicy: isQuotePolicy(body['quotePolicy']) ? body['quotePolicy'] : 'nobody' }),
       ...(body['quotesNothing'] === true && { quotesNothing: true }),
       ...(body['refused'] === true && { refused: true }),
       ...(inReplyTo && { inReplyTo }),
       ...(details && { details }),
     };
   },
-  fingerprintFields({ text, inReplyTo, details }) {
-    const baseFields = [text, inReplyTo?.postId ?? null];
+  fingerprintFields({ text, inReplyTo, details, quotePolicy }) {
+    const baseFields = [text, inReplyTo?.postId ?? null, ...(isQuoteRestriction(quotePolicy) ? [quotePolicy] : [])];
     // `to` comes from a lookup, and may differ in a retry.
     if (details === undefined || Object.keys(details).join() === 'to') return baseFields;
     const { contentWarning = null, sensitive = null, language = null, visibility = null } = details;
@@ -118,12 +128,15 @@ const importPost: PostCommandDefinition<ImportPost> = {
 };
 
 function decidePost(
-  { postId, text, inReplyTo, details: requestedDetails, closed, quotesNothing, refused }: CreatePost | ImportPost,
-  state: PostsState & LockState,
+  { postId, text, inReplyTo, details: requestedDetails, closed, quotePolicy, quotesNothing, refused }: CreatePost | ImportPost,
+  state: PostsState & LockState & QuoteDefaultState,
   history?: PostHistory,
 ): ReturnType<PostCommandDefinition<CreatePost>['decide']> {
   if (quotesNothing) return reject('post-not-found');
-  const details: PostDetails | undefined = (closed ?? state.locked) ? { visibility: 'followers', ...requestedDetails } : requestedDetails;
+  const withAudience: PostDetails | undefined =
+    (closed ?? state.locked) ? { visibility: 'followers', ...requestedDetails } : requestedDetails;
+  const policy = quotePolicy ?? requestedDetails?.quotePolicy ?? state.defaultQuotePolicy;
+  const details = isQuoteRestriction(policy) && isPublicOrUnlisted(withAudience) ? { ...withAudience, quotePolicy: policy } : withAudience;
   if (inReplyTo !== undefined && inReplyTo.authorId === undefined) return reject('post-not-found');
   const rejection = history ? importedTextRejection(text) : postTextRejection(text);
   if (rejection !== undefined && !(rejection === 'post-empty' && hasOtherContent(details))) return reject(rejection);

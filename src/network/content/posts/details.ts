@@ -6,6 +6,8 @@ import { isImage } from '../../model/image.ts';
 import type { Image } from '../../model/image.ts';
 import type { Poll } from '../../model/poll.ts';
 import type { PostId } from '../../model/post-id.ts';
+import { isQuoteRestriction } from '../../model/quote-policy.ts';
+import type { QuoteRestriction } from '../../model/quote-policy.ts';
 
 /** The optional parts of a post. A field is absent if it has its default value. */
 export interface PostDetails {
@@ -17,6 +19,8 @@ export interface PostDetails {
   readonly visibility?: 'unlisted' | 'followers';
   readonly media?: readonly Image[];
   readonly quote?: { readonly postId: PostId; readonly authorId: UserId };
+  /** Absent if everyone can quote the post, and for a followers-only post. */
+  readonly quotePolicy?: QuoteRestriction;
   readonly poll?: Poll;
   readonly data?: DataJson;
   /** Participants of the thread who are notified although the text does not mention them. */
@@ -47,6 +51,7 @@ const detailChecks: { readonly [Name in keyof PostDetails]-?: (value: unknown) =
   visibility: isText,
   media: (media) => isListOf(media, isImage),
   quote: (quote) => isRecord(quote) && isId(quote['postId']) && isId(quote['authorId']),
+  quotePolicy: isQuoteRestriction,
   poll: (poll) => isRecord(poll) && isListOf(poll['options'], isText) && Number.isSafeInteger(poll['endsAt']),
   data: isText,
   to: (to) => isListOf(to, isId),

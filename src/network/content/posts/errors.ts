@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 
 export const postErrors = {
-  'not-the-author': 'You can only delete your own posts.',
+  'not-the-author': 'You can only change or delete your own posts.',
   'post-empty': serverMessage('error.postEmpty'),
   'post-too-long': serverMessage('error.postTooLong', { max: limits.postGraphemesMax, bytes: limits.postBytesMax }),
   'post-rejected': serverMessage('error.postRejected'),

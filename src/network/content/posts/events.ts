@@ -42,6 +42,7 @@ export const postEvents = {
     },
     oldest({ details, history }) {
       if (history !== undefined || details?.data !== undefined) return { version: 4, generation: 5 };
+      if (details?.quotePolicy) return { version: 4, generation: 5 };
       if (details === undefined) return { version: 1, generation: 1 };
       const { media, quote, poll, to, answers } = details;
       return isPublicOrUnlisted(details) && !(media ?? quote ?? poll ?? to ?? answers)
@@ -68,7 +69,7 @@ export const postEvents = {
       const detailed = details ? { ...reply, details } : reply;
       return history ? { ...detailed, history } : detailed;
     },
-    // Version 1 had no details, version 2 had fewer, and version 3 had no history or data. The other fields are the same.
+    // Version 1 had no details, version 2 had fewer, and version 3 had no history, data or quote policy. The other fields are the same.
     upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields },
   }),
 

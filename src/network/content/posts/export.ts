@@ -33,6 +33,7 @@ interface Post extends ExportedAction {
   readonly edited_at: number | null;
   readonly is_reply: boolean;
   readonly reply_rule: string | null;
+  readonly quote_policy: string | null;
   readonly poll: Poll | null;
   readonly data: DataJson | null;
   readonly tally: Tally | null;
@@ -42,7 +43,7 @@ interface Post extends ExportedAction {
 const ownPosts = `select post.id, post.place, post.created_at::float8 as time, ${otherColumns},
     post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media::json, post.data,
     post.edited_at::float8, post.poll::json, case when post.poll is not null then ${tallySql('post.id', '$1')} end as tally,
-    post.in_reply_to is not null or post.parent_unavailable as is_reply,
+    post.in_reply_to is not null or post.parent_unavailable as is_reply, post.quote_policy,
     (select rule from ${live}.answer_rules rules where thread_id = post.id order by rules.place desc limit 1) as reply_rule,
     (select array[author.handle, other.place::text] from ${live}.quotes join ${visiblePosts} on other.id = quotes.quoted_id
       where post.quoted_id is not null and quotes.post_id = post.id) as quoted
@@ -111,9 +112,10 @@ function toActivity(source: ExportSource, entry: Post | ExportedAction): object 
     attributedTo: actor,
     ...sent,
     inReplyTo: targetPostUrl(source, entry),
-    // ActivityStreams has no terms for these three. The first marks a reply whose parent is unavailable.
+    // ActivityStreams has no terms for these four. The first marks a reply whose parent is unavailable.
     ...(entry.is_reply && entry.other_place === null && { isReply: true }),
     ...(entry.reply_rule !== null && { whoMayReply: entry.reply_rule }),
+    ...(entry.quote_policy !== null && { whoMayQuote: entry.quote_policy }),
     ...(entry.data !== null && { data: decodeData(entry.data) }),
     ...(entry.edited_at !== null && { updated: new Date(entry.edited_at).toISOString() }),
     ...(entry.quoted && { quote: exportedPostUrl(source, ...entry.quoted) }),

@@ -33,6 +33,7 @@ export function toNewPostRow(
     ...(!isPublicOrUnlisted(details) && { followersOnly: true }),
     ...(details?.media && { media: details.media }),
     ...(details?.quote && { quotedId: details.quote.postId }),
+    ...(details?.quotePolicy && { quotePolicy: details.quotePolicy }),
     ...(details?.poll && { poll: details.poll }),
     ...(details?.data && { data: details.data }),
   } satisfies PostRow;

@@ -14,6 +14,7 @@ import { deletePost } from './service/delete.ts';
 import { getPost, getPostByUrl, getPosts, listMentionedUsers } from './service/read.ts';
 import type { CreatePostInput } from './service/create.ts';
 import type { CreatePostInput as SchemaInput } from '../../model/graphql/schema.generated.ts';
+import { fromEnum } from '../../model/graphql/enums.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -23,7 +24,7 @@ declare module '../../model/graphql/sources.ts' {
 }
 
 export function toCreatePostInput(input: SchemaInput): CreatePostInput {
-  return { replyRule: input.whoMayAnswer && replyRuleByName[input.whoMayAnswer], ...input };
+  return { replyRule: input.whoMayAnswer && replyRuleByName[input.whoMayAnswer], ...input, quotePolicy: input.quotePolicy && fromEnum(input.quotePolicy) };
 }
 
 export const resolvers = {

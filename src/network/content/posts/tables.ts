@@ -38,6 +38,8 @@ export const posts = readModelTable({
     data: 'text',
     link_preview: 'text',
     quoted_id: 'uuid',
+    // Null unless the author has restricted quotes.
+    quote_policy: 'text',
     edited_at: 'bigint',
     // 0 for an imported post that was edited only before the import.
     edit_count: 'int',
@@ -79,6 +81,7 @@ export const posts = readModelTable({
       data: details?.data ?? null,
       link_preview: null,
       quoted_id: details?.quote?.postId ?? null,
+      quote_policy: details?.quotePolicy ?? null,
       edited_at: history?.editedAt ?? null,
       edit_count: history?.editedAt === undefined ? null : 0,
     }),
@@ -86,6 +89,7 @@ export const posts = readModelTable({
   changedBy: {
     // An erased preview stays attached if the system is recovered to a time before its removal.
     LinkPreviewAttached: ({ postId, preview }) => ({ id: postId, link_preview: isErasedPreview(preview) ? null : JSON.stringify(preview) }),
+    QuotePolicyChanged: ({ postId, policy }) => ({ id: postId, quote_policy: policy === 'everybody' ? null : policy }),
     PostEdited: ({ postId, number, text, details, history }, { time }) => ({
       id: postId,
       text,

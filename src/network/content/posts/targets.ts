@@ -9,6 +9,7 @@ import { findReplyAddressees } from '../threads/addressees.ts';
 import { loadThreadState } from '../threads/state.ts';
 import type { CreatePost } from './commands.ts';
 import type { PostDetails } from './details.ts';
+import { canQuote } from '../quotes/policy.ts';
 
 /** A post that a new post replies to or quotes. It has no fields if the new post does neither. */
 interface Target<Reference> {
@@ -58,7 +59,7 @@ export async function resolveReplyTarget(
   };
 }
 
-/** Checks that the viewer can see the post, and that it is not followers-only. */
+/** Checks that the viewer can see the post, and may quote it. */
 export async function resolveQuoteTarget(context: Context, id: string | null | undefined): Promise<Result<Target<PostDetails['quote']>>> {
   if (typeof id !== 'string') return { ok: true };
   const postId = parsePostId(id);
@@ -68,5 +69,11 @@ export async function resolveQuoteTarget(context: Context, id: string | null | u
   // The command requires an author id. The viewer's id is a placeholder that is never recorded.
   if (post === null)
     return { ok: true, reference: { postId, authorId: viewerOf(context) }, failureUnlessRetry: fail('post-not-found', 'quote') };
-  return post.followersOnly ? fail('post-closed', 'quote') : { ok: true, reference: { postId, authorId: post.author.id } };
+  if (post.followersOnly) return fail('post-closed', 'quote');
+  const isAllowed = await canQuote(context, post, { exact: true });
+  return {
+    ok: true,
+    reference: { postId, authorId: post.author.id },
+    ...(!isAllowed && { failureUnlessRetry: fail('quote-not-allowed', 'quote') }),
+  };
 }

@@ -3,20 +3,21 @@ import { quoteCommands } from './commands.ts';
 import { quoteErrors } from './errors.ts';
 import { quoteEvents } from './events.ts';
 import { quotePublicEvents } from './public-events.ts';
-import { quotes } from './table.ts';
+import { defaultQuotePolicies, quotes } from './table.ts';
+import { quotePolicyCommands } from './policy-commands.ts';
 
 export const quotesFeature: Feature<'quotes'> = {
   events: quoteEvents,
   publicEvents: quotePublicEvents,
-  commands: [quoteCommands],
+  commands: [quoteCommands, quotePolicyCommands],
   errors: quoteErrors,
-  tables: [quotes],
+  tables: [quotes, defaultQuotePolicies],
   resolvers: () => import('./resolvers.ts'),
-  export: { noneBecause: 'quotes are exported with their posts' },
+  export: () => import('./export.ts'),
 };
 
 declare module '../../model/feature.ts' {
   interface FeatureTypes {
-    quotes: { events: typeof quoteEvents; commands: [typeof quoteCommands]; errors: typeof quoteErrors };
+    quotes: { events: typeof quoteEvents; commands: [typeof quoteCommands, typeof quotePolicyCommands]; errors: typeof quoteErrors };
   }
 }

@@ -9,6 +9,7 @@ import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { canViewPost } from '../../visibility/sql.ts';
 import { entryRows } from '../../model/entry-row.ts';
+import type { QuotePolicy } from '../../model/quote-policy.ts';
 
 export type QuoteState = 'SHOWN' | 'REVOKED' | 'UNAVAILABLE';
 
@@ -69,3 +70,12 @@ export const loadQuoteCount = createPostLoader<{ readonly count: number }>(
       where quotes.quoted_id = wanted.id and not ${isQuoteBlocked} and ${canViewPost('$2::uuid')}) as count
   from unnest($1::uuid[]) with ordinality as wanted (id, number) order by wanted.number`,
 );
+
+export async function findDefaultQuotePolicy(db: Queryable, user: UserId): Promise<QuotePolicy> {
+  const [found] = await db.query<{ policy: QuotePolicy }>({
+    name: 'default-quote-policy',
+    text: `select policy from ${live}.default_quote_policies where user_id = $1`,
+    values: [user],
+  });
+  return found?.policy ?? 'everybody';
+}

@@ -25,3 +25,12 @@ export const quotes = readModelTable({
   countedIn: { 'posts.quote_count': 'quoted_id' },
   onAccountDeletion: 'in-batches',
 });
+
+export const defaultQuotePolicies = readModelTable({
+  name: 'default_quote_policies',
+  columns: { user_id: 'uuid not null', policy: 'text not null', place: 'bigint not null' },
+  key: ['user_id'],
+  addedBy: { DefaultQuotePolicyChosen: ({ policy }, { user }) => ({ user_id: user, policy }) },
+  removedBy: { DefaultQuotePolicyChosen: (_, { user }) => ({ user_id: user }) },
+  onAccountDeletion: { deleteBy: ['user_id'] },
+});

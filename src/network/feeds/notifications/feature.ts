@@ -5,9 +5,14 @@ import { readMarkersTable } from './read-markers.ts';
 import type { ReadMarkers } from './read-markers.ts';
 import { unfollows } from './repeated-requests.ts';
 import { notifications } from './table.ts';
+import { acceptedSenders } from './accepted-senders.ts';
+import { notificationCommands } from './commands.ts';
+import { notificationEvents } from './events.ts';
 
-export const notificationsFeature: Feature = {
-  tables: [postPatterns, pollPatterns, postUpdates, notifications, unfollows],
+export const notificationsFeature: Feature<'notifications'> = {
+  events: notificationEvents,
+  commands: [notificationCommands],
+  tables: [postPatterns, pollPatterns, postUpdates, notifications, unfollows, acceptedSenders],
   state: {
     migrations: [readMarkersTable],
     tables: [
@@ -24,8 +29,14 @@ export const notificationsFeature: Feature = {
     ],
   },
   resolvers: () => import('./resolvers.ts'),
-  export: { noneBecause: 'it is derived from other features' },
+  export: () => import('./export.ts'),
 };
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    notifications: { events: typeof notificationEvents; commands: [typeof notificationCommands] };
+  }
+}
 
 declare module '../../model/context.ts' {
   interface NetworkServices {

@@ -10,11 +10,14 @@ import { hasChosen } from '../../identity/privacy/table.ts';
 import { isRenewedRequest } from './repeated-requests.ts';
 import { isAboutActorsPost } from './table.ts';
 import type { NotificationList } from './notification.ts';
+import { newPostsFor } from './new-posts.ts';
+import { hasAcceptedSender } from './accepted-senders.ts';
 
 /** An SQL condition: notifications from `actor` belong in this list. A limited account only notifies its own followers. */
 function belongsInList(list: NotificationList, recipient: UserSql, actor: UserSql): string {
-  if (list === 'STRANGERS') return `not (${doesFollow(recipient, actor)} or ${isLimited(actor)})`;
-  return `(not (${hasChosen(recipient, 'strangersApart')} or ${isLimited(actor)}) or ${doesFollow(recipient, actor)})`;
+  const isAccepted = hasAcceptedSender(recipient, actor);
+  if (list === 'STRANGERS') return `not (${doesFollow(recipient, actor)} or ${isAccepted} or ${isLimited(actor)})`;
+  return `(not ((${hasChosen(recipient, 'strangersApart')} and not ${isAccepted}) or ${isLimited(actor)}) or ${doesFollow(recipient, actor)})`;
 }
 
 /** Selects a user's notifications, including mentions. `hides` returns the SQL condition for a user who is hidden from the recipient. */
@@ -51,6 +54,7 @@ export const notificationsSql = (
       join ${live}.posts on posts.id = mentions.post_id)
     ${list === 'MENTIONS' ? '' : `union all (${renewedRequests(list, recipient, hides, condition)})`}
     ${list === 'ALL' ? `union all (${postUpdatesFor(recipient, hides)} and ${condition})` : ''}
+    ${list === 'ALL' ? `union all (${newPostsFor(recipient, hides, condition)})` : ''}
   ) events where ${condition}`;
 
 /**

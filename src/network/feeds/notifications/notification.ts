@@ -14,7 +14,8 @@ export type NotificationKind =
   | 'LIKE'
   | 'QUOTE'
   | 'EDIT'
-  | 'POLL';
+  | 'POLL'
+  | 'POST';
 
 export interface NotificationRow {
   readonly recipient: UserId;
@@ -32,4 +33,12 @@ export type NotificationList = 'ALL' | 'MENTIONS' | 'STRANGERS';
 /** Queries and subscriptions return the same edge. */
 export function notificationEdge(row: NotificationRow): Edge<NotificationRow> {
   return new Edge('notifications', row.position, row.actor.id, row);
+}
+
+/** The likes of a post, its reposts, or the new followers, within a period in milliseconds since the epoch. `until` is exclusive. */
+export interface ReactionGroup {
+  readonly kind: 'LIKE' | 'REPOST' | 'FOLLOW';
+  readonly postId: PostId | null;
+  readonly since: number;
+  readonly until: number;
 }

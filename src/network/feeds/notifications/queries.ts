@@ -10,8 +10,12 @@ import { hiddenFrom, isHidden } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow } from '../../model/user-row.ts';
 import type { UserColumns } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
-import type { NotificationKind, NotificationRow, NotificationList } from './notification.ts';
+import type { NotificationKind, NotificationRow, NotificationList, ReactionGroup } from './notification.ts';
 import { notificationsSql, notificationList } from './list-sql.ts';
+import { filterCheckSql, needsFilterCheck, passesFilters } from './new-posts.ts';
+import type { FilterCheck } from './new-posts.ts';
+import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { limits } from '../../../config/limits.ts';
 
 /** Identifies a notification. An event notifies each user at most once. */
 export interface NotificationKey {
@@ -29,10 +33,12 @@ interface Columns extends UserColumns {
   readonly recipient: UserId;
   readonly notified_post: PostId | null;
   readonly notified_at: string;
+  readonly filter_check: FilterCheck | null;
 }
 
-const columnsOf = (recipient: string): string => `
-  page.place, page.kind, ${recipient} as recipient, page.post_id as notified_post, page.notified_at, ${userColumns}`;
+const columnsOf = (recipient: UserSql): string => `
+  page.place, page.kind, ${recipient} as recipient, page.post_id as notified_post, page.notified_at, ${userColumns},
+  ${filterCheckSql(recipient)} as filter_check`;
 
 const rows: Rows<Columns, NotificationRow> = {
   columns: columnsOf('$3::uuid'),
@@ -47,7 +53,13 @@ const rows: Rows<Columns, NotificationRow> = {
   }),
 };
 
-export function readNotifications(
+const checkedRows: Rows<Columns, { readonly row: NotificationRow; readonly passes: boolean }> = {
+  ...rows,
+  toRow: (logId, found) => ({ row: rows.toRow(logId, found), passes: passesFilters(found.filter_check) }),
+};
+
+/** Needs one statement, unless the recipient's filters remove notifications about new posts. It then reads on until the page is full. */
+export async function readNotifications(
   db: Queryable,
   logId: LogId,
   recipient: UserId,
@@ -55,7 +67,28 @@ export function readNotifications(
   list: NotificationList = 'ALL',
   exceptGroups: readonly string[] = [],
 ): Promise<Page<NotificationRow>> {
-  return readPage(db, logId, notificationList(list, '$4'), rows, range, [recipient, textArray(exceptGroups)]);
+  const read = (part: PageRange) =>
+    readPage(db, logId, notificationList(list, '$4'), checkedRows, part, [recipient, textArray(exceptGroups)]);
+  const isNewestFirst = range.take === 'first';
+  const [cursor, hasMore] = isNewestFirst ? (['after', 'hasNextPage'] as const) : (['before', 'hasPreviousPage'] as const);
+  const inReadingOrder = <Row>(all: readonly Row[]) => (isNewestFirst ? all : all.toReversed());
+
+  const first = await read(range);
+  const kept: NotificationRow[] = [];
+  let last = first;
+  for (;;) {
+    const found = inReadingOrder(last.rows);
+    for (const { row, passes } of found) if (passes) kept.push(row);
+    if (kept.length >= range.count || !last[hasMore]) break;
+    last = await read({ ...range, count: limits.pageSizeMax, [cursor]: found.at(-1)!.row.position });
+  }
+  return {
+    ...first,
+    rows: inReadingOrder(kept.slice(0, range.count)),
+    [hasMore]: last[hasMore] || kept.length > range.count,
+    // Subscriptions continue from this position, so it must come from the statement that read the newest rows.
+    position: (isNewestFirst ? first : last).position,
+  };
 }
 
 /** Returns one result per key, with null if the notification does not exist or is hidden from its recipient. */
@@ -74,22 +107,36 @@ export async function findNotifications(db: Queryable, logId: LogId, keys: reado
     values: [plainArray(keys.map(({ recipient }) => recipient)), plainArray(keys.map(({ position }) => positionParameter(position)))],
   });
   const notifications = keys.map((): NotificationRow | null => null);
-  for (const columns of found) if (columns.number !== null) notifications[Number(columns.number) - 1] = rows.toRow(logId, columns);
+  for (const columns of found)
+    if (columns.number !== null && passesFilters(columns.filter_check))
+      notifications[Number(columns.number) - 1] = rows.toRow(logId, columns);
   return { position: positionOrNull(logId, found[0]?.read_at ?? null), notifications };
 }
 
 /** Counts the notifications after a position, up to `max`. */
 export async function countNotifications(
   db: Queryable,
+  logId: LogId,
   recipient: UserId,
   after: Position | null,
   max: number,
   list: NotificationList = 'ALL',
 ): Promise<number> {
-  const [found] = await db.query<{ count: string }>({
+  const [found] = await db.query<{ count: string; needs_check: boolean | null }>({
     name: `count-notifications ${list}`,
-    text: `with ${hiddenFrom('$3')} select count(*) as count from (${notificationList(list).entries('place > $1 order by place limit $2')}) counted`,
+    text: `with ${hiddenFrom('$3')} select count(*) as count, bool_or(${needsFilterCheck('$3')}) as needs_check
+      from (${notificationList(list).entries('place > $1 order by place limit $2')}) page`,
     values: [after === null ? '-1' : positionParameter(after), max, recipient],
   });
-  return Number(found?.count ?? 0);
+  if (!found?.needs_check) return Number(found?.count ?? 0);
+  return (await readNotifications(db, logId, recipient, { take: 'first', count: max, ...(after && { before: after }) }, list)).rows.length;
+}
+
+export async function findNewestOfGroup(db: Queryable, logId: LogId, recipient: UserId, group: ReactionGroup): Promise<Position | null> {
+  const [found] = await db.query<{ place: string | null }>({
+    text: `select max(place) as place from ${live}.notifications
+      where recipient = $1 and kind = $2 and ($3::uuid is null or about = $3) and notified_at >= $4 and notified_at < $5 and not undone`,
+    values: [recipient, group.kind, group.postId, group.since, group.until],
+  });
+  return positionOrNull(logId, found?.place ?? null);
 }

@@ -13,8 +13,10 @@ import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Result } from '../../model/result.ts';
 import type { NotificationItem } from '../timelines/subscriptions/items.ts';
-import { countNotifications, readNotifications } from './queries.ts';
-import type { NotificationList, NotificationRow } from './notification.ts';
+import { countNotifications, findNewestOfGroup, readNotifications } from './queries.ts';
+import type { NotificationList, NotificationRow, ReactionGroup } from './notification.ts';
+import { changeRelationship } from '../../graph/relationships/service.ts';
+import type { OtherUserInput, RelationshipResult } from '../../graph/relationships/service.ts';
 
 /** The unread count is capped at this number. */
 const unreadMax = 100;
@@ -47,10 +49,21 @@ export async function getNotification({ services, viewerId }: Context, id: strin
   return (await findIn('ALL')) ?? (await findIn('STRANGERS')) ?? null;
 }
 
+/** Where to start reading the viewer's list to find the group. The notification at that position may itself be hidden. */
+export function getNewestOfGroup(context: Context, group: ReactionGroup): Promise<Position | null> {
+  return findNewestOfGroup(context.services.database, context.services.logId, viewerOf(context), group);
+}
+
+/** Exempts a user from the viewer's setting `strangersApart`, without following them. */
+export function acceptNotificationSender(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
+  return changeRelationship(context, input, (senderId) => ({ type: 'AcceptNotificationSender', senderId }));
+}
+
 export async function countUnreadNotifications(context: Context, { only, atLeast }: ListSelection & AtLeast): Promise<number> {
   const viewerId = viewerOf(context);
   await waitForAtLeast(context, ['network'], atLeast);
-  return countNotifications(context.services.database, viewerId, await getReadMarker(context), unreadMax, only ?? 'ALL');
+  const { database, logId } = context.services;
+  return countNotifications(database, logId, viewerId, await getReadMarker(context), unreadMax, only ?? 'ALL');
 }
 
 export function watchNotifications(context: Context, args: ResumeArguments): LiveStream<NotificationItem> {

@@ -7,6 +7,7 @@ import { allHiddenFrom, isMutedOrBlocked, isInactive } from '../../visibility/ac
 import { passesMutesAndBlocks, passesFeedRules, isWithheld, isListedFor } from '../../visibility/sql.ts';
 import { entryRows } from '../../model/entry-row.ts';
 import { live } from '../../model/live-schema.ts';
+import { selectHiddenReposters } from '../../graph/follow-options/queries.ts';
 
 // The home timeline in SQL. rules.ts selects the same entries for memory and subscriptions. Whether an entry appears depends on the
 // viewer's relationships, and never on other entries. Followers-only posts need no check: the viewer follows every owner, and they cannot
@@ -29,6 +30,7 @@ export function homeCtes(viewer: string, owners = viewerAndFollowees(viewer), re
   return `known as materialized (${owners}),
     reply_targets as not materialized (${replyTargets}),
     present as materialized (select id from known where not ${isInactive('known.id')}),
+    hidden_reposters as materialized (${selectHiddenReposters(viewer)}),
     ${allHiddenFrom(viewer)}`;
 }
 
@@ -54,7 +56,7 @@ export function ownerEntries(viewer: string, condition: string, from = 'present'
         where author_id = owner.id and ${postShows(viewer)} and ${condition})
       union all
       (select place, post_id, user_id from ${live}.reposts
-        where user_id = owner.id and not ${isMutedOrBlocked('owner.id')}
+        where user_id = owner.id and not ${isMutedOrBlocked('owner.id')} and owner.id not in (select followee from hidden_reposters)
           and exists (select from ${live}.posts where posts.id = post_id and ${repostShows}) and ${condition})
     ) newest`;
 }

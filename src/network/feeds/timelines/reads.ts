@@ -19,6 +19,7 @@ import { findPostUpdateRecipients } from '../notifications/post-updates.ts';
 import { comparePositions } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { findPostsToDeliver, findPostsToIndex } from './log/queries.ts';
+import { findFollowersToNotify } from '../../graph/follow-options/queries.ts';
 
 /** The queries behind timeline pages and the live feed. Tests replace them to control their results and timing. */
 export type TimelineReads = ReturnType<typeof bindQueries>;
@@ -51,6 +52,7 @@ function bindQueries(database: Database, logId: LogId) {
     removedEntries: findRemovedEntries.bind(null, database, logId),
     notificationsAt: findNotifications.bind(null, database, logId),
     postUpdateRecipients: findPostUpdateRecipients.bind(null, database),
+    followersToNotify: findFollowersToNotify.bind(null, database),
     lastEdited: findLastEdited.bind(null, database),
     homesWith: findViewersWithPostInHome.bind(null, database),
   };

@@ -12,6 +12,8 @@ import { canViewPost, isListedFor, isWithheld, passesFeedRules } from '../../vis
 export interface TimelineView extends Viewer {
   /** The users whose entries the timeline shows. For a home timeline, they are the viewer and the viewer's followees. */
   readonly owners: Pick<ReadonlySet<UserId>, 'has'>;
+  /** The owners whose reposts the viewer hides. */
+  readonly hiddenReposters?: ReadonlySet<UserId>;
   /** Set only for list timelines. */
   readonly replyPolicy?: ReplyPolicy;
 }
@@ -24,7 +26,7 @@ export function showsInHome(view: TimelineView, entry: Entry, authorState: Accou
   const { row, repost } = entry;
   if (!passesFeedRules(view, entry, authorState) || isWithheld(view, row.author.id, authorState)) return false;
   if (repost === null) return belongsInHome(view, entry);
-  if (isMutedOrBlocked(view, repost.by)) return false;
+  if (isMutedOrBlocked(view, repost.by) || view.hiddenReposters?.has(repost.by)) return false;
   const wasJustShown = repost.at - row.createdAt < repostDedupWindowMs && belongsInHome(view, entry) && view.owners.has(row.author.id);
   return !wasJustShown;
 }

@@ -36,7 +36,7 @@ export const entries = readModelTable({
 
 /**
  * The positions at which a user unfollowed, unblocked or unmuted someone, was unblocked, was accepted or removed as a follower, or changed
- * their filters. The positions of new follows, blocks and mutes are in their own tables.
+ * their filters or hidden reposts. The positions of new follows, blocks and mutes are in their own tables.
  */
 export const endedRelations = readModelTable({
   name: 'ended_relations',
@@ -50,6 +50,7 @@ export const endedRelations = readModelTable({
     FollowerAccepted: ({ followerId }) => ({ user_id: followerId }),
     FollowerRemoved: ({ followerId }) => ({ user_id: followerId }),
     UserUnblocked: ({ blockedId }, { user }) => [{ user_id: user }, { user_id: blockedId }],
+    FollowOptionChosen: ({ option }, { user }) => (option === 'hideReposts' ? { user_id: user } : []),
     TagUnfollowed: (_, { user }) => ({ user_id: user }),
     FilterSaved: (_, { user }) => ({ user_id: user }),
     FilterDeleted: (_, { user }) => ({ user_id: user }),

@@ -13,6 +13,11 @@ import { messageTime } from '../../messaging/direct-messages/events.ts';
 import { postTime } from '../../model/post-id.ts';
 import { addresseesOf } from '../timelines/subscriptions/delivery-event.ts';
 import { pushTtlSeconds } from './queue.ts';
+import { streamOwner } from '../../../events/ids.ts';
+import { limits } from '../../../config/limits.ts';
+import { live } from '../../model/live-schema.ts';
+import { turnsOnNotifications } from '../../graph/follow-options/events.ts';
+import { mayNotifyFollowers } from '../notifications/new-posts.ts';
 
 interface Ports extends AppPushPorts {
   readonly log: EventLog;
@@ -67,21 +72,45 @@ async function advance(ports: Ports, from: Position, to: Position, commits: read
     ),
   );
   const inApps = await findAppRecipients(ports, log.id, recent);
+  const newPosts = await findNewPosts(ports, recent);
   const toColumns = (rows: typeof recipients) => [plainArray(rows.map(({ user }) => user)), plainArray(rows.map(({ place }) => place))];
   const moved = await database.query({
     name: 'collect-pushes',
     text: `with moved as (update starling.push_checkpoints set place = $3 where log_id = $1 and place = $2 returning place),
       notified as (select user_id, place, bool_or(on_site) as on_site
-        from (select *, true from unnest($4::uuid[], $5::bigint[]) union all select *, false from unnest($6::uuid[], $7::bigint[]))
+        from (select *, true from unnest($4::uuid[], $5::bigint[]) union all select *, false from unnest($6::uuid[], $7::bigint[])
+          union all select follower, post.place, true from unnest($8::uuid[], $9::bigint[]) as post (author, place)
+            join ${live}.follow_options chosen on followee = post.author and option = 'notify' and chosen.place < post.place)
           as concerned (user_id, place, on_site) group by user_id, place),
       queued as (insert into starling.pushes (token_hash, place)
         select token_hash, notified.place from notified
         join starling.sessions using (user_id) join starling.push_subscriptions using (token_hash)
         where (on_site or subscription ? 'app') and exists (select from moved) order by notified.place for key share of push_subscriptions)
       select place from moved`,
-    values: [log.id, positionParameter(from), positionParameter(to), ...toColumns(recipients), ...toColumns(inApps)],
+    values: [
+      log.id,
+      positionParameter(from),
+      positionParameter(to),
+      ...toColumns(recipients),
+      ...toColumns(inApps),
+      ...toColumns(newPosts),
+    ],
   });
   return moved.length > 0;
+}
+
+/** The authors and positions of the posts about which followers may have asked to be notified. */
+async function findNewPosts({ log, caughtUp }: Ports, commits: readonly RecordedCommit[]): Promise<{ user: UserId; place: string }[]> {
+  // Those followers come from the read model, so it must have every such request before the checkpoint passes it.
+  const request = commits.findLast(({ events }) => events.some(turnsOnNotifications));
+  if (request && !(await caughtUp.waitFor(['network'], lastPositionOf(log.id, request), limits.caughtUpTimeoutMs, true)))
+    throw new Error('the read model is behind');
+  return commits.flatMap(({ stream, commit, time, events }) => {
+    const user = streamOwner(stream);
+    return events.flatMap((event, index) =>
+      user && mayNotifyFollowers(event, user, time) ? { user, place: positionParameter({ logId: log.id, commit, index }) } : [],
+    );
+  });
 }
 
 /** A post or message that was written long before its commit is imported, and notifies nobody. */

@@ -21,12 +21,13 @@ export interface Reads {
 }
 
 const unreadMax = 100;
+const titles = { MENTION: 'push.mention', QUOTE: 'push.quote', POST: 'followOptions.posted' } as const;
 /** A code point takes at most 6 bytes in JSON, and push services accept payloads of up to 4,096 bytes. */
 const [titleCodePointsMax, bodyCodePointsMax] = [120, 300];
 
 /**
  * Returns undefined if the notification is no longer visible, or the device has opted out of its kind. Follow requests use the `mentions`
- * setting.
+ * setting. New posts have no setting, because users turn them on for each author.
  */
 export async function buildPushMessage(
   { database, readMarkers }: Reads,
@@ -37,19 +38,21 @@ export async function buildPushMessage(
   const { recipient, position } = key;
   const [notification] = (await findNotifications(database, key.position.logId, [key])).notifications;
   const countUnread = async () =>
-    countNotifications(database, recipient, positionOrNull(position.logId, await readMarkers.find(recipient)), unreadMax);
+    countNotifications(database, position.logId, recipient, positionOrNull(position.logId, await readMarkers.find(recipient)), unreadMax);
   if (notification?.kind === 'FOLLOW_REQUEST' && mentions) {
     const { actor } = notification;
     const title = t('push.followRequest', { name: actor.name });
     return { title, body: `@${actor.handle}`, path: 'notifications', tag: actor.id, unread: await countUnread() };
   }
-  if (!notification?.postId || !(notification.kind === 'MENTION' || notification.kind === 'QUOTE' ? mentions : answers)) return undefined;
+  if (!notification?.postId) return undefined;
+  const { kind } = notification;
+  if (kind !== 'POST' && !(kind === 'MENTION' || kind === 'QUOTE' ? mentions : answers)) return undefined;
   const [post] = await findPosts(database, key.position.logId, [{ id: notification.postId, viewer: recipient }]);
   if (!post) return undefined;
   const { name, handle } = post.author;
   const [thread = post.id] = await findThreadIds(database, [post.id]);
   return {
-    title: t(notification.kind === 'MENTION' ? 'push.mention' : notification.kind === 'QUOTE' ? 'push.quote' : 'push.reply', { name }),
+    title: t(kind in titles ? titles[kind as keyof typeof titles] : 'push.reply', { name }),
     body: notificationBody(post, await findNotificationWarning(database, recipient, post), t),
     path: `@${handle}/${toNumericId(post.position)}`,
     tag: thread,

@@ -2,7 +2,7 @@
 export const filterContexts = ['home', 'notifications', 'public', 'thread', 'account'] as const;
 export type FilterContext = (typeof filterContexts)[number];
 
-export type FilterAction = 'warn' | 'hide';
+export type FilterAction = 'warn' | 'hide' | 'blur';
 
 export interface FilterSettings {
   readonly title: string;
@@ -25,7 +25,7 @@ export interface Filter extends FilterSettings {
 }
 
 export const isFilterId = (value: unknown): value is string => typeof value === 'string' && /^1\d{17}$/.test(value);
-export const isFilterAction = (value: unknown): value is FilterAction => value === 'warn' || value === 'hide';
+export const isFilterAction = (value: unknown): value is FilterAction => value === 'warn' || value === 'hide' || value === 'blur';
 
 export function areFilterContexts(value: unknown): value is readonly FilterContext[] {
   return Array.isArray(value) && value.length > 0 && value.every((context) => filterContexts.includes(context));

@@ -60,10 +60,15 @@ export function hasMutedWord(viewer: UserSql, post: `${string}.${string}`): stri
       and (select author_id from ${live}.posts filtered where filtered.id = post_patterns.post_id) <> ${viewer}), false))`;
 }
 
+/** Selects the patterns that `hasMutedWord` looks for. */
+export const selectHidingPatterns = (viewer: UserSql): string => `
+  select pattern from ${live}.muted_words where muted_words.user_id = ${viewer}
+  union all select unnest(array(select pattern from ${filterKeywords})) from ${notificationFilters(viewer)} and filters.action = 'hide'`;
+
 /** The title of a notification filter that matches the post. A Web Push notification shows it in place of the text. */
 export async function findNotificationWarning(db: Queryable, recipient: UserId, post: PostRow): Promise<string | undefined> {
   if (post.author.id === recipient) return undefined;
-  const text = `select title from ${notificationFilters('$1')} and ${hasKeywordIn('$2')} order by place limit 1`;
+  const text = `select title from ${notificationFilters('$1')} and action <> 'blur' and ${hasKeywordIn('$2')} order by place limit 1`;
   const [filter] = await db.query<{ title: string }>({ name: 'notification-warning', text, values: [recipient, postPattern(post)] });
   return filter?.title;
 }

@@ -11,10 +11,17 @@ export interface ExportedUser {
 }
 
 /** The active users in the column `other` of the rows whose column `own` is the exporting user. */
-export function relatedUsers(source: ExportSource, table: string, own: string, other: string): AsyncGenerator<ExportedUser[]> {
-  return readBatches<ExportedUser>(
+export function relatedUsers<More = unknown>(
+  source: ExportSource,
+  table: string,
+  own: string,
+  other: string,
+  moreColumns?: string,
+): AsyncGenerator<(ExportedUser & More)[]> {
+  return readBatches<ExportedUser & More>(
     source,
-    `select relation.place, users.handle, users.name from ${live}.${table} relation join ${live}.users on users.id = relation.${other}
+    `select relation.place, users.handle, users.name ${moreColumns ? `, ${moreColumns}` : ''}
+      from ${live}.${table} relation join ${live}.users on users.id = relation.${other}
       where relation.${own} = $1 and not ${isInactive('users.id')}`,
   );
 }

@@ -19,6 +19,7 @@ import type { PostResult } from '../result.ts';
 import { sendPostCommand } from '../rule.ts';
 import type { PostDraft } from '../rule.ts';
 import { resolveQuoteTarget, resolveReplyTarget } from '../targets.ts';
+import type { QuotePolicy } from '../../../model/quote-policy.ts';
 
 export interface CreatePostInput extends PostOptions, IdempotentInput {
   readonly text: string;
@@ -31,6 +32,8 @@ export interface CreatePostInput extends PostOptions, IdempotentInput {
   readonly poll?: PollInput | null;
   /** The id of the post to quote. */
   readonly quote?: string | null;
+  /** Who can quote this post. Defaults to the author's setting. */
+  readonly quotePolicy?: QuotePolicy | null | undefined;
   readonly media?: readonly MediaInput[] | null;
   /** A JSON object. It requires a server key. */
   readonly data?: unknown;
@@ -103,6 +106,7 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
     ...(parent.reference && { inReplyTo: parent.reference }),
     ...(Object.keys(details).length > 0 && { details }),
     ...(followersOnly !== undefined && { closed: followersOnly }),
+    ...(input.quotePolicy && input.visibility !== 'FOLLOWERS' && { quotePolicy: input.quotePolicy }),
     ...(quoted.failureUnlessRetry && { quotesNothing: true }),
   };
 

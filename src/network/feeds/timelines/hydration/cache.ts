@@ -83,6 +83,7 @@ export class IndexedHydrationCache implements HydrationCache {
         return true;
       case 'PostEdited':
       case 'LinkPreviewAttached':
+      case 'QuotePolicyChanged':
       case 'AnswerHidden':
       case 'AnswerUnhidden':
         this.#posts.invalidate(event.postId);
@@ -265,6 +266,7 @@ const ignoredEventTypes: ReadonlySet<EventType> = new Set([
   ...(['FilterSaved', 'FilterDeleted', 'FilterKeywordSaved', 'FilterKeywordRemoved'] as const),
   ...(['CommandNoted', 'UserUnblocked', 'UserMuted', 'UserUnmuted', 'MuteTimed', 'WordMuted', 'WordUnmuted'] as const),
   'ListReplyPolicyChanged',
+  ...(['FollowOptionChosen', 'DefaultQuotePolicyChosen', 'NotificationSenderAccepted'] as const),
   ...(['RecordCreated', 'RecordDeleted'] as const),
   'WebhookCheckpointed',
   ...(['InviterRecorded', 'AnnouncementSaved', 'AnnouncementRemoved', 'AnnouncementDismissed'] as const),

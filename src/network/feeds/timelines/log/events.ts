@@ -20,6 +20,8 @@ export interface EnrichedEvent extends FeedEvent {
   readonly posted: EntryRef | undefined;
   /** The entry that the index built for it, if the author is neither inactive nor limited. */
   entry: Entry | undefined;
+  /** False if the index knows that no follower has asked to be notified about this post. */
+  hasFollowersToNotify?: boolean;
   /** The deleted post, if the index had it. This is the only remaining source of its hashtags. */
   deleted?: Entry | undefined;
   /** A follow that needs approval. It causes a notification, and `event` is replaced by one that changes nothing. */
@@ -40,6 +42,7 @@ export const timelineEvents: ReadonlySet<EventType> = new Set([
   ...(['PostCreated', 'PostEdited', 'PostDeleted', 'PostReposted', 'RepostUndone', 'ProfileChanged'] as const),
   ...(['UserFollowed', 'UserUnfollowed', 'UserBlocked', 'UserUnblocked', 'UserMuted', 'UserUnmuted'] as const),
   'LinkPreviewAttached',
+  ...(['FollowOptionChosen', 'QuotePolicyChanged'] as const),
   ...followedTagEventTypes,
   ...(['AccountSuspended', 'AccountRestored', 'AccountDeleted', 'AccountLimited', 'AccountUnlimited'] as const),
 ]);

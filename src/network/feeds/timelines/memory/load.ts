@@ -10,13 +10,14 @@ import { findCheckpoint } from '../../../../projections/runner/checkpoints.ts';
 import { live } from '../../../model/live-schema.ts';
 import { mentionsColumn, noMentions } from '../../../model/resolved-post.ts';
 import type { MentionsColumn } from '../../../model/resolved-post.ts';
+import type { FollowOption } from '../../../graph/follow-options/events.ts';
 
 /** Small enough that processing one fetch barely delays requests. */
 const rowsPerFetch = 250;
 
 /** Returns the SQL source to load in place of a table. The newest public posts are always loaded from the whole table. */
 export type TableSource = (
-  table: 'absences' | 'blocks' | 'mutes' | 'limitations' | 'followed_tags' | 'follows' | 'posts' | 'reposts',
+  table: 'absences' | 'blocks' | 'mutes' | 'limitations' | 'followed_tags' | 'follows' | 'follow_options' | 'posts' | 'reposts',
 ) => string;
 const allRows: TableSource = (table) => `${live}.${table}`;
 
@@ -48,6 +49,9 @@ async function loadRelations(db: Queryable, { relations }: TimelineIndex, rowsOf
     for (const row of rows) relations.limited.add(row.user_id);
   for await (const rows of fetchBatches<{ user_id: UserId; tag: string }>(db, `select user_id, tag from ${rowsOf('followed_tags')}`))
     for (const row of rows) relations.tags.add(row.user_id, row.tag);
+  type ChosenOption = { follower: UserId; followee: UserId; option: FollowOption };
+  for await (const rows of fetchBatches<ChosenOption>(db, `select follower, followee, option from ${rowsOf('follow_options')}`))
+    for (const row of rows) relations.addFollowOption(row.follower, row.followee, row.option);
   const follows = `select follower, string_agg(uuid_send(followee), '') as followees from ${rowsOf('follows')} group by follower`;
   for await (const rows of fetchBatches<{ follower: UserId; followees: Buffer }>(db, follows))
     for (const row of rows) relations.addFollowees(row.follower, row.followees);

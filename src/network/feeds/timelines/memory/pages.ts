@@ -80,7 +80,15 @@ export function publicPage(index: TimelineIndex, viewer: UserId | null, range: I
 
 function homeView({ relations }: TimelineIndex, viewerId: UserId): TimelineView {
   const { followees, blocked, blockedBy, muted } = relations.viewer(viewerId);
-  return { viewerId, followees, blocked, blockedBy, muted, owners: { has: (other) => other === viewerId || followees.has(other) } };
+  return {
+    viewerId,
+    followees,
+    blocked,
+    blockedBy,
+    muted,
+    hiddenReposters: relations.hiddenReposters.get(viewerId),
+    owners: { has: (other) => other === viewerId || followees.has(other) },
+  };
 }
 
 function homeOwners({ relations }: TimelineIndex, viewer: UserId, own: boolean): Int32Array {

@@ -6,6 +6,7 @@ import { NumberSets } from './number-sets.ts';
 import { bytesPerId, UserNumbers } from './user-numbers.ts';
 import { anonymousViewer } from '../../../visibility/accounts-policy.ts';
 import type { AccountState, Viewer } from '../../../visibility/accounts-policy.ts';
+import type { FollowOption, FollowOptionChosen } from '../../../graph/follow-options/events.ts';
 
 /** The memory for a user's id and eight array slots, measured just after the arrays grew. */
 const bytesPerUser = 130;
@@ -19,6 +20,9 @@ export class Relations {
   readonly muted = new SetsByKey<UserId, UserId>();
   readonly #mutedBy = new SetsByKey<UserId, UserId>();
   readonly tags = new SetsByKey<UserId, string>();
+  readonly hiddenReposters = new SetsByKey<UserId, UserId>();
+  /** The users about whose posts a follower has asked to be notified. It only saves queries, so nobody is ever removed. */
+  readonly notifyingAuthors = new LargeSet<UserId>();
   readonly limited = new LargeSet<UserId>();
   /** Suspended or deleted. */
   readonly #inactive = new LargeSet<UserId>();
@@ -51,6 +55,7 @@ export class Relations {
       blocked: [...this.blocked.get(user)],
       blockedBy: [...this.blockedBy.get(user)],
       muted: [...this.muted.get(user)],
+      ...(this.hiddenReposters.get(user).size > 0 && { hiddenReposters: [...this.hiddenReposters.get(user)] }),
       ...(this.tags.get(user).size > 0 && { tags: [...this.tags.get(user)] }),
     };
   }
@@ -83,6 +88,7 @@ export class Relations {
   apply(event: DomainEvent, user: UserId): void {
     if (event.type === 'UserFollowed') this.#follow(user, event.followeeId);
     else if (event.type === 'UserUnfollowed') this.#unfollow(user, event.followeeId);
+    else if (event.type === 'FollowOptionChosen') this.#chooseOption(user, event);
     else if (event.type === 'UserBlocked') this.#block(user, event.blockedId);
     else if (event.type === 'UserUnblocked') this.#unblock(user, event.blockedId);
     else if (event.type === 'UserMuted' && !this.#deleted.has(event.mutedId)) this.addMute(user, event.mutedId);
@@ -106,6 +112,11 @@ export class Relations {
     }
   }
 
+  addFollowOption(follower: UserId, followee: UserId, option: FollowOption): void {
+    if (option === 'notify') this.notifyingAuthors.add(followee);
+    else this.hiddenReposters.add(follower, followee);
+  }
+
   addBlock(blocker: UserId, blocked: UserId): void {
     this.blocked.add(blocker, blocked);
     this.blockedBy.add(blocked, blocker);
@@ -127,7 +138,13 @@ export class Relations {
     this.#followees.append(this.numberOf(user), this.numberOf(other));
   }
 
+  #chooseOption(user: UserId, { followeeId, option, on }: FollowOptionChosen): void {
+    if (on) this.addFollowOption(user, followeeId, option);
+    else if (option === 'hideReposts') this.hiddenReposters.remove(user, followeeId);
+  }
+
   #unfollow(user: UserId, other: UserId): void {
+    this.hiddenReposters.remove(user, other);
     this.#followees.delete(this.numberOf(user), this.numberOf(other));
   }
 

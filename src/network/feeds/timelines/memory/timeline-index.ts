@@ -14,6 +14,7 @@ import { positionToNumber, EntryLists } from './entry-lists.ts';
 import { noMentions } from '../../../model/resolved-post.ts';
 import type { ResolvedPost } from '../../../model/resolved-post.ts';
 import { asEntry } from '../../../model/entry-row.ts';
+import { rowAfterPolicyChange } from '../../../content/quotes/events.ts';
 
 /** The owner under which all public posts are listed. */
 export const publicOwner = 0;
@@ -85,6 +86,10 @@ export class TimelineIndex {
       this.publicEntries.removePost(event.postId);
     } else if (event.type === 'LinkPreviewAttached') {
       this.#attachPreview(event);
+    } else if (event.type === 'QuotePolicyChanged') {
+      const changed = ({ row, repost, mentionedIds }: Entry) => new Entry(rowAfterPolicyChange(row, event), repost, mentionedIds);
+      this.entries.change(event.postId, changed);
+      this.publicEntries.change(event.postId, changed);
     } else if (event.type === 'RepostUndone') {
       this.entries.removeRepost(event.postId, this.relations.numberOf(user));
     } else if (event.type === 'ProfileChanged') {

@@ -29,6 +29,7 @@ interface MutableView extends AudienceView {
   readonly owners: Set<UserId>;
   readonly followees: Set<UserId>;
   tags?: Set<string>;
+  hiddenReposters?: Set<UserId>;
   replyPolicy?: ReplyPolicy;
   readonly blocked: Set<UserId>;
   readonly blockedBy: Set<UserId>;
@@ -104,6 +105,7 @@ export class Audiences {
         blocked: new Set(blocked),
         blockedBy: new Set(blockedBy),
         muted: new Set(muted),
+        ...(view.hiddenReposters && { hiddenReposters: new Set(view.hiddenReposters) }),
         // A home timeline's owners are its followees and the viewer, so one set serves as both.
         followees: isHome(timeline) ? owners : new Set(followees),
       };
@@ -146,8 +148,9 @@ export class Audiences {
       const follows = event.type === 'UserFollowed' && !view.blocked.has(to) && !view.blockedBy.has(to);
       if (follows) view.followees.add(to);
       if (follows && isHome(timeline)) this.#addOwner(audience, to);
-      if (event.type === 'UserUnfollowed') view.followees.delete(to);
-      if (event.type === 'UserUnfollowed' && timeline.kind !== 'user') this.#removeOwner(audience, to);
+      if (event.type === 'UserUnfollowed') this.#endFollow(audience, to);
+      if (event.type === 'FollowOptionChosen' && event.on) (view.hiddenReposters ??= new Set()).add(to);
+      if (event.type === 'FollowOptionChosen' && !event.on) view.hiddenReposters?.delete(to);
       if (event.type === 'UserBlocked') this.#block(audience, view.blocked, to);
       if (event.type === 'UserUnblocked') view.blocked.delete(to);
       if (event.type === 'UserMuted') view.muted.add(to);
@@ -167,6 +170,11 @@ export class Audiences {
   /** A block also ends the follow. */
   #block(audience: MutableAudience, blocks: Set<UserId>, otherId: UserId): void {
     blocks.add(otherId);
+    this.#endFollow(audience, otherId);
+  }
+
+  #endFollow(audience: MutableAudience, otherId: UserId): void {
+    audience.view.hiddenReposters?.delete(otherId);
     audience.view.followees.delete(otherId);
     if (audience.timeline.kind !== 'user') this.#removeOwner(audience, otherId);
   }

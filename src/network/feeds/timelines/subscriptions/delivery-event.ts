@@ -15,19 +15,25 @@ import { NotificationItem, Reset } from './items.ts';
 import { extractEntities } from '../../../../text/entities.ts';
 import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
+import { mayNotifyFollowers } from '../../notifications/new-posts.ts';
 
 /** An event with the items that it may deliver. `ItemLoader` adds those that need a query. */
 export interface DeliveryEvent extends FeedEvent, Pick<EnrichedEvent, 'deleted'> {
+  /** A new post about which some followers may have asked to be notified. */
+  readonly notifiesFollowers?: boolean;
   readonly items: FeedItem[];
 }
 
-export function toDeliveryEvent({ event, user, position, posted, request, deleted }: EnrichedEvent, namespace: string): DeliveryEvent {
+export function toDeliveryEvent(
+  { event, user, position, time, posted, request, deleted, hasFollowersToNotify = true }: EnrichedEvent,
+  namespace: string,
+): DeliveryEvent {
   const items: FeedItem[] = createNotificationItems(request ?? event, user, position, namespace);
   if (posted !== undefined)
     items.unshift(Object.assign(new PostItem(posted), event.type === 'PostCreated' && { tags: publicTagsOf(event) }));
   else if (otherUserOf(event) !== undefined || changesAccount(event) || changesPreferences(event)) items.unshift(new Reset(position));
   else if (event.type === 'PostEdited') items.push(new Reset(position));
-  return { event, user, position, items, deleted };
+  return { event, user, position, items, deleted, notifiesFollowers: hasFollowersToNotify && mayNotifyFollowers(event, user, time) };
 }
 
 /** Candidate notifications. The read model decides which of them exist. */

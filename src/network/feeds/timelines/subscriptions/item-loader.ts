@@ -10,6 +10,7 @@ import { NotificationItem, toRemovals } from './items.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
 import { newlyMentioned } from '../../../content/edits/events.ts';
 import type { RetryingReader } from '../log/retrying-reader.ts';
+import type { UserId } from '../../../../events/ids.ts';
 
 /**
  * A post that arrives later than this may have been deleted or hidden by events that are still unprocessed, so it is loaded from the read
@@ -37,6 +38,20 @@ export class ItemLoader {
       const mentioned = event.type === 'PostEdited' ? newlyMentioned(event, log.namespace) : [];
       for (const recipient of new Set([...mentioned, ...(await readModel.postUpdateRecipients(event.postId, position))]))
         items.push(new NotificationItem(recipient, user, event.postId, position));
+    }
+  }
+
+  /** Adds notifications about new posts. Only `subscribers` get an item, because an author can have any number of followers. */
+  async addFollowerNotifications(events: readonly DeliveryEvent[], subscribers: Iterable<UserId>): Promise<void> {
+    const posts = events.filter(({ notifiesFollowers }) => notifiesFollowers);
+    const candidates = posts.length > 0 ? [...new Set(subscribers)] : [];
+    if (candidates.length === 0) return;
+    const followers = await this.#ports.readModel.followersToNotify([...new Set(posts.map(({ user }) => user))], candidates);
+    for (const { event, user, position, items } of posts) {
+      if (event.type !== 'PostCreated') continue;
+      const addressed = new Set(items.filter((item) => item instanceof NotificationItem).map(({ recipient }) => recipient));
+      for (const follower of followers.get(user) ?? [])
+        if (!addressed.has(follower)) items.push(new NotificationItem(follower, user, event.postId, position));
     }
   }
 

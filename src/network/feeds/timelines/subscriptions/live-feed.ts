@@ -53,6 +53,8 @@ export class LiveFeed implements LiveUpdates {
   readonly #items: ItemLoader;
   /** All open subscriptions, including those that are still catching up. */
   readonly #streams = new Set<LiveStream<FeedItem>>();
+  /** The viewer of each of them that receives notifications. */
+  readonly #notifiedViewers = new Map<LiveStream<FeedItem>, UserId>();
   readonly #audiences = new Audiences();
   /** The number of open subscriptions of each feature. */
   readonly #watchers = new Map<Watchers, number>();
@@ -179,12 +181,14 @@ export class LiveFeed implements LiveUpdates {
       },
       onEnd: () => {
         this.#streams.delete(stream);
+        this.#notifiedViewers.delete(stream);
         if (counts) this.#streamsWithCounts -= 1;
         this.#audiences.leave(timeline, stream);
         metrics.subscribers.dec({ field });
       },
     });
     this.#streams.add(stream);
+    if (timeline.kind === 'notifications') this.#notifiedViewers.set(stream, timeline.viewerId);
     if (counts) this.#streamsWithCounts += 1;
     metrics.subscribers.inc({ field });
     this.#begin(timeline, stream, since).catch((error: unknown) => stream.fail(error instanceof Error ? error : new Error(String(error))));
@@ -210,6 +214,7 @@ export class LiveFeed implements LiveUpdates {
     const invalidations = collectInvalidations(events);
     if (events.length > 0) {
       await this.#items.addPostNotifications(events);
+      await this.#items.addFollowerNotifications(events, this.#notifiedViewers.values());
       const needed = events.flatMap(({ items }) => items.filter((item) => this.#audiences.isNeeded(item)));
       await this.#items.reuseIndexEntries(needed, enriched, invalidations, this.#streamsWithCounts > 0);
       await this.#items.load(needed);

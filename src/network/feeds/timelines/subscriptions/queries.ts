@@ -31,6 +31,8 @@ export interface CatchUp {
   readonly blocked: readonly UserId[];
   readonly blockedBy: readonly UserId[];
   readonly muted: readonly UserId[];
+  /** The users whose reposts the viewer hides, if there are any. */
+  readonly hiddenReposters?: readonly UserId[];
   /** Keys of the followed hashtags, if there are any. */
   readonly tags?: readonly string[];
   /** The entries between the cursor and R, oldest first. At most `limit + 1`, so that the caller can detect an overflow. */
@@ -206,6 +208,7 @@ interface ViewerRelations {
   readonly blocked: string | null;
   readonly blocked_by: string | null;
   readonly muted: string | null;
+  readonly hidden_reposters: string | null;
   readonly tags: string | null;
 }
 
@@ -230,6 +233,7 @@ export async function readCatchUp<More extends object>(
           ${ids('followee', 'follows where follower')} as followees,
           ${ids('blocked', 'blocks where blocker')} as blocked,
           ${ids('blocker', 'blocks where blocked')} as blocked_by,
+          ${ids('followee', "follow_options where option = 'hideReposts' and follower")} as hidden_reposters,
           ${ids('tag', 'followed_tags where user_id')} as tags,
           ${ids('muted', 'mutes where muter')} as muted
           ${more}
@@ -247,6 +251,7 @@ export async function readCatchUp<More extends object>(
     blocked: splitIds(relations?.blocked),
     blockedBy: splitIds(relations?.blocked_by),
     muted: splitIds(relations?.muted),
+    ...(relations?.hidden_reposters ? { hiddenReposters: splitIds(relations.hidden_reposters) } : {}),
     ...(relations?.tags ? { tags: relations.tags.split(',') } : {}),
     entries: found.filter(({ place }) => place !== null).map((columns) => resolvedPost(entryRows.toRow(logId, columns), columns)),
   };

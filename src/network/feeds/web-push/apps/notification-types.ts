@@ -10,4 +10,5 @@ export const mastodonTypeByKind = {
   QUOTE: 'quote',
   EDIT: 'update',
   POLL: 'poll',
+  POST: 'status',
 } as const;

@@ -33,6 +33,7 @@ const titles = {
   QUOTE: 'push.quote',
   EDIT: 'push.edit',
   POLL: 'push.pollEnded',
+  POST: 'followOptions.posted',
 } as const;
 
 /**

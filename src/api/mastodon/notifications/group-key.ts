@@ -1,0 +1,36 @@
+import { toNumericId } from '../../../events/position.ts';
+import type { NotificationRow, ReactionGroup } from '../../../network/feeds/notifications/notification.ts';
+import { mastodonTypeByKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
+import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
+import { parsePostId } from '../../../network/model/post-id.ts';
+
+/** Apps are notified of a direct message as a mention. */
+export type NotificationSource = NotificationRow | MessageRow;
+
+export const actorOf = (row: NotificationSource) => ('sender' in row ? row.sender : row.actor);
+export const typeOf = (row: NotificationSource) => ('sender' in row ? 'mention' : mastodonTypeByKind[row.kind]);
+
+/**
+ * Mastodon's groups also span at most 12 hours. Here the periods are fixed, so a key follows from the notification alone, and pages and
+ * streams agree on it without storing anything.
+ */
+const periodMs = 12 * 3_600_000;
+
+const groupedKinds = ['LIKE', 'REPOST', 'FOLLOW'] as const;
+
+/** Unless `groupedTypes` is empty, notifications of other types get a key of their own. */
+export function groupKeyOf(row: NotificationSource, groupedTypes: readonly string[] = []): string {
+  const type = typeOf(row);
+  if ('sender' in row || !groupedKinds.some((kind) => kind === row.kind) || (groupedTypes.length > 0 && !groupedTypes.includes(type)))
+    return `ungrouped-${toNumericId(row.position)}`;
+  return [type, ...(row.postId ? [row.postId] : []), Math.floor(row.createdAt / periodMs)].join('-');
+}
+
+/** Undefined if the key is malformed, or belongs to a single notification. */
+export function parseGroupKey(key: string): ReactionGroup | undefined {
+  const [, type, post, period] = /^([a-z]+)(?:-(.{36}))?-(\d{1,7})$/.exec(key) ?? [];
+  const kind = groupedKinds.find((each) => mastodonTypeByKind[each] === type);
+  const postId = post === undefined ? null : parsePostId(post);
+  if (kind === undefined || postId === undefined || (kind === 'FOLLOW') !== (postId === null)) return undefined;
+  return { kind, postId, since: Number(period) * periodMs, until: (Number(period) + 1) * periodMs };
+}

@@ -1,0 +1,68 @@
+import type { Texts } from '../text.ts';
+
+export const followOptionsTexts = {
+  'followOptions.notify': {
+    en: 'Notify me about new posts',
+    de: 'Bei neuen Beiträgen benachrichtigen',
+    es: 'Notificarme las publicaciones nuevas',
+    fr: 'Me notifier des nouvelles publications',
+    ja: '新しい投稿を通知する',
+    ar: 'أشعرني بالمنشورات الجديدة',
+  },
+  'followOptions.notifyOn': {
+    en: 'You will be notified about new posts from this account.',
+    de: 'Du wirst bei neuen Beiträgen dieses Kontos benachrichtigt.',
+    es: 'Recibirás notificaciones de las publicaciones nuevas de esta cuenta.',
+    fr: 'Vous recevrez une notification pour les nouvelles publications de ce compte.',
+    ja: 'このアカウントの新しい投稿を通知します。',
+    ar: 'ستصلك إشعارات بالمنشورات الجديدة من هذا الحساب.',
+  },
+  'followOptions.notifyOff': {
+    en: 'You will no longer be notified about new posts from this account.',
+    de: 'Du wirst bei neuen Beiträgen dieses Kontos nicht mehr benachrichtigt.',
+    es: 'Ya no recibirás notificaciones de las publicaciones nuevas de esta cuenta.',
+    fr: 'Vous ne recevrez plus de notification pour les nouvelles publications de ce compte.',
+    ja: 'このアカウントの新しい投稿の通知を停止しました。',
+    ar: 'لن تصلك إشعارات بالمنشورات الجديدة من هذا الحساب بعد الآن.',
+  },
+  'followOptions.hideReposts': {
+    en: 'Hide reposts',
+    de: 'Geteilte Beiträge ausblenden',
+    es: 'Ocultar republicaciones',
+    fr: 'Masquer les republications',
+    ja: 'リポストを非表示',
+    ar: 'إخفاء إعادات النشر',
+  },
+  'followOptions.showReposts': {
+    en: 'Show reposts',
+    de: 'Geteilte Beiträge anzeigen',
+    es: 'Mostrar republicaciones',
+    fr: 'Afficher les republications',
+    ja: 'リポストを表示',
+    ar: 'إظهار إعادات النشر',
+  },
+  'followOptions.repostsHidden': {
+    en: 'Reposts by this account are hidden from Home and your lists.',
+    de: 'Was dieses Konto teilt, wird auf der Startseite und in deinen Listen ausgeblendet.',
+    es: 'Las republicaciones de esta cuenta se ocultan en Inicio y en tus listas.',
+    fr: 'Les republications de ce compte sont masquées dans l’accueil et vos listes.',
+    ja: 'このアカウントのリポストはホームとリストに表示されません。',
+    ar: 'إعادات النشر من هذا الحساب مخفية في الرئيسية وفي قوائمك.',
+  },
+  'followOptions.repostsShown': {
+    en: 'Reposts by this account are shown again.',
+    de: 'Was dieses Konto teilt, wird wieder angezeigt.',
+    es: 'Las republicaciones de esta cuenta vuelven a mostrarse.',
+    fr: 'Les republications de ce compte sont de nouveau affichées.',
+    ja: 'このアカウントのリポストを再び表示します。',
+    ar: 'عادت إعادات النشر من هذا الحساب إلى الظهور.',
+  },
+  'followOptions.posted': {
+    en: 'New post from {name}',
+    de: 'Neuer Beitrag von {name}',
+    es: 'Nueva publicación de {name}',
+    fr: 'Nouvelle publication de {name}',
+    ja: '{name}さんの新しい投稿',
+    ar: 'منشور جديد من {name}',
+  },
+} as const satisfies Texts;

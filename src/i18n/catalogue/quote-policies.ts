@@ -1,0 +1,68 @@
+import type { Texts } from '../text.ts';
+
+export const quotePoliciesTexts = {
+  'quotePolicy.title': {
+    en: 'Who can quote',
+    de: 'Wer zitieren darf',
+    es: 'Quién puede citar',
+    fr: 'Qui peut citer',
+    ja: '引用できる人',
+    ar: 'من يمكنه الاقتباس',
+  },
+  'quotePolicy.everybody': {
+    en: 'Everyone can quote',
+    de: 'Alle dürfen zitieren',
+    es: 'Todos pueden citar',
+    fr: 'Tout le monde peut citer',
+    ja: '全員が引用できます',
+    ar: 'يمكن للجميع الاقتباس',
+  },
+  'quotePolicy.followers': {
+    en: 'Only followers can quote',
+    de: 'Nur Follower dürfen zitieren',
+    es: 'Solo los seguidores pueden citar',
+    fr: 'Seuls les abonnés peuvent citer',
+    ja: 'フォロワーのみ引用できます',
+    ar: 'يمكن للمتابعين فقط الاقتباس',
+  },
+  'quotePolicy.nobody': {
+    en: 'Only you can quote',
+    de: 'Nur du darfst zitieren',
+    es: 'Solo tú puedes citar',
+    fr: 'Personne d’autre ne peut citer',
+    ja: '自分のみ引用できます',
+    ar: 'يمكنك وحدك الاقتباس',
+  },
+  'quotePolicy.off': {
+    en: 'Quotes are turned off',
+    de: 'Zitate sind ausgeschaltet',
+    es: 'Las citas están desactivadas',
+    fr: 'Les citations sont désactivées',
+    ja: '引用はオフです',
+    ar: 'الاقتباس معطّل',
+  },
+  'quotePolicy.limited': {
+    en: 'Quotes limited',
+    de: 'Zitate eingeschränkt',
+    es: 'Citas limitadas',
+    fr: 'Citations limitées',
+    ja: '引用を制限中',
+    ar: 'الاقتباس مقيّد',
+  },
+  'quotePolicy.existingRemain': {
+    en: 'Existing quotes remain until you remove your post from them.',
+    de: 'Bestehende Zitate bleiben, bis du deinen Beitrag daraus entfernst.',
+    es: 'Las citas existentes se mantienen hasta que quites tu publicación de ellas.',
+    fr: 'Les citations existantes restent jusqu’à ce que vous en retiriez votre publication.',
+    ja: '既存の引用は、そこから投稿を取り除くまで残ります。',
+    ar: 'تبقى الاقتباسات الحالية إلى أن تزيل منشورك منها.',
+  },
+  'quotePolicy.defaultHint': {
+    en: 'This is the default for your new posts. You can change it for each post.',
+    de: 'Das ist die Voreinstellung für deine neuen Beiträge. Du kannst sie für jeden Beitrag ändern.',
+    es: 'Es el valor predeterminado de tus publicaciones nuevas. Puedes cambiarlo en cada una.',
+    fr: 'C’est le réglage par défaut de vos nouvelles publications. Vous pouvez le modifier pour chacune.',
+    ja: '新しい投稿の初期設定です。投稿ごとに変更できます。',
+    ar: 'هذا هو الإعداد الافتراضي لمنشوراتك الجديدة، ويمكنك تغييره لكل منشور.',
+  },
+} as const satisfies Texts;

@@ -1,0 +1,19 @@
+import type { MaybePromise } from '../../../platform/maybe-promise.ts';
+import type { Context } from '../../model/context.ts';
+import type { PostRow } from '../../model/post-row.ts';
+import type { QuotePolicy } from '../../model/quote-policy.ts';
+
+export function quotePolicyOf({ followersOnly, quotePolicy = 'everybody' }: PostRow): QuotePolicy {
+  return followersOnly ? 'nobody' : quotePolicy;
+}
+
+/**
+ * Whether the viewer may quote a post that they can see. Pass `exact` before a command, to bypass the hydration cache. Authors can quote
+ * their own posts under any policy, except followers-only ones.
+ */
+export function canQuote({ viewerId, loaders }: Context, post: PostRow, { exact = false } = {}): MaybePromise<boolean> {
+  if (post.followersOnly) return false;
+  if (post.quotePolicy === undefined || post.author.id === viewerId) return true;
+  if (post.quotePolicy !== 'followers' || viewerId === null) return false;
+  return exact ? loaders.relations.flag(post.author.id, 'follows') : loaders.shownRelation(post.author.id, 'follows');
+}

@@ -1,0 +1,66 @@
+import type { DomainEvent } from '../../../events/event-types.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { hadLeftThread } from '../../content/threads/rules.ts';
+import { postPattern } from '../../graph/filters/patterns.ts';
+import type { PostText } from '../../graph/filters/patterns.ts';
+import { selectHidingPatterns } from '../../graph/filters/queries.ts';
+import { live } from '../../model/live-schema.ts';
+import { clockSkewMsMax, idTimestamp } from '../../model/post-id.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
+import type { UserSql } from '../../visibility/accounts-sql.ts';
+
+// Notifications for the follow option `notify`. Like the home timeline, they are merged on read, so a post costs no additional row however
+// many followers it notifies. The audience needs no check, because the recipient follows the author.
+
+/** Whether the event is a post that is neither imported nor a reply to someone else. */
+export function mayNotifyFollowers(event: DomainEvent, author: UserId, committedAt: number): boolean {
+  if (event.type !== 'PostCreated' || event.history || committedAt - idTimestamp(event.postId) >= clockSkewMsMax) return false;
+  return (event.inReplyTo?.authorId ?? author) === author;
+}
+
+/** The position at which the row `follows` stopped being a request. Null if it never was one. */
+const approvedAt = `(select least(locks.ended, (select yes.place from ${live}.acceptances yes
+      where (yes.followee, yes.follower) = (follows.followee, follows.follower) and yes.place > follows.place))
+  from ${live}.locks where locks.user_id = follows.followee and locks.place < follows.place and coalesce(locks.ended > follows.place, true) limit 1)`;
+
+/** As in `postTime`, an id that is much older than its commit belongs to an imported post. */
+const isImported = `posts.created_at - ('x' || left(replace(posts.id::text, '-', ''), 12))::bit(48)::bigint >= ${clockSkewMsMax}`;
+
+/** A post that also mentions, quotes or addresses the recipient counts only as that. The arguments are those of `notificationsSql`. */
+export const newPostsFor = (recipient: UserSql, hides: (other: UserSql) => string, condition: string): string => `
+  select newest.* from (
+    select chosen.followee as id, (select greatest(chosen.place, ${approvedAt}) from ${live}.follows
+        where (follows.follower, follows.followee) = (chosen.follower, chosen.followee)) as since
+    from ${live}.follow_options chosen
+    where chosen.follower = ${recipient} and chosen.option = 'notify' and not ${hides('chosen.followee')} offset 0
+  ) author cross join lateral (
+    select place, 'POST'::text, author_id, posts.id, created_at from ${live}.posts
+    where author_id = author.id and place > author.since and not history and (in_reply_to is null or parent_author_id = author_id)
+      and not ${isImported} and not ${hadLeftThread(recipient, 'posts.id', 'posts.place')}
+      and not exists (select from ${live}.notifications other where (other.recipient, other.place) = (${recipient}, posts.place) offset 0)
+      and not exists (select from ${live}.mentions join ${live}.users named using (handle) where mentions.post_id = posts.id
+        and ((named.id = ${recipient} and mentions.place = posts.place) or (${hides('named.id')} and not ${isInactive('named.id')})) offset 0)
+      and ${condition}
+  ) newest`;
+
+/**
+ * A post and the patterns that would hide it. SQL cannot compare them, because `post_patterns` omits plain posts to keep posting cheap.
+ */
+export interface FilterCheck extends PostText {
+  readonly patterns: readonly string[];
+}
+
+/** An SQL condition on the notification `page`. */
+export const needsFilterCheck = (recipient: UserSql): string => `(page.kind = 'POST' and exists (${selectHidingPatterns(recipient)}))`;
+
+/** The `FilterCheck` of the notification `page`, or null if it needs none. */
+export const filterCheckSql = (recipient: UserSql): string => `case when ${needsFilterCheck(recipient)} then (
+  select json_build_object('text', text, 'contentWarning', content_warning, 'poll', poll::json, 'media', coalesce(media, '[]')::json,
+    'patterns', array(${selectHidingPatterns(recipient)}))
+  from ${live}.posts where posts.id = page.post_id) end`;
+
+export function passesFilters(check: FilterCheck | null): boolean {
+  if (check === null) return true;
+  const text = postPattern(check);
+  return !check.patterns.some((pattern) => text.includes(pattern));
+}
