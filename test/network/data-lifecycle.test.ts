@@ -117,7 +117,8 @@ async function inspect(system: WholeSystem, token: string | undefined) {
   const { faults, looked } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 10, seed: 1 } }, quiet);
   expect(looked).toHaveProperty('read models');
   const query = `{ about { name } email { address } mutedWords { word } filters { title keywords { keyword } } followedTags lists { title } standing { history { kind words } }
-    user(handle: "${friend}") { privateNote }
+    user(handle: "${friend}") { privateNote viewerFollowOptions { notify hideReposts } }
+    defaultQuotePolicy
     scheduledPosts { text scheduledAt failure { code } }
     announcements { text viewerDismissed }
     homeTimeline { edges { node { text visibility } } } notifications { edges { node { kind } } } }`;
@@ -144,6 +145,8 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
   await execute('MakeRecoveryCode', { codeHash: digest });
 
   await follow(handle, friend);
+  await execute('SetFollowOptions', { followeeId: other, notify: true, hideReposts: true });
+  await execute('AcceptNotificationSender', { senderId: other });
   const term = { seconds: 3_600, until: later };
   for (const type of ['MuteWord', 'UnmuteWord', 'MuteWord'] as const) await execute(type, { word: secret });
   for (const type of ['FollowTag', 'UnfollowTag', 'FollowTag'] as const) await execute(type, { tag: secret });
@@ -195,6 +198,8 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
   const reply = await say(friend, 'Really?', { parent: own, quote: own.post });
   for (const type of ['HideAnswer', 'UnhideAnswer'] as const) await execute(type, reply.post);
   for (const type of ['LeaveThread', 'RejoinThread', 'PinPost', 'UnpinPost'] as const) await execute(type, own.post);
+  await execute('SetQuotePolicy', { postId: own.post.postId, policy: 'followers' });
+  await execute('SetDefaultQuotePolicy', { policy: 'nobody' });
   await execute('RevokeQuote', { postId: reply.post.postId, quotedId: own.post.postId });
   const quoting = await say(handle, publicText, { quote: question.post });
   await execute('Repost', quoting.post, friend);

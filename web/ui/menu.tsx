@@ -10,6 +10,8 @@ export interface MenuItem {
   readonly text: string;
   readonly run: () => void;
   readonly isDanger?: boolean;
+  /** The item stays focusable, so that its text can say why. */
+  readonly isDisabled?: boolean;
 }
 
 interface MenuProps {
@@ -68,14 +70,16 @@ export function Menu({ label, items, buttonClass = 'round-button', children }: M
       </button>
       {isOpen && (
         <div role="menu" aria-label={label}>
-          {items().map(({ icon, text, run, isDanger }) => (
+          {items().map(({ icon, text, run, isDanger, isDisabled }) => (
             <button
               key={text}
               type="button"
               role="menuitem"
               tabIndex={-1}
               class={isDanger ? 'danger' : ''}
+              aria-disabled={isDisabled}
               onClick={() => {
+                if (isDisabled) return;
                 close();
                 run();
               }}

@@ -64,7 +64,11 @@ function parseActivity(activity: JsonRecord, folder: Folder, followersUrl: strin
   const post: ArchivedPost = {
     ...base,
     text: htmlToText(asString(note['content'] ?? translations[0]?.[1]) ?? '', { qualifyMentions: true }),
-    details: { ...toPostDetails(audience, note['summary'], note['sensitive'], language), ...parseReplyControls(note) },
+    details: {
+      ...toPostDetails(audience, note['summary'], note['sensitive'], language),
+      ...parseReplyControls(note),
+      ...(audience !== 'followers' && parseQuotePolicy(note)),
+    },
     ...parseAttachments(note, folder.names),
     ...(editedAt > time && { editedAt }),
     ...(quotes && { quotes, quoteUrl: quotes }),
@@ -94,6 +98,14 @@ function audienceOf({ to, cc }: JsonRecord, followersUrls: readonly unknown[]): 
   if ([to].flat().some((each) => publicAddresses.has(each))) return 'public';
   if ([cc].flat().some((each) => publicAddresses.has(each))) return 'unlisted';
   return [to, cc].flat().some((each) => each !== undefined && followersUrls.includes(each)) ? 'followers' : undefined;
+}
+
+/** Reads Starling's `whoMayQuote`, or Mastodon's `interactionPolicy`. An unknown policy is treated as the most restrictive one. */
+function parseQuotePolicy(note: JsonRecord): PostDetails {
+  const policy = note['whoMayQuote'] ?? getRecord(note, 'interactionPolicy', 'canQuote')['automaticApproval'];
+  const allowed = [policy].flat();
+  if (policy === undefined || allowed.some((each) => each === 'everybody' || publicAddresses.has(each))) return {};
+  return { quotePolicy: allowed.some((each) => /(?:^|\/)followers$/.test(asString(each) ?? '')) ? 'followers' : 'nobody' };
 }
 
 /** Starling exports this field. An unknown rule is treated as the most restrictive one. */

@@ -69,6 +69,7 @@ export async function readAccount(
     filters: getRecords(privateData, 'filters').flatMap((filter) => parseFilter(filter) ?? []),
     tags,
     following: following.handles,
+    followOptions: following.followOptions,
     blocked: blocked.handles,
     muted: muted.handles.map((handle) => ({ handle, until: parseTimestamp(getRecord(privateData, 'mutedAccountsUntil')[handle]) })),
     mutedWords: stringList('mutedWords').map((word) => ({ word, until: parseTimestamp(getRecord(privateData, 'mutedWordsUntil')[word]) })),

@@ -8,11 +8,15 @@ import { columnName, findHeader, isCommentOrBlank, type Layout } from '../text/l
 import { readBeginning } from '../text/lines.ts';
 import { readCells } from '../text/rows.ts';
 import { quote } from '../users.ts';
+import type { FollowOptions } from '../../../network/graph/follow-options/events.ts';
 
 // Mastodon and Starling export follows, blocks and mutes with one address in each row, such as `ada@example.org`. Blocks have no header.
 
 export const addressPattern = /^@?([^\s@,;"]+)@([^\s@,;"]+)$/;
 const addressColumn = 'account address';
+
+/** Has only the options that are on, so that an import never turns off what was chosen here. */
+export type FollowOptionsByHandle = ReadonlyMap<Handle, Partial<FollowOptions>>;
 
 /** Returns undefined for an account on another server, because its handle may belong to someone else here. */
 export function toLocalHandle(server: string | undefined, address: string): Handle | undefined {
@@ -38,27 +42,39 @@ export async function readAddresses(
   kind: string,
   server: string | undefined,
   reading: ReadContext,
-): Promise<{ handles: Handle[]; leftOut: Skipped[] }> {
-  if (file === undefined) return { handles: [], leftOut: [] };
+): Promise<{ handles: Handle[]; followOptions: FollowOptionsByHandle; leftOut: Skipped[] }> {
+  const followOptions = new Map<Handle, Partial<FollowOptions>>();
+  if (file === undefined) return { handles: [], followOptions, leftOut: [] };
   const layout = await findAddressHeader(file);
-  let column = layout?.header?.map(columnName).indexOf(addressColumn) ?? 0;
+  let header = layout?.header?.map(columnName) ?? [addressColumn];
   let rowsToSkip = layout?.rowsAbove ?? 0;
   const [handles, leftOut]: [Set<Handle>, Skipped[]] = [new Set(), []];
   for await (const { rows, lineOf } of readCells(file, layout?.separator ?? ',')) {
     reading.signal.throwIfAborted();
     for (const [index, row] of rows.entries()) {
       if (rowsToSkip-- > 0 || isCommentOrBlank(row)) continue;
-      const address = reading.retain(file, row[column]?.trim() ?? '');
+      const address = reading.retain(file, row[header.indexOf(addressColumn)]?.trim() ?? '');
       const handle = toLocalHandle(server, address);
-      if (handle !== undefined) handles.add(handle);
-      else if (addressPattern.test(address)) leftOut.push(skippedAddress(kind, server, address));
+      if (handle !== undefined) {
+        handles.add(handle);
+        const options = parseFollowOptions(header, row);
+        if (Object.keys(options).length > 0) followOptions.set(handle, options);
+      } else if (addressPattern.test(address)) leftOut.push(skippedAddress(kind, server, address));
       else {
         // Concatenated files repeat their header.
-        column = row.map(columnName).indexOf(addressColumn);
-        if (column < 0)
+        header = row.map(columnName);
+        if (!header.includes(addressColumn))
           throw new ImportFileError(file, lineOf(index), `${quote(address)} is not an account address such as ada@example.org`);
       }
     }
   }
-  return { handles: [...handles], leftOut };
+  return { handles: [...handles], followOptions, leftOut };
+}
+
+function parseFollowOptions(header: readonly string[], row: readonly string[]): Partial<FollowOptions> {
+  const cell = (name: string) => row[header.indexOf(name)]?.trim() ?? '';
+  return {
+    ...(/^(?:true|1)$/i.test(cell('notify on new posts')) && { notify: true }),
+    ...(/^(?:false|0)$/i.test(cell('show boosts')) && { hideReposts: true }),
+  };
 }

@@ -3,6 +3,7 @@ import type { Filter } from '../../network/graph/filters/filter.ts';
 import type { ReplyPolicy } from '../../network/feeds/lists/events.ts';
 import type { Folder } from '../folders/folder.ts';
 import type { FileUser } from '../users.ts';
+import type { FollowOptionsByHandle } from './addresses-file.ts';
 
 export interface Profile {
   readonly name: string;
@@ -23,6 +24,7 @@ export interface AccountData {
   readonly filters: readonly Filter[];
   readonly tags: readonly string[];
   readonly following: readonly Handle[];
+  readonly followOptions: FollowOptionsByHandle;
   /** Only newer Starling exports list followers. */
   readonly followers?: ReadonlySet<Handle>;
   readonly blocked: readonly Handle[];
@@ -53,6 +55,7 @@ export const emptyAccount: AccountData = {
   filters: [],
   tags: [],
   following: [],
+  followOptions: new Map(),
   blocked: [],
   muted: [],
   mutedWords: [],

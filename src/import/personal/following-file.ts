@@ -12,6 +12,7 @@ import type { InputFile } from '../text/input-file.ts';
 import { columnName } from '../text/layout.ts';
 import { type FileUser, parseUser } from '../users.ts';
 import { findAddressHeader, readAddresses } from './addresses-file.ts';
+import type { FollowOptionsByHandle } from './addresses-file.ts';
 
 export interface FollowingFile {
   readonly file: InputFile;
@@ -22,6 +23,7 @@ export interface FollowingFile {
 export interface Following {
   readonly owner: FileUser;
   readonly handles: readonly Handle[];
+  readonly followOptions: FollowOptionsByHandle;
   readonly leftOut: readonly Skipped[];
 }
 

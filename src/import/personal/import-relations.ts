@@ -11,6 +11,7 @@ import { handleOf } from '../users.ts';
 import type { ArchivedAccount } from './archived-account.ts';
 import type { Following } from './following-file.ts';
 import type { ItemImporter } from './item-importer.ts';
+import type { FollowOptions } from '../../../network/graph/follow-options/events.ts';
 
 // Follows, blocks and mutes from personal files never register anybody: that would take the handles of people who may want to join later.
 
@@ -26,7 +27,7 @@ export async function importFollowsAmongArchives(
   if (accounts.every(({ following }) => following.length === 0)) return;
   const byAddress = new Map(accounts.map((account) => [`${account.formerName}@${account.server}`, account]));
   const database = await context.readModels?.();
-  for (const { owner, formerName, server, following } of accounts) {
+  for (const { owner, formerName, server, following, followOptions } of accounts) {
     const followerId = userIdOf(handleOf(owner), context.namespace);
     let everFollowed: ReadonlySet<UserId> | undefined;
     for (const handle of following) {
@@ -47,11 +48,28 @@ export async function importFollowsAmongArchives(
       if (canApprove && context.log) everFollowed ??= await readEverFollowed(context.log, followerId);
       // An approval that was given before is not repeated: the followee may have removed the follower since.
       const needsApproval = canApprove && everFollowed?.has(followeeId) === false;
-      const isNew = await importer.send('follow', followerId, followeeId, { type: 'FollowUser', followeeId }, item);
+      const isNew = await importFollow(importer, followerId, followeeId, followOptions.get(handle), item);
       if (isNew && needsApproval)
         await importer.send('approved follower', followeeId, followerId, { type: 'AcceptFollower', followerId }, item);
     }
   }
+}
+
+/** Returns whether the follow was new. */
+async function importFollow(
+  importer: ItemImporter,
+  followerId: UserId,
+  followeeId: UserId,
+  options: Partial<FollowOptions> | undefined,
+  item: string,
+): Promise<boolean> {
+  const isNew = await importer.send('follow', followerId, followeeId, { type: 'FollowUser', followeeId }, item);
+  if (options) {
+    // A newer file may have other options, and a command id cannot be reused with other content.
+    const key = [followeeId, ...Object.keys(options)].join(' ');
+    await importer.send('follow option', followerId, key, { type: 'SetFollowOptions', followeeId, ...options }, item);
+  }
+  return isNew;
 }
 
 const selectLock = `select from ${live}.locks where user_id = $1 and ended is null`;
@@ -65,12 +83,16 @@ async function readEverFollowed(log: Pick<EventLog, 'read'>, user: UserId): Prom
 }
 
 /** Follows the local users who have the same handles. */
-export async function importFollowing({ owner, handles }: Following, importer: ItemImporter, context: ImportContext): Promise<void> {
+export async function importFollowing(
+  { owner, handles, followOptions }: Following,
+  importer: ItemImporter,
+  context: ImportContext,
+): Promise<void> {
   const followerId = userIdOf(handleOf(owner), context.namespace);
   const present = await findUsers(await context.readModels?.(), handles, `not ${isInactive('users.id')}`);
   for (const handle of handles) {
     const followeeId = userIdOf(handle, context.namespace);
-    if (present.has(handle)) await importer.send('follow', followerId, followeeId, { type: 'FollowUser', followeeId }, handle);
+    if (present.has(handle)) await importFollow(importer, followerId, followeeId, followOptions.get(handle), handle);
     else importer.skipItem('follows of people who have no active account here', handle);
   }
 }

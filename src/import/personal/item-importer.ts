@@ -13,6 +13,7 @@ export type PersonalKind =
   | 'edit'
   | 'message'
   | 'follow'
+  | 'follow option'
   | 'approved follower'
   | 'block'
   | 'mute'
@@ -33,6 +34,7 @@ const reasons: { readonly [Reason in Rejection]?: string } = {
   'too-many-filters': `beyond the ${limits.filtersMax} that one may have`,
   'too-many-filter-keywords': `whose keywords exceed the limit of ${limits.filterKeywordsMax}`,
   'cannot-pin-others': 'of posts by other people',
+  'follow-required': 'for people whom the owner does not follow here',
   'cannot-follow-self': "of the owner's own handle",
   'cannot-block-self': "of the owner's own handle",
   'cannot-mute-self': "of the owner's own handle",

@@ -264,6 +264,40 @@ describe('writing', () => {
     expect(await ada.get('notifications/unread_count')).toEqual({ count: 1 });
   });
 
+  it('serves notification groups and requests', async () => {
+    await ada.post('/api/v2/notifications/clear');
+    await ada.patch('/api/v2/notifications/policy', { for_not_following: 'filter' });
+    for (const verb of ['dismiss', 'accept']) {
+      await postStatus(cat, 'Hello again @ada');
+      const [request] = await ada.get('notifications/requests');
+      expect(await ada.get(`notifications/requests/${request.id}`)).toEqual(request);
+      await ada.post(`notifications/requests/${request.id}/${verb}`);
+      await ada.post(`notifications/requests/${verb}`, { id: [request.id] });
+    }
+    expect(await ada.get('notifications/requests/merged')).toEqual({ merged: true });
+    await ada.patch('/api/v2/notifications/policy', { for_not_following: 'accept' });
+    const path = `/api/v2/notifications/${(await ada.get('/api/v2/notifications')).notification_groups[0].group_key}`;
+    expect(await ada.get(`${path}/accounts`)).toEqual((await ada.get(path)).accounts);
+    await ada.post(`${path}/dismiss`);
+    expect(await ada.get('/api/v2/notifications/unread_count')).toEqual({ count: 1 });
+  });
+
+  it('accepts blur filters, interaction policies and delete_media', async () => {
+    const blur = { title: 'Bugs', context: ['home'], filter_action: 'blur', keywords_attributes: [{ keyword: 'spider' }] };
+    const filter = await ada.post('/api/v2/filters', blur);
+    await ada.put(`filters/${filter.keywords[0].id}`, { irreversible: false });
+    const media_ids = [(await amy.post('media', formOf(sample('transparent.png')))).id];
+    const path = `statuses/${(await postStatus(amy, 'A spider', { media_ids })).id}`;
+    await amy.put(`${path}/interaction_policy`, { quote_approval_policy: 'nobody' });
+    expect(await ada.get(path)).toMatchObject({
+      filtered: [{ filter: { filter_action: 'blur' } }],
+      quote_approval: { current_user: 'denied' },
+    });
+    const { media_attachments } = await amy.delete(`${path}?delete_media=true`);
+    expect((await fetch(media_attachments[0].url)).status).toBe(404);
+    await ada.delete(`/api/v2/filters/${filter.id}`);
+  });
+
   it('edits a post and its alt text, and records the edit history', async () => {
     const media_ids = [(await amy.post('media', formOf(sample('transparent.png')))).id];
     const path = `statuses/${(await postStatus(amy, 'Teh', { media_ids })).id}`;

@@ -97,7 +97,7 @@ describe('discovery', () => {
     const { body } = await requestAsApp(url, 'GET /api/v1/instance', 'an ended token');
     await system.setRegistration('OPEN');
     expect(body).toMatchObject({ uri: host, registrations: false, urls: { streaming_api: `ws://${host}` } });
-    expect(body.version).toMatch(/^4\.2\.0 \(compatible; Starling \d/);
+    expect(body.version).toMatch(/^4\.5\.0 \(compatible; Starling \d/);
     expect(body.stats.user_count).toBeGreaterThan(50);
     const template = /template="(.*?)"/.exec(await (await fetch(`${url}/.well-known/host-meta`)).text())![1]!;
     const finger = (resource: string) => fetch(template.replace('{uri}', encodeURIComponent(resource)));
@@ -213,7 +213,7 @@ test.each([true, false])("Web Push respects an app's alert types and policy (sta
   });
   expect(await me.request('PUT push/subscription', { policy: 'followed' })).toMatchObject({
     standard,
-    alerts: { mention: true, status: false },
+    alerts: { mention: true, status: true, 'admin.report': false },
   });
 
   await friend.request(`POST statuses/${mine}/reblog`);
@@ -229,4 +229,25 @@ test.each([true, false])("Web Push respects an app's alert types and policy (sta
   ]);
   await me.request('DELETE push/subscription');
   await expect(me.request('PUT push/subscription', {})).rejects.toThrow('404');
+});
+
+test('new posts are streamed and pushed to those who asked, with the same group keys and quote approval as on pages', async () => {
+  const [fan, star] = await Promise.all([createUser('fan'), createUser('star')]);
+  const mine = await fan.post('mine');
+  await fan.request(`POST accounts/${star.id}/follow`, { notify: true });
+  const device = service.newDevice((await fan.request('GET /api/v2/instance')).configuration.vapid.public_key);
+  const { endpoint, p256dh, auth } = device.subscription;
+  await fan.request('POST push/subscription', { subscription: { endpoint, keys: { p256dh, auth } }, data: { alerts: { status: true } } });
+  await untilSubscribed(url, 'notifications', 0);
+  const { expectEvents } = await listen('?stream=user', { protocol: [fan.token] });
+  await untilSubscribed(url, 'notifications', 1);
+
+  const post = await star.post('news', { quote_approval_policy: 'followers' });
+  const frames = await expectEvents(`user update ${post}`, 'user notification status');
+  expect(JSON.parse(frames.find(({ event }) => event === 'update')!.payload).quote_approval.current_user).toBe('automatic');
+  await star.request(`POST statuses/${mine}/favourite`);
+  const [like] = await expectEvents('user notification favourite');
+  expect(JSON.parse(like!.payload).group_key).toBe((await fan.request('GET /api/v2/notifications')).notification_groups[0].group_key);
+  await eventually(() => device.received.length > 0, 'the notification has arrived');
+  expect(device.received).toMatchObject([{ notification_type: 'status', title: 'New post from a_star', body: 'news' }]);
 });

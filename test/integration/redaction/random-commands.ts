@@ -87,6 +87,8 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
 
   FollowUser: ({ otherId, oneIn }) => ({ followeeId: otherId, again: oneIn(3) }),
   UnfollowUser: otherUser,
+  SetFollowOptions: ({ own, oneIn }) => ({ ...own('UserFollowed'), notify: oneIn(2), hideReposts: oneIn(2) }),
+  AcceptNotificationSender: ({ otherId }) => ({ senderId: otherId }),
   ChangeLock: ({ oneIn }) => ({ locked: oneIn(3) }),
   AcceptFollower: otherUser,
   RemoveFollower: otherUser,
@@ -149,6 +151,8 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   }),
   EndPoll: ownPost,
   AttachLinkPreview: newPreview,
+  SetQuotePolicy: ({ own, pick }) => ({ ...own('PostCreated'), policy: pick(['everybody', 'followers', 'nobody']) }),
+  SetDefaultQuotePolicy: ({ pick }) => ({ policy: pick(['everybody', 'followers', 'nobody']) }),
   RevokeQuote({ all, pick, state }) {
     const post = pick(all('PostCreated').filter(({ details }) => details?.quote?.authorId === state.userId));
     return { ...post, quotedId: post?.details?.quote?.postId };

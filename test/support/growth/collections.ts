@@ -35,6 +35,7 @@ export async function createOwners(site: Site): Promise<void> {
   await site.query('private', 'mutation { lockAccount(input: {}) { position } }');
   await site.mutate('shy', 'changePrivacy', { strangersApart: true });
   for (const handle of ['reader', 'hermit']) await site.mutate(handle, 'follow', { handle: 'star' });
+  await site.mutate('reader', 'setFollowOptions', { handle: 'star', notify: true, hideReposts: true });
   for (let count = 0; count < 25; count += 1) await site.post('replier');
   ids['post'] = await site.post('star');
   ids['quoted'] = await site.post('star');
@@ -74,6 +75,7 @@ export async function growCollections(site: Site, size: number): Promise<void> {
 
   await step((fan) => site.signUp(fan));
   await step((fan) => site.mutate(fan, 'follow', { handle: 'star' }));
+  await step((fan) => site.mutate(fan, 'setFollowOptions', { handle: 'star', notify: true }));
   await step((fan) => site.mutate(fan, 'follow', { handle: 'private' }));
   await step((handle) => site.mutate('friend', 'follow', { handle }));
   await step((handle) => site.mutate('friend', 'addToList', { id: '<list>', handle }), newFans.slice(0, newFans.length * listShare));

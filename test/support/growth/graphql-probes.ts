@@ -79,6 +79,8 @@ export const graphqlProbes: readonly Probe[] = [
   fieldPages('Query.notifications, strangers', 'shy', `notifications(only: STRANGERS, $page) ${notifications}`),
   fieldPages('Query.notifications, follow requests', 'private', `notifications($page) ${notifications}`),
   fieldPages('Query.notifications, many blocks', 'hermit', `notifications($page) ${notifications}`),
+  fieldPages('Query.notifications, new posts', 'reader', `notifications($page) ${notifications}`),
+  field('Query.unreadNotifications, new posts', 'reader', 'unreadNotifications'),
   field('Query.unreadNotifications', 'star', 'unreadNotifications'),
   field('Query.unreadNotifications, follow requests', 'private', 'unreadNotifications'),
   field('Query.unreadNotifications, no mentions', 'private', 'unreadNotifications(only: MENTIONS)', { isZero: true }),

@@ -49,6 +49,8 @@ export const routeProbes: readonly Probe[] = [
   routePages(...v1('notifications', 'star')),
   routePages(...v1('notifications, conversations', 'friend')),
   routePages(...v1('notifications, requests', 'private')),
+  routePages(...request('/api/v2/notifications', 'hermit')),
+  route(...request('/api/v2/notifications/unread_count?limit=50', 'hermit')),
   route(...v1('notifications/unread_count', 'star')),
   route(...v1('notifications/unread_count, conversations', 'friend')),
   route(...v1('notifications/unread_count, requests', 'private')),

@@ -11,6 +11,11 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
   ...because('limits.trackersPerUserMax', 'Query.trackers'),
   ...because('limits.scheduledPostsMax', ...v1('scheduled_statuses')),
   ...because('limits.followedTagsMax', ...v1('followed_tags')),
+  ...because(
+    'limits.notificationsScannedMax',
+    ...['policy', ':key', ':key/accounts'].map((path) => `/api/v2/notifications/${path}`),
+    ...v1('notifications/requests', 'notifications/requests/:id'),
+  ),
   ...because('limits.listsMax', ...v1('lists', 'lists/:id', 'accounts/:id/lists')),
   ...because(
     'limits.filtersMax and limits.filterKeywordsMax',
@@ -27,10 +32,6 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
     ...v1('suggestions'),
   ),
   ...because('It is the same query as Query.unreadStanding.', 'StandingChange.unread'),
-  ...because('It reads no table.', 'Cluster.shardCount', ...v1('accounts/familiar_followers')),
-  ...because(
-    'It reads one item by its key.',
-    '/api/v2/notifications/policy',
-    ...v1('statuses/:id/source', 'statuses/:id/card', 'media/:id', 'notifications/:id', 'markers', 'preferences'),
-  ),
+  ...because('It reads no table.', 'Cluster.shardCount', ...v1('accounts/familiar_followers', 'notifications/requests/merged')),
+  ...because('It reads one item by its key.', ...v1('statuses/:id/source', 'statuses/:id/card', 'media/:id', 'notifications/:id', 'markers', 'preferences')),
 ]);

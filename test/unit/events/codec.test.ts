@@ -312,6 +312,22 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PostEdited",1,"${postId}",2,"so",{"language":"en"},["ada"]]]]`,
     recordedOf({ type: 'PostEdited', postId, number: 2, text: 'so', details: { language: 'en' }, formerHandles: ['ada'] }),
   ],
+  FollowOptionChosen: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["FollowOptionChosen",1,"you","notify",true]]]`,
+    recordedOf({ type: 'FollowOptionChosen', followeeId: 'you' as never, option: 'notify', on: true }),
+  ],
+  QuotePolicyChanged: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["QuotePolicyChanged",1,"${postId}","nobody"]]]`,
+    recordedOf({ type: 'QuotePolicyChanged', postId, policy: 'nobody' }),
+  ],
+  DefaultQuotePolicyChosen: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["DefaultQuotePolicyChosen",1,"followers"]]]`,
+    recordedOf({ type: 'DefaultQuotePolicyChosen', policy: 'followers' }),
+  ],
+  NotificationSenderAccepted: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["NotificationSenderAccepted",1,"you"]]]`,
+    recordedOf({ type: 'NotificationSenderAccepted', senderId: 'you' as never }),
+  ],
   QuoteRevoked: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["QuoteRevoked",1,"${postId}"]]]`,
     recordedOf({ type: 'QuoteRevoked', postId }),
@@ -835,6 +851,10 @@ describe('the codec', () => {
       ThreadRejoined: [],
       PostEdited: ['text', 'details', 'formerHandles'],
       QuoteRevoked: [],
+      FollowOptionChosen: [],
+      QuotePolicyChanged: [],
+      DefaultQuotePolicyChosen: [],
+      NotificationSenderAccepted: [],
       PollVoted: ['choices'],
       PollEnded: [],
       PostBookmarked: [],

@@ -27,9 +27,11 @@ import { useHistoryState } from '../navigation/use-history-state.ts';
 import { Empty } from '../components/empty.tsx';
 import { profileQuery } from './operations.generated.ts';
 import { userTimelineQuery } from '../feeds/timelines/operations.generated.ts';
+import { followOptionItems } from '../graph/follow-options/menu-items.ts';
 import './profile.css';
 
 const ListsDialog = lazy(async () => (await import('../feeds/lists/members.tsx')).ListsDialog, { hideSpinner: true });
+const NotifyButton = lazy(async () => (await import('../graph/follow-options/follow-options.tsx')).NotifyButton, { hideSpinner: true });
 const PrivateNote = lazy(async () => (await import('../graph/private-notes/private-note.tsx')).PrivateNote, { hideSpinner: true });
 const SuspendedProfile = lazy(async () => (await import('../graph/blocks/suspended.tsx')).SuspendedProfile);
 const EditProfile = lazy(async () => (await import('../identity/accounts/edit-profile.tsx')).EditProfile, { hideSpinner: true });
@@ -85,6 +87,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
   const [isEditing, setEditing] = useState(false);
   const [isListsDialogOpen, setListsDialogOpen] = useState(false);
   const isOwn = isViewer(handle);
+  const followOptions = cachedUser(handle).value?.viewerFollowOptions;
   return (
     <section class="profile">
       <ProfileHeader handle={handle} header={profile.header} />
@@ -99,6 +102,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
           <Menu
             label={t('common.moreOptions', { name })}
             items={() => [
+              ...followOptionItems(handle),
               ...relationshipMenuItems(handle),
               ...(profile.viewerFollows ? [{ icon: 'list', text: t('lists.addTo'), run: () => setListsDialogOpen(true) } as const] : []),
               ...moderatorItems(handle),
@@ -116,6 +120,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
             <Icon name="letter" />
           </a>
         )}
+        {followOptions && <NotifyButton handle={handle} isOn={followOptions.notify} />}
         <FollowButton handle={handle} />
       </div>
       <h2>

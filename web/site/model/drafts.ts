@@ -2,11 +2,13 @@ import { untracked } from '@preact/signals';
 import { storedSignal } from '../../base/storage.ts';
 import { cachedPost } from './posts.ts';
 import { viewer } from './viewer.ts';
-import type { WhoMayAnswer, PollInput } from './operations.generated.ts';
+import type { WhoMayAnswer, PollInput, QuotePolicy } from './operations.generated.ts';
 
 /** The reply control of a new post, or the participants removed from a reply. */
 export interface Audience {
   readonly whoMayAnswer?: WhoMayAnswer | undefined;
+  /** Undefined for the author's default. */
+  readonly quotePolicy?: QuotePolicy | undefined;
   readonly without?: readonly string[] | undefined;
 }
 
@@ -48,6 +50,7 @@ export const emptyDraft: Draft = {
   isForFollowers: undefined,
   pictures: [],
   whoMayAnswer: 'EVERYBODY',
+  quotePolicy: undefined,
   without: [],
 };
 
@@ -70,7 +73,12 @@ export function saveDraft(draftKey: string, draft: Partial<Draft>): void {
   const { [keyOf(draftKey)]: before = untracked(() => newDraft(draftKey)), ...others } = drafts.peek();
   const next = { ...before, ...draft };
   // Clearing the text must not widen the audience.
-  const hasAudience = next.isForFollowers || next.isUnlisted || next.without?.length || (next.whoMayAnswer ?? 'EVERYBODY') !== 'EVERYBODY';
+  const hasAudience =
+    next.isForFollowers ||
+    next.isUnlisted ||
+    next.quotePolicy ||
+    next.without?.length ||
+    (next.whoMayAnswer ?? 'EVERYBODY') !== 'EVERYBODY';
   drafts.value =
     isDraftEmpty(next) && !hasAudience && !next.quote && !next.poll && next.scheduledAt === undefined && draft.text !== undefined
       ? others

@@ -28,6 +28,7 @@ export function restoreDraft({ commandId, input, scheduledAt, further = [], pict
   if (isDraftEmpty(draftOf(commandId)))
     saveDraft(commandId, {
       quote: input.quote ?? undefined,
+      quotePolicy: input.quotePolicy ?? undefined,
       poll: input.poll ?? undefined,
       further: further.map((next) => next.text),
       text,

@@ -101,6 +101,7 @@ async function history(call: Call) {
 async function remove({ params, context }: Call) {
   const post = orNotFound(await findEntryByNumericId(params.required('id'), context));
   if ((post.entry?.repostedBy ?? post.author.id) !== context.viewerId) throw notFound();
+  const deletesMedia = params.flag('delete_media');
   const status = await toStatus(post, context);
   if (post.entry) {
     await completeWrite(context, undoRepost(context, { id: post.id }));
@@ -108,5 +109,7 @@ async function remove({ params, context }: Call) {
   }
   await completeWrite(context, deletePost(context, { id: post.id }));
   const { text, media = [] } = post;
-  return redactStatus({ ...status, text, media_attachments: await attachmentsForRedraft(media, context) }, post, context);
+  // The public URLs stop working either way, and the sweeper deletes the files unless they are posted again.
+  const redraft = !deletesMedia && { media_attachments: await attachmentsForRedraft(media, context) };
+  return redactStatus({ ...status, text, ...redraft }, post, context);
 }

@@ -30,6 +30,7 @@ export async function toScheduledStatus(post: Omit<ScheduledPost, 'revision' | '
       // A string, like every other id, because a JSON number of this size loses digits in JavaScript.
       in_reply_to_id: await statusIdOf(post.parentId, context),
       quoted_status_id: await statusIdOf(quote?.postId, context),
+      quote_approval_policy: post.details.quotePolicy ?? (post.details.visibility === 'followers' ? 'nobody' : 'public'),
       scheduled_at: null,
       idempotency: null,
       application_id: 0,

@@ -70,6 +70,16 @@ describe.concurrent('Web Push', () => {
     expect(bobDevice.received[0]).toMatchObject({ title: 'أشار إليك p_cy', dir: 'rtl', path: new URL(mention.url).pathname.slice(1) });
   });
 
+  test('sends the new posts of an author for whom the user turned on notifications, once each', async () => {
+    const [fan, star] = [await signUp('p_bell'), await signUp('p_rings')];
+    const device = await subscribe(fan, { answers: false });
+    await act(fan, 'follow(input: { handle: "p_rings" })');
+    await post(star, 'before');
+    await act(fan, 'setFollowOptions(input: { handle: "p_rings", notify: true })');
+    for (const text of ['after', '@p_bell']) await post(star, text);
+    expect(await receivedBy(device)).toEqual(['@p_bell', 'after']);
+  });
+
   test('sends a follow request, but not a follow', async () => {
     const [shy, early, late] = [await signUp('p_shy'), await signUp('p_before'), await signUp('p_asks')];
     const device = await subscribe(shy);

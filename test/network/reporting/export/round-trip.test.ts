@@ -150,3 +150,10 @@ test('an import does not approve a declined follow request, even if its notifica
   expect(await runImport(target, { posts: await exportsOf('uma', 'vic') })).toMatchObject({ follows: 1 });
   expect(await umaHere.ask('{ user(handle: "uma") { followerCount } }')).toEqual({ user: { followerCount: 0 } });
 });
+
+test('posts keep their quote policies', async () => {
+  const [[quin], [quinHere]] = await onBoth('quin');
+  for (const quotePolicy of ['EVERYBODY', 'FOLLOWERS', 'NOBODY']) await quin.post(quotePolicy, { quotePolicy });
+  await runImport(target, { posts: await exportsOf('quin') });
+  expect(await postsOn(quinHere, 'quin', 'text quotePolicy')).toEqual(await postsOn(quin, 'quin', 'text quotePolicy'));
+});

@@ -10,6 +10,7 @@ import { Sessions } from '../../identity/accounts/sessions.tsx';
 import { EmailSettings } from '../../identity/email/settings.tsx';
 import { ExportData } from '../../reporting/export/export.tsx';
 import { Appearance, Language, Shortcuts } from './appearance.tsx';
+import { QuotePolicySettings } from '../../content/quotes/policy.tsx';
 
 /** The pages below `/settings`. Each consists of `<section>` elements that the features provide. */
 export const settingsPages = [
@@ -43,6 +44,7 @@ function PrivacyPage() {
   return (
     <>
       <PrivateAccountSettings />
+      <QuotePolicySettings />
       <FilterSettingsSection />
       <MutedAndBlocked />
     </>

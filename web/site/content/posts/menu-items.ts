@@ -61,7 +61,10 @@ function quoteItems({ id, author, visibility, quote }: Post): readonly MenuItem[
   const { handle } = viewer.peek()!;
   const items: MenuItem[] = [];
   if (visibility !== 'FOLLOWERS' && author.handle === handle)
-    items.push({ icon: 'search', text: t('quotes.title'), run: () => openPostDialog('quotes', id) });
+    items.push(
+      { icon: 'search', text: t('quotes.title'), run: () => openPostDialog('quotes', id) },
+      { icon: 'quote', text: t('quotePolicy.title'), run: () => openPostDialog('quotePolicy', id) },
+    );
   if (quote?.post?.author.handle === handle)
     items.push({ icon: 'close', text: t('quotes.revoke'), run: () => openPostDialog('revoke', id) });
   return items;

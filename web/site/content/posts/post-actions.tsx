@@ -10,6 +10,7 @@ import { navigate } from '../../navigation/router.ts';
 import { openComposer, composeQuote } from './composer/open.ts';
 import { leaveThreadItems, postMenuItems } from './menu-items.ts';
 import type { Post } from '../../model/fragments.generated.ts';
+import { quoteRestrictionOf } from '../quotes/restriction.ts';
 
 const count = new Intl.NumberFormat(locale, { notation: 'compact' });
 
@@ -38,12 +39,10 @@ export function PostActions({ post, more }: { readonly post: Post; readonly more
   );
 }
 
-function RepostMenu({ post: { id, repostCount, viewerReposted } }: { readonly post: Post }) {
+function RepostMenu({ post }: { readonly post: Post }) {
+  const { id, repostCount, viewerReposted } = post;
   const label = viewerReposted ? t('posts.undoRepost') : t('posts.repost');
-  const items = (): MenuItem[] => [
-    { icon: 'repost', text: label, run: () => react('repost', id) },
-    { icon: 'quote', text: t('quotes.quote'), run: () => composeQuote(id) },
-  ];
+  const items = (): MenuItem[] => [{ icon: 'repost', text: label, run: () => react('repost', id) }, quoteItem(post)];
   return (
     <Menu
       label={repostCount > 0 ? `${label}, ${repostCount}` : label}
@@ -54,6 +53,11 @@ function RepostMenu({ post: { id, repostCount, viewerReposted } }: { readonly po
       {repostCount > 0 && <span aria-hidden="true">{count.format(repostCount)}</span>}
     </Menu>
   );
+}
+
+function quoteItem(post: Post): MenuItem {
+  const restriction = quoteRestrictionOf(post);
+  return { icon: 'quote', text: restriction ?? t('quotes.quote'), isDisabled: restriction !== undefined, run: () => composeQuote(post.id) };
 }
 
 interface ActionProps {

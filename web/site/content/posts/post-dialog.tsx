@@ -6,6 +6,7 @@ const dialogs = {
   versions: lazy(async () => (await import('../edits/versions.tsx')).VersionsDialog, { hideSpinner: true }),
   delete: lazy(async () => (await import('./delete-dialog.tsx')).DeleteDialog, { hideSpinner: true }),
   revoke: lazy(async () => (await import('../quotes/revoke-dialog.tsx')).RevokeQuoteDialog, { hideSpinner: true }),
+  quotePolicy: lazy(async () => (await import('../quotes/policy.tsx')).QuotePolicyDialog, { hideSpinner: true }),
   quotes: lazy(async () => (await import('../quotes/quotes.tsx')).QuotesDialog, { hideSpinner: true }),
 };
 

@@ -23,7 +23,8 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
   const isShown = contentWarning === null || isOpen;
   const filtered = filterWarningOf(post.viewerFilters);
   if (filtered && !isFilterDismissed) return <FilteredPost warning={filtered} onShow={() => setFilterDismissed(true)} />;
-  const warning = contentWarning ?? (sensitive && (media.length > 0 || post.linkPreview?.image) ? t('posts.sensitive') : null);
+  const mediaWarning = filterWarningOf(post.viewerFilters, 'media') ?? (sensitive ? t('posts.sensitive') : null);
+  const warning = contentWarning ?? (media.length > 0 || post.linkPreview?.image ? mediaWarning : null);
   // Only a post with data can lack both text and images.
   const isDataOnly = text.trim() === '' && media.length === 0;
   const body = isDataOnly ? (

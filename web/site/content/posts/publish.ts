@@ -94,8 +94,8 @@ async function deliver(): Promise<void> {
 /** Replaces a published post with the next one in its thread. This is a single write, so a reload finds exactly one of them. */
 function advance({ commandId, author, input, further: [next, ...further] = [] }: PendingPost, posted: Post | null): void {
   if (!next) return removePendingPost(commandId);
-  const { visibility, contentWarning, language } = input;
-  const shared = { visibility, ...(contentWarning && { contentWarning }), ...(language && { language }) };
+  const { visibility, quotePolicy, contentWarning, language } = input;
+  const shared = { visibility, quotePolicy, ...(contentWarning && { contentWarning }), ...(language && { language }) };
   const following: PendingPost = {
     commandId: next.commandId,
     author,

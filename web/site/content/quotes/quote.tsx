@@ -23,7 +23,8 @@ export function QuoteCard({ quote: { state, post } }: { readonly quote: Quote })
 /** A preview of a quoted post that respects content warnings and filters. */
 export function Quoted({ post }: { readonly post: QuotedPost }) {
   const { author, createdAt, editedAt, contentWarning, sensitive, viewerFilters } = post;
-  const [image] = sensitive || contentWarning || filterWarningOf(viewerFilters) ? [] : post.media;
+  const [image] =
+    sensitive || contentWarning || filterWarningOf(viewerFilters) || filterWarningOf(viewerFilters, 'media') ? [] : post.media;
   return (
     <>
       <div>

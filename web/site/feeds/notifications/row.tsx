@@ -18,6 +18,7 @@ const displayByKind = {
   LIKE: { icon: 'heart', text: 'notifications.like' },
   REPOST: { icon: 'repost', text: 'notifications.repost' },
   EDIT: { icon: 'feather', text: 'notifications.edit' },
+  POST: { icon: 'bell', text: 'notifications.newPost' },
   POLL: { icon: 'poll', text: 'notifications.pollEnded' },
 } as const;
 

@@ -12,7 +12,11 @@ import type { FilterKeywordInput, FilterContext, FilterAction } from './operatio
 import type { FormValues } from '../../../ui/form.tsx';
 import { updateFilterMutation, deleteFilterMutation, createFilterMutation } from './operations.generated.ts';
 
-export const actionLabels = (): Record<Filter['action'], string> => ({ WARN: t('filters.warn'), HIDE: t('filters.hide') });
+export const actionLabels = (): Record<Filter['action'], string> => ({
+  WARN: t('filters.warn'),
+  BLUR: t('filters.blur'),
+  HIDE: t('filters.hide'),
+});
 
 export const contextLabels = (): Record<FilterContext, string> => ({
   HOME: t('filters.inHome'),
@@ -115,7 +119,7 @@ function Keywords({ keywords, onChange }: { readonly keywords: readonly Keyword[
 /** Sends only what was changed in this form, so that changes made in an app in the meantime are kept. */
 function save(before: Filter | undefined, entered: FormValues, rows: readonly Keyword[]): Promise<void> {
   const { title = '', filterAction, seconds } = entered;
-  const action: FilterAction = filterAction === 'HIDE' ? 'HIDE' : 'WARN';
+  const action: FilterAction = filterAction === 'HIDE' || filterAction === 'BLUR' ? filterAction : 'WARN';
   const contexts = (Object.keys(contextLabels()) as FilterContext[]).filter((context) => entered[context]);
   const keywords = rows.filter(({ keyword }) => keyword.trim() !== '');
   const input = {

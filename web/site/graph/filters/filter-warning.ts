@@ -3,9 +3,11 @@ import { route } from '../../navigation/router.ts';
 import type { FilterContext } from './operations.generated.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 
-/** The text that replaces a post on the current page, if one of the viewer's filters applies here. */
-export function filterWarningOf(matches: Post['viewerFilters']): string | undefined {
-  const applying = matches?.filter(({ contexts }) => contexts.includes(contextOf(route.value.path)));
+/** The text that replaces a post, or only its media, on the current page, if one of the viewer's filters applies here. */
+export function filterWarningOf(matches: Post['viewerFilters'], part: 'post' | 'media' = 'post'): string | undefined {
+  const applying = matches?.filter(
+    ({ action, contexts }) => (action === 'BLUR') === (part === 'media') && contexts.includes(contextOf(route.value.path)),
+  );
   if (!applying?.length) return undefined;
   // The title of a muted word is the word itself, which its reader does not want to see.
   if (applying.some(({ action }) => action === 'HIDE')) return t('filters.hasMutedWord');

@@ -87,9 +87,7 @@ export class TimelineIndex {
     } else if (event.type === 'LinkPreviewAttached') {
       this.#attachPreview(event);
     } else if (event.type === 'QuotePolicyChanged') {
-      const changed = ({ row, repost, mentionedIds }: Entry) => new Entry(rowAfterPolicyChange(row, event), repost, mentionedIds);
-      this.entries.change(event.postId, changed);
-      this.publicEntries.change(event.postId, changed);
+      this.#changeRow(event.postId, (row) => rowAfterPolicyChange(row, event));
     } else if (event.type === 'RepostUndone') {
       this.entries.removeRepost(event.postId, this.relations.numberOf(user));
     } else if (event.type === 'ProfileChanged') {
@@ -101,10 +99,13 @@ export class TimelineIndex {
 
   /** An entry that was read from the read model may already be a later version. */
   #attachPreview({ postId, version, preview }: LinkPreviewAttached): void {
-    const attach = ({ row, repost, mentionedIds }: Entry) =>
-      new Entry((row.edited?.count ?? 0) === version ? { ...row, linkPreview: preview } : row, repost, mentionedIds);
-    this.entries.change(postId, attach);
-    this.publicEntries.change(postId, attach);
+    this.#changeRow(postId, (row) => ((row.edited?.count ?? 0) === version ? { ...row, linkPreview: preview } : row));
+  }
+
+  #changeRow(postId: PostRow['id'], change: (row: PostRow) => PostRow): void {
+    const changed = ({ row, repost, mentionedIds }: Entry) => new Entry(change(row), repost, mentionedIds);
+    this.entries.change(postId, changed);
+    this.publicEntries.change(postId, changed);
   }
 
   /** Undefined if the index has no post by this user. The counts are stale. */

@@ -5,7 +5,10 @@ import { draftOf, isDraftEmpty, saveDraft } from '../../../model/drafts.ts';
 import { viewer } from '../../../model/viewer.ts';
 import { ReplyControlPicker } from '../../threads/audience.tsx';
 import { visibilityOf } from './visibility.ts';
+import { lazy } from '../../../../ui/lazy.tsx';
 import './audience.css';
+
+const QuotePolicyField = lazy(async () => (await import('../../quotes/policy.tsx')).QuotePolicyField, { hideSpinner: true });
 
 const visibilities = {
   PUBLIC: { icon: 'globe', name: t('composer.public'), hint: t('composer.publicHint') },
@@ -16,7 +19,7 @@ const visibilities = {
 /** A button that states who can see a draft and reply to it, and expands to change that. A reply follows its thread's reply control. */
 export function AudienceControl({ draftKey, isReply }: { readonly draftKey: string; readonly isReply: boolean }) {
   const [isOpen, setOpen] = useState(false);
-  const { whoMayAnswer = 'EVERYBODY' } = draftOf(draftKey);
+  const { whoMayAnswer = 'EVERYBODY', quotePolicy = 'EVERYBODY' } = draftOf(draftKey);
   const visibility = visibilityOf(draftKey);
   const isFollowersOnly = visibility === 'FOLLOWERS';
   const hasContent = !isDraftEmpty(draftOf(draftKey));
@@ -29,7 +32,10 @@ export function AudienceControl({ draftKey, isReply }: { readonly draftKey: stri
   useEffect(() => (hasContent ? () => setOpen(false) : undefined), [hasContent]);
   const { icon, name, hint } = visibilities[visibility];
   const isReplyLimited = !isReply && whoMayAnswer !== 'EVERYBODY';
-  const summary = isReplyLimited ? `${name} · ${t('composer.repliesLimited')}` : name;
+  const isQuoteLimited = !isFollowersOnly && quotePolicy !== 'EVERYBODY';
+  const summary = [name, isReplyLimited && t('composer.repliesLimited'), isQuoteLimited && t('quotePolicy.limited')]
+    .filter(Boolean)
+    .join(' · ');
   return (
     <div class="audience">
       <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
@@ -45,6 +51,7 @@ export function AudienceControl({ draftKey, isReply }: { readonly draftKey: stri
               <ReplyControlPicker rule={whoMayAnswer} onChange={(rule) => saveDraft(draftKey, { whoMayAnswer: rule })} />
             </label>
           )}
+          {!isFollowersOnly && <QuotePolicyField draftKey={draftKey} />}
         </div>
       )}
       {isFollowersOnly && hasContent && (

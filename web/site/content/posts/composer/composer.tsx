@@ -84,6 +84,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
       ...(inReplyTo === undefined && whoMayAnswer !== 'EVERYBODY' && { whoMayAnswer }),
       ...(warning?.trim() && { contentWarning: warning.trim() }),
       ...(quote && { quote }),
+      quotePolicy: draftOf(draftKey).quotePolicy,
       ...(poll && { poll: withoutEmptyOptions(poll) }),
       ...(language !== undefined && { language }),
     });
