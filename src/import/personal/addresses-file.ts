@@ -8,7 +8,7 @@ import { columnName, findHeader, isCommentOrBlank, type Layout } from '../text/l
 import { readBeginning } from '../text/lines.ts';
 import { readCells } from '../text/rows.ts';
 import { quote } from '../users.ts';
-import type { FollowOptions } from '../../../network/graph/follow-options/events.ts';
+import type { FollowOptions } from '../../network/graph/follow-options/events.ts';
 
 // Mastodon and Starling export follows, blocks and mutes with one address in each row, such as `ada@example.org`. Blocks have no header.
 

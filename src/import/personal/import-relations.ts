@@ -11,7 +11,7 @@ import { handleOf } from '../users.ts';
 import type { ArchivedAccount } from './archived-account.ts';
 import type { Following } from './following-file.ts';
 import type { ItemImporter } from './item-importer.ts';
-import type { FollowOptions } from '../../../network/graph/follow-options/events.ts';
+import type { FollowOptions } from '../../network/graph/follow-options/events.ts';
 
 // Follows, blocks and mutes from personal files never register anybody: that would take the handles of people who may want to join later.
 

@@ -15,15 +15,18 @@ let postId: string;
 let round = 0;
 
 beforeAll(async () => {
-  // Groups end at noon and midnight UTC, so the clock starts well after one of those.
+  // Groups end at noon and midnight UTC, so the clock starts just after one of those.
   const now = Date.now;
-  const offset = now() % (12 * 3_600_000) > 11.5 * 3_600_000 ? 3_600_000 : 0;
-  if (offset > 0) vi.spyOn(Date, 'now').mockImplementation(() => now() + offset);
+  const offset = 12 * 3_600_000 - (now() % (12 * 3_600_000));
+  vi.spyOn(Date, 'now').mockImplementation(() => now() + offset);
   system = await startWholeSystem({ rates: 'off' });
   const [url] = system.urls;
   [ada, ben, cyd] = await Promise.all([joinWithApp(url, 'ada'), joinWithApp(url, 'ben'), joinWithApp(url, 'cyd')]);
 });
-afterAll(() => system.stop());
+afterAll(async () => {
+  await system.stop();
+  vi.restoreAllMocks();
+});
 
 beforeEach(async () => {
   round += 1;
@@ -56,7 +59,7 @@ test('groups likes, reposts and follows, and sends each account and status once'
     'favourite 1',
   ]);
   const { notifications } = createRestAPIClient({ url: system.urls[1], accessToken: owner.token }).v2;
-  expect(await notifications.list({ types: ['favourite', 'reblog'], expandAccounts: 'partial_avatars' })).toMatchObject({
+  expect(await notifications.list({ limit: 2, expandAccounts: 'partial_avatars' })).toMatchObject({
     accounts: [{ id: ben.id }],
     partialAccounts: [{ id: ada.id }],
     statuses: [{ id: postId }],

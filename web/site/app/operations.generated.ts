@@ -10,9 +10,14 @@ import { userFragment } from '../model/fragments.generated.ts';
 
 export type Joining = 'APPROVAL' | 'CLOSED' | 'INVITED' | 'OPEN';
 
-export type ProfileQuery = { readonly user: Profile & { readonly pins: ReadonlyArray<Post> } | null };
+export type ProfileQuery = {
+  readonly user: Profile & {
+    readonly viewerFollowOptions: { readonly notify: boolean; readonly hideReposts: boolean } | null;
+    readonly pins: ReadonlyArray<Post>;
+  } | null;
+};
 export const profileQuery = (
-  "query($handle:String!){user(handle:$handle){...Profile pins:pinnedPosts{...Post}}}" + profileFragment + postFragment + userFragment + postContentFragment + mediaFragment
+  "query($handle:String!){user(handle:$handle){...Profile viewerFollowOptions{notify hideReposts}pins:pinnedPosts{...Post}}}" + profileFragment + postFragment + userFragment + postContentFragment + mediaFragment
 ) as Operation<ProfileQuery, { readonly handle: string }>;
 
 export type WelcomeRegistrationQuery = { readonly about: { readonly joining: Joining } };

@@ -17,6 +17,7 @@ export type CreatePostInput = {
   readonly media?: ReadonlyArray<MediaInput> | null;
   readonly poll?: PollInput | null;
   readonly quote?: string | null;
+  readonly quotePolicy?: QuotePolicy | null;
   readonly sensitive?: boolean | null;
   readonly text: string;
   readonly visibility?: PostVisibility | null;
@@ -40,6 +41,8 @@ export type PollInput = {
 };
 
 export type PostVisibility = 'FOLLOWERS' | 'PUBLIC' | 'UNLISTED';
+
+export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
 
 export type WhoMayAnswer = 'EVERYBODY' | 'FOLLOWED' | 'MENTIONED' | 'NOBODY';
 

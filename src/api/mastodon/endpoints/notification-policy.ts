@@ -27,7 +27,11 @@ export const notificationPolicyRoutes = [
   route('PATCH /api/v2/notifications/policy', 'write:notifications', changePolicy),
   route('PUT /api/v2/notifications/policy', 'write:notifications', changePolicy),
   route('GET notifications/requests', 'read:notifications', async (call) =>
-    respondWithPage(call, { read: fromRows(await listRequests(call.context)), size: 40, serialize: (row) => serialize(row, call.context) }),
+    respondWithPage<NotificationRequest>(call, {
+      read: fromRows(await listRequests(call.context)),
+      size: 40,
+      serialize: (row) => serialize(row, call.context),
+    }),
   ),
   route('GET notifications/requests/:id', 'read:notifications', async (call) =>
     orNotFound(await serialize(await requireRequest(call), call.context)),

@@ -3,8 +3,8 @@ import type { Context } from '../../model/context.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { QuotePolicy } from '../../model/quote-policy.ts';
 
-export function quotePolicyOf({ followersOnly, quotePolicy = 'everybody' }: PostRow): QuotePolicy {
-  return followersOnly ? 'nobody' : quotePolicy;
+export function quotePolicyOf({ followersOnly, quotePolicy }: PostRow): QuotePolicy {
+  return followersOnly ? 'nobody' : (quotePolicy ?? 'everybody');
 }
 
 /**

@@ -4,7 +4,7 @@ import { limits } from '../../../config/limits.ts';
 import type { LockState } from '../../graph/follow-requests/commands.ts';
 import { postCharges, withoutBystanders } from '../posts/charges.ts';
 import { createPost } from '../posts/commands.ts';
-import type { CreatePost, postCommands, PostsState } from '../posts/commands.ts';
+import type { CreatePost, postCommands, PostsState, QuoteDefaultState } from '../posts/commands.ts';
 import { parseScheduleId } from './schedule-id.ts';
 import type { ScheduleId } from './schedule-id.ts';
 
@@ -36,7 +36,7 @@ type FailScheduledPost = { readonly type: 'FailScheduledPost'; readonly code: st
 
 const rejections = ['scheduled-post-not-found', 'too-many-scheduled-posts', 'schedule-in-past'] as const;
 type Reason = (typeof rejections | typeof postCommands.rejections)[number];
-type State = ScheduleState & PostsState & LockState & ActorState;
+type State = ScheduleState & PostsState & LockState & QuoteDefaultState & ActorState;
 type Definition<Command extends { readonly type: string }> = CommandDefinition<Command, State, Reason>;
 type Body = Readonly<Record<string, unknown>>;
 

@@ -114,7 +114,7 @@ test('the follow CSV carries the options out and in', async () => {
   await relate(reader, 'follow', author, { notify: true, reblogs: false });
   const file = join(await tempDir('options'), 'export.zip');
   await system.runJob({ job: 'export-user', arguments: { handle: reader.handle, file } }, quiet);
-  const csv = String(await readZip(file).get('following_accounts.csv'));
+  const csv = await readZip(file, 'following_accounts.csv');
   const [, server] = /@(.+),false,true,\n/.exec(csv)!;
   const follows = join(await writeFolder({ 'following_accounts.csv': csv }), 'following_accounts.csv');
   await runImport(system, { follows, author: other.handle, server });
@@ -231,7 +231,7 @@ describe('notifications about new posts', () => {
     expect(await notifications()).toEqual([]);
     await relate(reader, 'unmute', author);
     expect(await notifications()).toEqual(['POST kept']);
-    SUSPEND;
+    await system.runJob({ job: 'suspend-user', arguments: { handle: author.handle } }, quiet);
     expect(await notifications()).toEqual([]);
   });
 });

@@ -11,7 +11,13 @@ import { postFragment } from '../../model/fragments.generated.ts';
 import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
+export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
+
 export type RevokeQuoteInput = { readonly commandId?: string | null; readonly id: string };
+
+export type SetDefaultQuotePolicyInput = { readonly commandId?: string | null; readonly policy: QuotePolicy };
+
+export type SetQuotePolicyInput = { readonly commandId?: string | null; readonly id: string; readonly policy: QuotePolicy };
 
 export type QuoteCountQuery = { readonly post: { readonly quoteCount: number } | null };
 export const quoteCountQuery = (
@@ -41,3 +47,20 @@ export type RevokeHiddenQuotesMutation = { readonly result: { readonly userError
 export const revokeHiddenQuotesMutation = (
   "mutation($id:ID!){result:revokeHiddenQuotes(id:$id){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<RevokeHiddenQuotesMutation, { readonly id: string }>;
+
+export type DefaultQuotePolicyQuery = { readonly defaultQuotePolicy: QuotePolicy };
+export const defaultQuotePolicyQuery = (
+  "{defaultQuotePolicy}"
+) as Operation<DefaultQuotePolicyQuery, Record<string, never>>;
+
+export type SetQuotePolicyMutation = {
+  readonly result: { readonly post: PostContent | null; readonly userErrors: ReadonlyArray<UserError> };
+};
+export const setQuotePolicyMutation = (
+  "mutation($input:SetQuotePolicyInput!){result:setQuotePolicy(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + mediaFragment
+) as Operation<SetQuotePolicyMutation, { readonly input: SetQuotePolicyInput }>;
+
+export type SetDefaultQuotePolicyMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
+export const setDefaultQuotePolicyMutation = (
+  "mutation($input:SetDefaultQuotePolicyInput!){result:setDefaultQuotePolicy(input:$input){userErrors{...UserError}}}" + userErrorFragment
+) as Operation<SetDefaultQuotePolicyMutation, { readonly input: SetDefaultQuotePolicyInput }>;

@@ -13,7 +13,7 @@ import { userFragment } from '../../model/fragments.generated.ts';
 
 export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
 
-export type NotificationKind = 'CONVERSATION' | 'EDIT' | 'FOLLOW' | 'FOLLOW_REQUEST' | 'LIKE' | 'MENTION' | 'POLL' | 'QUOTE' | 'REPLY' | 'REPOST';
+export type NotificationKind = 'CONVERSATION' | 'EDIT' | 'FOLLOW' | 'FOLLOW_REQUEST' | 'LIKE' | 'MENTION' | 'POLL' | 'POST' | 'QUOTE' | 'REPLY' | 'REPOST';
 
 export type NotificationFields = {
   readonly id: string;

@@ -14,7 +14,7 @@ export type CreateFilterInput = {
 
 export type DeleteFilterInput = { readonly commandId?: string | null; readonly id: string };
 
-export type FilterAction = 'HIDE' | 'WARN';
+export type FilterAction = 'BLUR' | 'HIDE' | 'WARN';
 
 export type FilterContext = 'ACCOUNT' | 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD';
 

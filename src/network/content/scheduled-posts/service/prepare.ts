@@ -30,8 +30,9 @@ export async function prepareScheduledPost(context: Context, scheduled: Schedule
     type: 'CreatePost',
     postId: newPostId(clock, random),
     text,
-    // The account's default visibility was applied when the post was scheduled.
+    // The account's default visibility and quote policy were applied when the post was scheduled.
     closed: false,
+    quotePolicy: details.quotePolicy ?? 'everybody',
     ...(parent.reference && { inReplyTo: parent.reference }),
     ...(Object.keys(details).length > 0 && { details }),
   };
