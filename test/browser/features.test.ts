@@ -4,6 +4,7 @@ import { startWholeSystem } from '../support/whole-system.ts';
 import { openWindows } from '../support/windows.ts';
 import { edits } from './features/edits.ts';
 import { filters } from './features/filters.ts';
+import { followOptionsAndQuotes } from './features/follow-options-quotes.ts';
 import { lists } from './features/lists.ts';
 import { messages } from './features/direct-messages.ts';
 import { moderation } from './features/moderation.ts';
@@ -26,6 +27,7 @@ const suites = {
   'filters on the site': filters,
   'private accounts': privateAccounts,
   'scheduled posts on a phone': scheduledPosts,
+  'follow options and quote policies on a phone': followOptionsAndQuotes,
   'private notes on a phone': privateNotes,
   'a thread with three users, on phones and a desktop': threads,
 };

@@ -147,6 +147,7 @@ test('every field that depends on the viewer is marked by its name or by @perVie
     'ModeratedPerson.viewerMayChangeSuspension',
     'MutePayload.viewer',
     'Notification.isNew',
+    'Notification.post',
     'Poll.viewerChoices',
     'Post.ancestors',
     'Post.edits',

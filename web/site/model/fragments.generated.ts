@@ -1,10 +1,12 @@
 // Generated from fragments.graphql by `npm run generate`. Do not edit.
 
-export type FilterAction = 'HIDE' | 'WARN';
+export type FilterAction = 'BLUR' | 'HIDE' | 'WARN';
 
 export type FilterContext = 'ACCOUNT' | 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD';
 
 export type PostVisibility = 'FOLLOWERS' | 'PUBLIC' | 'UNLISTED';
+
+export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
 
 export type QuoteState = 'REVOKED' | 'SHOWN' | 'UNAVAILABLE';
 
@@ -48,8 +50,9 @@ export type Relationship = {
   readonly viewerMutes: boolean;
   readonly viewerMutesUntil: string | null;
   readonly followerCount: number;
+  readonly viewerFollowOptions: { readonly notify: boolean; readonly hideReposts: boolean } | null;
 };
-export const relationshipFragment = "fragment Relationship on User{handle locked viewerRequested viewerFollows viewerBlocks viewerMutes viewerMutesUntil followerCount}";
+export const relationshipFragment = "fragment Relationship on User{handle locked viewerRequested viewerFollows viewerBlocks viewerMutes viewerMutesUntil followerCount viewerFollowOptions{notify hideReposts}}";
 
 export type Media = {
   readonly url: string;
@@ -69,6 +72,7 @@ export type PostContent = {
   readonly contentWarning: string | null;
   readonly sensitive: boolean;
   readonly editedAt: string | null;
+  readonly quotePolicy: QuotePolicy;
   readonly viewerFilters: ReadonlyArray<{
     readonly title: string;
     readonly action: FilterAction;
@@ -112,7 +116,7 @@ export type PostContent = {
     } | null;
   } | null;
 };
-export const postContentFragment = "fragment PostContent on Post{id text contentWarning sensitive editedAt viewerFilters{title action contexts}language media{...Media}linkPreview{url title description image{previewUrl width height}}poll{options{text voteCount}multiple endsAt ended voterCount viewerChoices changedAfterVoting}quote{state post{id url createdAt text contentWarning sensitive editedAt viewerFilters{title action contexts}poll{ended}media{previewUrl description}author{handle name}}}}";
+export const postContentFragment = "fragment PostContent on Post{id text contentWarning sensitive editedAt quotePolicy viewerFilters{title action contexts}language media{...Media}linkPreview{url title description image{previewUrl width height}}poll{options{text voteCount}multiple endsAt ended voterCount viewerChoices changedAfterVoting}quote{state post{id url createdAt text contentWarning sensitive editedAt viewerFilters{title action contexts}poll{ended}media{previewUrl description}author{handle name}}}}";
 
 export type Post = PostContent & {
   readonly id: string;

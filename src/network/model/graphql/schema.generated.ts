@@ -10,7 +10,7 @@ export type AppealState = 'OPEN' | 'GRANTED' | 'DECLINED';
 
 export type DirectoryOrder = 'ACTIVE' | 'NEW';
 
-export type FilterAction = 'WARN' | 'HIDE';
+export type FilterAction = 'WARN' | 'BLUR' | 'HIDE';
 
 export type FilterContext = 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD' | 'ACCOUNT';
 
@@ -26,9 +26,11 @@ export type MemberState = 'ACTIVE' | 'LIMITED' | 'SUSPENDED';
 
 export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
 
-export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE' | 'QUOTE' | 'EDIT' | 'POLL';
+export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE' | 'QUOTE' | 'EDIT' | 'POLL' | 'POST';
 
 export type PostVisibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
+
+export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
 
 export type QuoteState = 'SHOWN' | 'REVOKED' | 'UNAVAILABLE';
 
@@ -162,6 +164,7 @@ export interface CreatePostInput {
   readonly commandId?: string | null;
   readonly media?: ReadonlyArray<MediaInput> | null;
   readonly quote?: string | null;
+  readonly quotePolicy?: QuotePolicy | null;
   readonly poll?: PollInput | null;
   readonly data?: object | string | number | boolean | null;
 }
@@ -474,6 +477,18 @@ export interface SendMessageInput {
   readonly commandId?: string | null;
 }
 
+export interface SetDefaultQuotePolicyInput {
+  readonly policy: QuotePolicy;
+  readonly commandId?: string | null;
+}
+
+export interface SetFollowOptionsInput {
+  readonly handle: string;
+  readonly notify?: boolean | null;
+  readonly hideReposts?: boolean | null;
+  readonly commandId?: string | null;
+}
+
 export interface SetListReplyPolicyInput {
   readonly id: string;
   readonly replyPolicy: ListReplyPolicy;
@@ -489,6 +504,12 @@ export interface SetModeratorInput {
 export interface SetPrivateNoteInput {
   readonly handle: string;
   readonly text: string;
+  readonly commandId?: string | null;
+}
+
+export interface SetQuotePolicyInput {
+  readonly id: string;
+  readonly policy: QuotePolicy;
   readonly commandId?: string | null;
 }
 
@@ -704,6 +725,11 @@ export interface ObjectTypes {
     readonly conversation?: Source<'Conversation'> | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  DefaultQuotePolicyPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
   DeleteAccountPayload: {
     readonly position?: Position | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
@@ -801,6 +827,10 @@ export interface ObjectTypes {
   Focus: {
     readonly x: number;
     readonly y: number;
+  };
+  FollowOptions: {
+    readonly hideReposts: boolean;
+    readonly notify: boolean;
   };
   FollowPayload: {
     readonly commandId?: string | null;
@@ -1117,13 +1147,16 @@ export interface ObjectTypes {
     readonly revokeQuote: Source<'PostPayload'>;
     readonly schedulePost: Source<'ScheduledPostPayload'>;
     readonly sendMessage: Source<'MessagePayload'>;
+    readonly setDefaultQuotePolicy: Source<'DefaultQuotePolicyPayload'>;
     readonly setEmailLanguage: Source<'MailPayload'>;
+    readonly setFollowOptions: Source<'FollowPayload'>;
     readonly setJoining: Source<'JoiningPayload'>;
     readonly setLinkPreviews: Source<'LinkPreviewsPayload'>;
     readonly setListReplyPolicy: Source<'ListPayload'>;
     readonly setMembersOnly: Source<'MembersOnlyPayload'>;
     readonly setModerator: Source<'ModerationPayload'>;
     readonly setPrivateNote: Source<'PrivateNotePayload'>;
+    readonly setQuotePolicy: Source<'PostPayload'>;
     readonly setSiteLogo: Source<'AboutPayload'>;
     readonly setWhoMayAnswer: Source<'PostPayload'>;
     readonly stopTracker: Source<'TrackerPayload'>;
@@ -1255,6 +1288,7 @@ export interface ObjectTypes {
     readonly poll?: Source<'Poll'> | null;
     readonly quote?: Source<'Quote'> | null;
     readonly quoteCount: number;
+    readonly quotePolicy: QuotePolicy;
     readonly quotes: Source<'PostConnection'>;
     readonly replies: Source<'PostConnection'>;
     readonly replyCount: number;
@@ -1268,6 +1302,7 @@ export interface ObjectTypes {
     readonly url: string;
     readonly viewerBeganThread: boolean;
     readonly viewerBookmarked: boolean;
+    readonly viewerCanQuote: boolean;
     readonly viewerFilters: ReadonlyArray<Source<'FilterMatch'>>;
     readonly viewerInThread: boolean;
     readonly viewerLeftThread: boolean;
@@ -1352,6 +1387,7 @@ export interface ObjectTypes {
     readonly cluster: Source<'Cluster'>;
     readonly conversation?: Source<'Conversation'> | null;
     readonly conversations: Source<'ConversationConnection'>;
+    readonly defaultQuotePolicy: QuotePolicy;
     readonly directory: Source<'UserConnection'>;
     readonly email?: Source<'Email'> | null;
     readonly filters: ReadonlyArray<Source<'Filter'>>;
@@ -1692,6 +1728,7 @@ export interface ObjectTypes {
     readonly staffRole?: Role | null;
     readonly url: string;
     readonly viewerBlocks: boolean;
+    readonly viewerFollowOptions?: Source<'FollowOptions'> | null;
     readonly viewerFollows: boolean;
     readonly viewerMutes: boolean;
     readonly viewerMutesUntil?: number | null;
@@ -2050,8 +2087,14 @@ export interface FieldArguments {
   'Mutation.sendMessage': {
     readonly input: SendMessageInput;
   };
+  'Mutation.setDefaultQuotePolicy': {
+    readonly input: SetDefaultQuotePolicyInput;
+  };
   'Mutation.setEmailLanguage': {
     readonly input: EmailLanguageInput;
+  };
+  'Mutation.setFollowOptions': {
+    readonly input: SetFollowOptionsInput;
   };
   'Mutation.setJoining': {
     readonly way: Joining;
@@ -2070,6 +2113,9 @@ export interface FieldArguments {
   };
   'Mutation.setPrivateNote': {
     readonly input: SetPrivateNoteInput;
+  };
+  'Mutation.setQuotePolicy': {
+    readonly input: SetQuotePolicyInput;
   };
   'Mutation.setSiteLogo': {
     readonly mediaId?: string | null;
@@ -2202,6 +2248,9 @@ export interface FieldArguments {
     readonly after?: string | null;
     readonly last?: number | null;
     readonly before?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.defaultQuotePolicy': {
     readonly atLeast?: Position | null;
   };
   'Query.directory': {

@@ -16,6 +16,7 @@ export type CreatePostInput = {
   readonly media?: ReadonlyArray<MediaInput> | null;
   readonly poll?: PollInput | null;
   readonly quote?: string | null;
+  readonly quotePolicy?: QuotePolicy | null;
   readonly sensitive?: boolean | null;
   readonly text: string;
   readonly visibility?: PostVisibility | null;
@@ -39,6 +40,8 @@ export type PollInput = {
 };
 
 export type PostVisibility = 'FOLLOWERS' | 'PUBLIC' | 'UNLISTED';
+
+export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
 
 export type UpdateScheduledPostInput = {
   readonly commandId?: string | null;
