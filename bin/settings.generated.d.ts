@@ -70,6 +70,8 @@ export interface StarlingSettings {
   readonly timelineMemory?: number | undefined;
   /** Where images are stored: a directory, or an S3 bucket as https://KEY:SECRET@HOST/BUCKET?region=REGION (default: media in the data directory; none in a cluster). */
   readonly media?: string | undefined;
+  /** The ffmpeg program, with ffprobe next to it, or "off" to reject video and audio uploads (default: ffmpeg on PATH). */
+  readonly ffmpeg?: string | undefined;
   /** Base URL for image links, such as a CDN in front of the gateway (default: the public URL). */
   readonly mediaUrl?: string | undefined;
   /** JavaScript module that adds tables, GraphQL fields and a rule for posts; experimental (default: none). */

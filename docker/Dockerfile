@@ -24,6 +24,8 @@ COPY client/package.json client/
 RUN npm ci --omit=dev --ignore-scripts
 
 FROM node:${NODE}
+# ffmpeg transcodes video and audio. Its sandbox uses the Perl that is part of every Debian image.
+RUN apt-get update && apt-get install --yes --no-install-recommends ffmpeg && rm -rf /var/lib/apt/lists/*
 ENV NODE_ENV=production STARLING_DATA=/data STARLING_HOST=0.0.0.0
 WORKDIR /app
 RUN ln -s /app/bin/starling.js /usr/local/bin/starling && install --directory --owner=1000 --group=1000 --mode=0700 /data /pictures

@@ -133,15 +133,16 @@ services:
       STARLING_WEBHOOK_TYPES:
       STARLING_ORIGINS:
       STARLING_MEDIA_URL:
+      STARLING_FFMPEG:
       STARLING_PUSH_SERVICES:
       STARLING_SUGGEST:
       STARLING_TIMELINE_MEMORY:
       STARLING_SWEEP_MAX:
       STARLING_KEEP_ALIVE:
       STARLING_STOP_DELAY:
-    volumes: ['media:/pictures', './extension:/extension:ro']
-    # Uploads are buffered here before they are sent to S3.
-    tmpfs: ['/tmp:size=256m,mode=1777']
+    # Uploads wait in /tmp before they are sent to S3. It is a volume, because videos are too large for memory.
+    volumes: ['media:/pictures', './extension:/extension:ro', '/tmp']
+    tmpfs: []
     networks: [front, back]
     deploy: { replicas: 2, resources: { limits: { memory: 2g, cpus: '2' } } }
     healthcheck:

@@ -90,7 +90,7 @@ interface EventData {
     readonly sensitive: boolean;
     /** A BCP 47 language tag. */
     readonly language: string | null;
-    /** The ids of the images. Query `Post.media` for their URLs. */
+    /** The ids of the images, videos and audio files. Query `Post.media` for their URLs. */
     readonly mediaIds: string[];
     /** The post that it replies to. */
     readonly inReplyToId: string | null;
@@ -124,7 +124,7 @@ interface EventData {
     readonly sensitive: boolean;
     /** A BCP 47 language tag. */
     readonly language: string | null;
-    /** The ids of the images. Query `Post.media` for their URLs. */
+    /** The ids of the images, videos and audio files. Query `Post.media` for their URLs. */
     readonly mediaIds: string[];
     /** When it was edited. For an imported edit, this is before the event's `time`. */
     readonly editedAt: string;

@@ -1,6 +1,10 @@
 export const defaultTimeoutMs = 30_000;
 /** An image can have 16 MiB, and mobile connections are slow. */
 export const defaultUploadTimeoutMs = 300_000;
+/** A larger file gets that much time for each 16 MiB. */
+export const uploadBytesPerTimeout = 16 * 2 ** 20;
+/** How often the progress of transcoding is requested. */
+export const uploadPollMs = 1_000;
 export const defaultRetries = 5;
 
 /** The delay before the first retry. It doubles with each failure. */

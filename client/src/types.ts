@@ -62,6 +62,8 @@ export interface UploadOptions extends Omit<RequestOptions, 'operationName'> {
   /** The point to keep visible when the image is cropped. Both coordinates range from -1 to 1. */
   readonly focus?: { readonly x: number; readonly y: number } | undefined;
   readonly purpose?: 'post' | 'avatar' | 'header' | undefined;
+  /** Receives numbers from 0 to 1 while the server transcodes a video or audio file. */
+  readonly onProgress?: ((part: number) => void) | undefined;
 }
 
 export interface UploadedImage {
@@ -72,6 +74,8 @@ export interface UploadedImage {
   readonly height: number;
   readonly animated: boolean;
   readonly blurhash: string;
+  /** Present for video and audio, whose `url` is the poster. */
+  readonly playback?: { readonly type: 'VIDEO' | 'AUDIO'; readonly url: string; readonly seconds: number };
   readonly description: string | null;
   readonly focus: { readonly x: number; readonly y: number } | null;
 }
@@ -109,7 +113,7 @@ export interface Client {
     document: TypedDocument<Data, Variables>,
     ...rest: Arguments<NoInfer<Variables>, SubscribeOptions>
   ): Subscription<Data>;
-  /** Uploads an image. Use its `id` in a post, a direct message or a profile. */
+  /** Uploads an image, a video or an audio file, and waits until it is ready. Use its `id` in a post, a direct message or a profile. */
   upload(image: Blob, options?: UploadOptions): Promise<UploadedImage>;
   /** The log position that queries reflect. It is undefined before the first write. */
   readonly position: string | undefined;

@@ -1,5 +1,5 @@
 import { hostname } from 'node:os';
-import { resolve } from 'node:path';
+import { delimiter, isAbsolute, resolve } from 'node:path';
 import type { SiteKeySource } from '../platform/disk/site-key-file.ts';
 import type { Handle } from '../platform/handle.ts';
 import { limits } from './limits.ts';
@@ -129,6 +129,8 @@ export interface Config {
   readonly media: StoreAddress | undefined;
   /** Replaces `publicUrl` in image URLs. */
   readonly mediaUrl: string | undefined;
+  /** Where to look for ffmpeg. Undefined if video and audio are off. */
+  readonly ffmpeg: readonly string[] | undefined;
   /** The absolute path of the extension module. */
   readonly extension: string | undefined;
   /** How many images that belong to unknown posts one cleanup run can delete. */
@@ -180,6 +182,13 @@ export function readConfig(
     } catch (cause) {
       return reject(name, (cause as Error).message);
     }
+  }
+
+  function readFfmpegPaths(): string[] | undefined {
+    if (textOf('ffmpeg') === 'off') return undefined;
+    const path = read('ffmpeg', parsePath);
+    const folders = environment['PATH']?.split(delimiter).filter(isAbsolute);
+    return path ? [path] : folders?.map((folder) => resolve(folder, 'ffmpeg'));
   }
 
   function readWebhook(): WebhookSettings | undefined {
@@ -236,6 +245,7 @@ export function readConfig(
     timelineMemoryMb: read('timelineMemory', parseMegabytes) ?? defaultTimelineMemoryMb(),
     postsMemoryMb: read('timelineMemory', parseMegabytes) ?? defaultPostsMemoryMb(),
     media: read('media', parseStoreAddress),
+    ffmpeg: readFfmpegPaths(),
     mediaUrl: read('mediaUrl', parsePublicUrl),
     extension: read('extension', parsePath),
     sweepMax: read('sweepMax', parseCount),

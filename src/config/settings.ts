@@ -226,6 +226,12 @@ export const settings = {
     description:
       'where images are stored: a directory, or an S3 bucket as https://KEY:SECRET@HOST/BUCKET?region=REGION (default: media in the data directory; none in a cluster)',
   },
+  ffmpeg: {
+    environment: 'STARLING_FFMPEG',
+    flag: 'ffmpeg',
+    placeholder: 'PATH',
+    description: 'the ffmpeg program, with ffprobe next to it, or "off" to reject video and audio uploads (default: ffmpeg on PATH)',
+  },
   mediaUrl: {
     environment: 'STARLING_MEDIA_URL',
     flag: 'media-url',

@@ -18,6 +18,7 @@ import { linkPreviewsTexts } from './catalogue/link-previews.ts';
 import { listsTexts } from './catalogue/lists.ts';
 import { loginTexts } from './catalogue/login.ts';
 import { mailTexts } from './catalogue/mail.ts';
+import { clipTexts } from './catalogue/clips.ts';
 import { mediaTexts } from './catalogue/media.ts';
 import { membersOnlyTexts } from './catalogue/members-only.ts';
 import { moderationTexts } from './catalogue/moderation.ts';
@@ -68,6 +69,7 @@ export const catalogue = {
   ...loginTexts,
   ...mailTexts,
   ...mediaTexts,
+  ...clipTexts,
   ...membersOnlyTexts,
   ...moderationTexts,
   ...notificationsTexts,

@@ -1,5 +1,6 @@
 import { accountErrorTexts } from './catalogue/server/account-errors.ts';
 import { announcementErrorTexts } from './catalogue/server/announcement-errors.ts';
+import { clipErrorTexts } from './catalogue/server/clip-errors.ts';
 import { directMessageErrorTexts } from './catalogue/server/direct-message-errors.ts';
 import { generalErrorTexts } from './catalogue/server/general-errors.ts';
 import { loginErrorTexts } from './catalogue/server/login-errors.ts';
@@ -17,6 +18,7 @@ import { scheduledPostErrorTexts } from './catalogue/server/scheduled-post-error
 export const serverTexts = {
   ...accountErrorTexts,
   ...announcementErrorTexts,
+  ...clipErrorTexts,
   ...directMessageErrorTexts,
   ...generalErrorTexts,
   ...loginErrorTexts,

@@ -1,30 +1,43 @@
 import { limits } from '../config/limits.ts';
 import { serverMessage, toServerMessage } from '../i18n/server-message.ts';
 import type { ServerMessage } from '../i18n/server-message.ts';
+import type { Digest } from './digest.ts';
 
 export interface Size {
   readonly width: number;
   readonly height: number;
 }
 
-/** Metadata of a re-encoded image. The dimensions are those of the `original` variant. */
+/** What a clip, which is a video or audio file, has in addition to an image's metadata. */
+export interface Playback {
+  readonly type: 'video' | 'audio';
+  readonly durationMs: number;
+  /** Absent for audio. */
+  readonly frameRate?: number;
+}
+
+/** Metadata of a re-encoded image or clip. The dimensions are those of the `original` variant. */
 export interface Encoded extends Size {
   readonly animated: boolean;
   readonly blurhash: string;
-  readonly files: { readonly [Name in Variant]: { readonly bytes: number; readonly sha256: string } };
+  readonly playback?: Playback;
+  readonly files: { readonly [Name in Variant]: Digest };
 }
 
-/** The files stored for each image. `small` is never animated. */
+/** The files stored for each image. `small` is never animated. For a clip, they are the MP4 and its poster. */
 export const variants = ['original', 'small'] as const;
 export type Variant = (typeof variants)[number];
 
+/** The end of a download URL. Some players need an extension. */
+export type FileName = Variant | 'original.mp4' | 'original.m4a';
+
 /** The HTTP status and message for each upload or download error. */
 export const mediaErrors = {
-  'media-form-invalid': [400, 'Send a complete multipart/form-data body, with the image in the "file" field.'],
+  'media-form-invalid': [400, 'Send a complete multipart/form-data body, with the upload in the "file" field.'],
   'media-not-found': [404, serverMessage('error.imageNotFound')],
   'media-file-too-large': [413, serverMessage('error.imageFileTooLarge', { max: limits.mediaBytesMax / 2 ** 20 })],
-  'media-too-many-files': [413, 'Upload one image per request.'],
-  'media-file-missing': [422, 'The form contains no image. Send it in the "file" field.'],
+  'media-too-many-files': [413, 'Upload one file per request.'],
+  'media-file-missing': [422, 'The form contains no file. Send it in the "file" field.'],
   'media-field-invalid': [422, 'A form field is too long.'],
   'media-unreadable': [422, serverMessage('error.imageUnreadable')],
   'media-type-unsupported': [422, serverMessage('error.heicUnsupported')],

@@ -1,43 +1,56 @@
-import { createWriteStream } from 'node:fs';
-import type { WriteStream } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
+import type { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { Busboy } from '@fastify/busboy';
 import { normalizeNewlines } from '../text/newlines.ts';
 import { limits } from '../config/limits.ts';
+import { clipFileTooLarge } from './clips/errors.ts';
 import { MediaError } from './image.ts';
 import type { MediaErrorCode } from './image.ts';
-import { toStoreError } from './store/file-store.ts';
+import { saveUpload } from './save-upload.ts';
+import type { AdmitClip } from './save-upload.ts';
 
-const formBytesMax = limits.mediaBytesMax + limits.bodyBytesMax;
+/** An image, a thumbnail and the fields. */
+const imageFormBytesMax = 2 * limits.mediaBytesMax + limits.bodyBytesMax;
+const clipFormBytesMax = limits.clipBytesMax + limits.mediaBytesMax + limits.bodyBytesMax;
+
+export const thumbnailPathOf = (path: string): string => `${path}-thumbnail`;
 
 /**
- * Reads a multipart form, writes its `file` part to `path`, and returns the other fields. The declared file name and content type are
- * ignored.
+ * Reads a multipart form, writes its `file` part to `path` and any `thumbnail` part next to it, and returns the other fields. The declared
+ * file names and content types are ignored.
  * @throws {MediaError}
  * @throws {MediaStoreUnavailable}
  */
-export async function receiveForm(request: IncomingMessage, path: string): Promise<ReadonlyMap<string, string>> {
-  if (Number(request.headers['content-length']) > formBytesMax) throw new MediaError('media-file-too-large');
+export async function receiveForm(request: IncomingMessage, path: string, admitClip?: AdmitClip): Promise<ReadonlyMap<string, string>> {
+  if (Number(request.headers['content-length']) > clipFormBytesMax) throw clipFileTooLarge();
   const form = createFormParser(request.headers['content-type'] ?? '');
   const fields = new Map<string, string>();
-  let file: WriteStream | undefined;
+  const files = new Map<string, { readonly part: Readable; readonly saved: Promise<void> }>();
+  const allSaved = () => Promise.all([...files.values()].map(({ saved }) => saved));
+  let bytesMax = imageFormBytesMax;
+  const admit = admitClip && (() => admitClip().then(() => void (bytesMax = clipFormBytesMax)));
   try {
-    await new Promise<void>((resolve, reject) => {
+    await new Promise((resolve, reject) => {
       const rejectWith = (code: MediaErrorCode) => () => reject(new MediaError(code));
-      const [invalid, tooLarge] = [rejectWith('media-form-invalid'), rejectWith('media-file-too-large')];
+      const [invalid, tooMany] = [rejectWith('media-form-invalid'), rejectWith('media-too-many-files')];
       form.on('field', (name, value, _, isTruncated) =>
         isTruncated ? rejectWith('media-field-invalid')() : fields.set(name, normalizeNewlines(value)),
       );
-      form.on('file', (name, part) => {
-        part.on('error', invalid).on('limit', tooLarge);
-        if (name !== 'file') return void part.resume();
-        file = part.pipe(createWriteStream(path, { mode: 0o600 })).on('error', (cause) => reject(toStoreError(cause)));
+      form.on('file', (name, part, fileName) => {
+        part.on('error', invalid);
+        if (files.has(name)) return tooMany();
+        // Browsers send an empty file name if no file was chosen.
+        if (name !== 'file' && (name !== 'thumbnail' || fileName === '')) return void part.resume();
+        // Destroying the part would replace the reason for a rejection with `invalid`.
+        const content = part.iterator({ destroyOnReturn: false });
+        const saving = name === 'file' ? saveUpload(content, path, admit) : saveUpload(content, thumbnailPathOf(path));
+        files.set(name, { part, saved: saving.catch(reject) });
       });
-      form.on('filesLimit', rejectWith('media-too-many-files')).on('partsLimit', invalid).on('error', invalid);
-      form.on('finish', () => (file ? void finished(file).then(resolve, invalid) : rejectWith('media-file-missing')()));
+      form.on('filesLimit', tooMany).on('partsLimit', invalid).on('error', invalid);
+      form.on('finish', () => (files.has('file') ? void allSaved().then(resolve) : rejectWith('media-file-missing')()));
       let bytes = 0;
-      request.on('data', (chunk: Buffer) => (bytes += chunk.length) > formBytesMax && tooLarge());
+      request.on('data', (chunk: Buffer) => (bytes += chunk.length) > bytesMax && rejectWith('media-file-too-large')());
       // This also fires if the client has already disconnected.
       finished(request).catch(invalid);
       request.pipe(form);
@@ -46,13 +59,14 @@ export async function receiveForm(request: IncomingMessage, path: string): Promi
   } finally {
     // Drain the request, because browsers do not read the response until they have finished sending.
     request.unpipe(form).resume();
-    if (file) await finished(file.destroy()).catch(() => undefined);
+    for (const { part } of files.values()) part.destroy();
+    await allSaved();
   }
 }
 
 function createFormParser(type: string) {
   try {
-    const bounds = { files: 1, parts: 16, fileSize: limits.mediaBytesMax, fieldSize: 2 * limits.mediaDescriptionBytesMax };
+    const bounds = { files: 2, parts: 16, fieldSize: 2 * limits.mediaDescriptionBytesMax };
     if (/^multipart\/form-data/i.test(type)) return new Busboy({ headers: { 'content-type': type }, limits: bounds });
   } catch {
     // The content type has no boundary.

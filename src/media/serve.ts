@@ -54,6 +54,10 @@ export function createFileServer(store: () => MediaStore) {
     const status = range ? 206 : 200;
     const headers = {
       ...commonHeaders,
+      // A browser that opens the URL in a tab creates a player, which must be allowed to load the file.
+      ...(!file.type.startsWith('image/') && {
+        'content-security-policy': "default-src 'none'; media-src 'self'; sandbox allow-same-origin",
+      }),
       'accept-ranges': 'bytes',
       'content-type': file.type,
       'content-length': end - start + 1,

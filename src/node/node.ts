@@ -87,6 +87,7 @@ export interface Node {
   readonly publicUrl: Config['publicUrl'];
   /** Where uploaded media is stored. */
   readonly media: Config['media'];
+  readonly ffmpeg: Config['ffmpeg'];
   readonly siteKeySource: Config['siteKey'];
   readonly clock: Clock;
   readonly random: Random;
@@ -193,6 +194,7 @@ export async function startNode(application: Application, config: Config, option
     url: gateway?.url,
     publicUrl: config.publicUrl,
     media: config.media,
+    ffmpeg: config.ffmpeg,
     siteKeySource: config.siteKey,
   };
 

@@ -16,6 +16,7 @@ interface Uploaded {
   readonly id: string;
   readonly url: string;
   readonly previewUrl: string;
+  readonly playback?: { readonly url: string };
   readonly error?: { readonly code: string; readonly message: string };
 }
 

@@ -13,6 +13,8 @@ export interface Route {
   readonly allowsAnonymous?: true;
   /** Exempts a streaming response from admission control. */
   readonly isLongLived?: true;
+  /** The route reads an upload from the request itself, so `params` lacks the fields of the body. */
+  readonly readsBody?: true;
   /** Consumes a file from a multipart body. The result becomes the value of that parameter. */
   readonly onFile?: (name: string, file: Readable, context: Context) => Promise<string>;
   /**

@@ -54,19 +54,20 @@ export function mastodonRoutes(services: NetworkServices, gateway: Gateway, extr
 }
 
 function addRoute(app: FastifyInstance, route: Route, services: NetworkServices, { admit, clientInfoOf }: Gateway): void {
-  const { method, onFile, isLongLived } = route;
+  const { method, onFile, readsBody, isLongLived } = route;
 
   async function handler(request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
     const query = queryOf(request);
     const session = await authenticate(services, route, authorizationOf(request));
     const context = createNetworkContext(services, session, clientInfoOf(request.raw));
-    const body = await readBody(request.raw, onFile && ((name, file) => onFile(name, file, context)));
+    const body = readsBody ? [] : await readBody(request.raw, onFile && ((name, file) => onFile(name, file, context)));
     const params = new Params([...query, ...body, ...Object.entries(request.params as Record<string, string>)]);
     return route.run({ context, params, request, reply });
   }
 
   const hasCredentials = async (request: FastifyRequest) => (await findScopedSession(services.sessions, authorizationOf(request))) !== null;
-  const options = { config: { hasCredentials, ...(onFile && { slowBody: true }) }, ...(!onFile && !isLongLived && { onRequest: admit }) };
+  const isUpload = onFile !== undefined || readsBody;
+  const options = { config: { hasCredentials, ...(isUpload && { slowBody: true }) }, ...(!isUpload && !isLongLived && { onRequest: admit }) };
   for (const url of pathVariants(route)) app.route({ method, url, handler, exposeHeadRoute: false, ...options });
 }
 

@@ -1,30 +1,36 @@
-import type { FastifyInstance, FastifyPluginAsync, FastifyReply } from 'fastify';
-import type { NetworkServices } from '../../network/model/context.ts';
+import type { FastifyInstance, FastifyPluginAsync, FastifyReply, FastifyRequest } from 'fastify';
+import type { Context, NetworkServices } from '../../network/model/context.ts';
 import { createNetworkContext } from '../context.ts';
 import type { Routes } from '../../gateway/http/server.ts';
 import { viewerOf } from '../../gateway/context.ts';
 import { httpStatusOf, serverMessageOf } from '../../gateway/errors.ts';
-import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { MediaError } from '../../media/image.ts';
-import type { Variant } from '../../media/image.ts';
 import { receiveForm } from '../../media/receive.ts';
 import { createFileServer } from '../../media/serve.ts';
 import { addLogoRoutes } from './logo.ts';
 import { isMediaKey, MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { createLogLimiter } from '../../platform/log-limiter.ts';
 import { parseCaption } from '../../network/instance/media/caption.ts';
-import { crops } from '../../network/model/image.ts';
+import { crops, isImageId } from '../../network/model/image.ts';
 import type { Purpose } from '../../network/model/image.ts';
-import { uploadImage } from '../../network/instance/media/service/uploads.ts';
+import {
+  cancelUpload,
+  isPending,
+  requireUploadState,
+  startUpload,
+  waitForUpload,
+} from '../../network/instance/media/service/upload-states.ts';
 import { createDownloadAuthorizer } from '../../network/instance/media/service/download.ts';
 import type { ServerMessage } from '../../i18n/server-message.ts';
 import { findCredentials } from '../../gateway/sessions/credentials.ts';
+import type { UploadState } from '../../network/instance/media/service/upload-states.ts';
+import { formatMedia } from '../rest/media.ts';
 
 type ClientInfoOf = Parameters<Routes>[1]['clientInfoOf'];
 
 const retryAfterMsDefault = 5_000;
 
-/** `POST /media` uploads an image. `GET /media/ID/original` and `GET /media/ID/small` serve it. */
+/** `POST /media` uploads a file, and `/media/ID` reports on it or deletes it. `GET /media/ID/original` and `GET /media/ID/small` serve it. */
 export function mediaRoutes(services: NetworkServices, clientInfoOf: ClientInfoOf): FastifyPluginAsync {
   return async (app) => {
     // The route reads its own body, after authentication.
@@ -38,19 +44,43 @@ export function mediaRoutes(services: NetworkServices, clientInfoOf: ClientInfoO
 }
 
 function addUpload(app: FastifyInstance, services: NetworkServices, clientInfoOf: ClientInfoOf): void {
-  const { images, publicUrl } = services;
-  app.post('/media', { config: { slowBody: true } }, async ({ raw, headers }, reply) => {
+  async function authenticate({ raw, headers }: FastifyRequest): Promise<Context> {
     const { session, hasServerKey } = await findCredentials(services, headers);
     const context = createNetworkContext(services, session, clientInfoOf(raw), hasServerKey);
     viewerOf(context);
-    const image = await uploadImage(context, {
-      send: async (path) => parseFields(await receiveForm(raw, path)),
-      isWaiting: () => !reply.raw.destroyed,
+    return context;
+  }
+
+  app.post<{ Querystring: { wait?: unknown } }, { slowBody: true }>('/media', { config: { slowBody: true } }, async (request, reply) => {
+    const context = await authenticate(request);
+    const isWaiting = () => !reply.raw.destroyed;
+    const started = await startUpload(context, {
+      send: async (path, admitClip) => parseFields(await receiveForm(request.raw, path, admitClip)),
+      isWaiting,
     });
-    const { id, description = null, focus = null } = image;
-    const link = (variant: Variant) => `${images.urlOf(id, variant, publicUrlOf(raw, publicUrl))}?signature=${images.signatures.sign(id)}`;
-    return { ...image, description, focus, url: link('original'), previewUrl: link('small') };
+    return respond(context, reply, request.query.wait === 'false' ? started : await waitForUpload(context, started, isWaiting));
   });
+
+  app.route<{ Params: { id: string } }>({
+    method: ['GET', 'DELETE'],
+    url: '/media/:id',
+    async handler(request, reply) {
+      if (!isImageId(request.params.id)) throw new MediaError('media-not-found');
+      const context = await authenticate(request);
+      const state = await requireUploadState(context, request.params.id);
+      if (request.method !== 'DELETE') return respond(context, reply, state);
+      await cancelUpload(context, state);
+      return reply.code(204).send();
+    },
+  });
+}
+
+function respond(context: Context, reply: FastifyReply, state: UploadState): object {
+  reply.header('cache-control', 'no-store');
+  if (!isPending(state)) return formatMedia(context, { ...state.picture, signed: true });
+  if (state.error) throw state.error;
+  reply.code(202);
+  return { id: state.id, progress: state.progress };
 }
 
 function parseFields(fields: ReadonlyMap<string, string>) {
@@ -77,7 +107,7 @@ function addDownload(app: FastifyInstance, services: NetworkServices): void {
     method: ['GET', 'HEAD'],
     url: '/media/:id/:variant',
     async handler({ params: { id, variant }, query, raw }, reply) {
-      const key = `${id}.${variant}`;
+      const key = `${id}.${variant.replace(/^original\.(?:mp4|m4a)$/, 'original')}`;
       if (!isMediaKey(key)) throw new MediaError('media-not-found');
       const caching = await authorize(id, query.signature);
       if (caching === undefined) throw new MediaError('media-not-found');

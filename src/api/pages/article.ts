@@ -8,7 +8,7 @@ import { postTime } from '../../network/model/post-id.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
 import { html } from '../../platform/html.ts';
 import type { Html } from '../../platform/html.ts';
-import { renderAvatar, renderImage } from './images.ts';
+import { renderAvatar, renderImage, renderPlayer } from './images.ts';
 import { isolatedName, isolateMentions } from './text.ts';
 
 /** Renders the posts concurrently, so that their reads are batched. */
@@ -32,7 +32,7 @@ async function renderArticle(context: Context, language: Language, post: PostRow
     quoted && html`<p>❝ <a href="${quoted}" dir="ltr">${quoted}</a></p>`,
   ];
   const images = media.map(
-    (each) => html`<a href="${imageUrl(context, each, 'original')}">${renderImage(context, each, 'small', t('media.undescribed'))}</a>`,
+    (each) => each.playback ? renderPlayer(context, each) : html`<a href="${imageUrl(context, each, 'original')}">${renderImage(context, each, 'small', t('media.undescribed'))}</a>`,
   );
   const warning = contentWarning ?? (post.sensitive && media.length > 0 ? t('posts.sensitive') : null);
   // Links in the page are relative.

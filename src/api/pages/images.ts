@@ -7,11 +7,18 @@ import { html } from '../../platform/html.ts';
 import type { Html } from '../../platform/html.ts';
 import type { PreviewImage } from './site-page.ts';
 import { formatUserName } from './text.ts';
+import { mainFileOf } from '../../network/instance/media/clips/playback.ts';
 
 export function renderImage(context: Context, attachment: Attachment, variant: Variant, fallbackAlt: string): Html {
   const { width, height, description } = attachment;
   const source = imageUrl(context, attachment, variant);
   return html`<img src="${source}" width="${width}" height="${height}" alt="${description || fallbackAlt}" />`;
+}
+
+/** A `video` element also plays audio, and can show its poster. */
+export function renderPlayer(context: Context, clip: Attachment): Html {
+  const [source, poster] = [imageUrl(context, clip, mainFileOf(clip)), imageUrl(context, clip, 'small')];
+  return html`<video src="${source}" poster="${poster}" title="${clip.description}" controls playsinline preload="none"></video>`;
 }
 
 export function renderAvatar(context: Context, { avatar }: UserRow): Html | null {

@@ -27,6 +27,7 @@ const contentSecurityPolicy = (mediaUrl: string | undefined) =>
     ...['script', 'style', 'font', 'connect', 'manifest'].map((kind) => `${kind}-src 'self'`),
     // `blob:` and `data:` let the web client preview images before they are uploaded.
     `img-src 'self' blob: data:${mediaUrl === undefined ? '' : ` ${new URL(mediaUrl).origin}`}`,
+    `media-src 'self'${mediaUrl === undefined ? '' : ` ${new URL(mediaUrl).origin}`}`,
     "base-uri 'self'",
     "form-action 'self'",
     "frame-ancestors 'none'",

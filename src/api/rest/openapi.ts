@@ -57,7 +57,7 @@ function uploadPath(site: string): object {
       summary: upload.description,
       security: [{ token: [] }],
       requestBody: { required: true, content: { 'multipart/form-data': { schema } } },
-      responses: { 200: response('Success.', inferSchema(mediaExample)), default: response('An error.', inferSchema(upload.errorExample)) },
+      responses: { 200: response('Success.', inferSchema(mediaExample)), 202: response('The file is still being transcoded.', inferSchema({ id: mediaExample.id, progress: 0.4 })), default: response('An error.', inferSchema(upload.errorExample)) },
     },
   };
 }
@@ -133,7 +133,7 @@ function buildRequestBody(inputs: readonly (readonly [string, Input])[]): object
 }
 
 /** These names apply to response fields at any depth. */
-const optionalFields = new Set(['answer', 'avatar_url', 'header_url']);
+const optionalFields = new Set(['answer', 'avatar_url', 'header_url', 'playback']);
 const nullableFields = new Set(['description', 'focus']);
 
 function inferSchema(example: Example[string], name = ''): object {

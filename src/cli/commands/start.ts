@@ -29,6 +29,7 @@ export const spec: CommandSpec = {
     'suggest',
     'timelineMemory',
     'mediaUrl',
+    'ffmpeg',
     'sweepMax',
     'extension',
     'logLevel',

@@ -137,14 +137,50 @@ export const contentLimits = {
    */
   undoAddressAgeMs: 24 * 3_600_000,
 
+  // ---- Video and audio
+  /** Size of an uploaded video or audio file. Phones record 4K video at up to about 400 MB a minute. */
+  clipBytesMax: 1024 * 1024 * 1024,
+  /** Size of a transcoded file. A long video gets a lower bit rate, so that it fits. */
+  clipStoredBytesMax: 384 * 1024 * 1024,
+  /** Duration of a video. Transcoding must finish within its timeout. */
+  videoDurationMsMax: 20 * 60_000,
+  /** Duration of an audio file. This is enough for a podcast. */
+  audioDurationMsMax: 4 * 3_600_000,
+  /** Pixels in a frame of an uploaded video. This allows 8K. */
+  videoPixelsMax: 8_192 * 4_352,
+  /** Pixels in a frame of a stored video. Larger videos are scaled down. */
+  videoPixelsKept: 1_920 * 1_080,
+  /** Pixels in a frame of a video that was converted from HDR. Tone mapping is slow. */
+  videoHdrPixelsKept: 1_280 * 720,
+  /** Frames per second in a stored video. Further frames are dropped. */
+  videoFrameRateKept: 60,
+  /** Video and audio files that a node is receiving or has yet to finish. Each needs temporary disk space. */
+  clipsWaitingMax: 32,
+  /** Unfinished video and audio files per user and node. This is enough for one post. */
+  clipsWaitingPerUserMax: 4,
+  /** Timeout for reading the headers of a video or audio file. */
+  clipProbeMs: 30_000,
+  /** How long an upload request waits for transcoding before it responds with status 202. Silent connections are closed soon after. */
+  clipResponseMs: 80_000,
+  /** Concurrent transcodings per node. Each user gets only one, so that a long video does not block everyone. */
+  transcodesAtOnceMax: 2,
+  /** Threads that ffmpeg uses for each of decoding, filtering and encoding. */
+  transcodeThreads: 2,
+  /** Memory of one ffmpeg process. An 8K video needs the most. */
+  transcodeMemoryBytesMax: 2 * 1024 * 1024 * 1024,
+  /** Timeout for transcoding one file, and for waiting in the queue. */
+  transcodeMs: 3_600_000,
+  /** Time without a progress report after which a transcoding counts as interrupted. */
+  transcodeSilentMs: 30_000,
+
   // ---- Images
-  /** Images per post. */
+  /** Images, videos and audio files per post. */
   mediaPerPostMax: 4,
   /** Graphemes in alt text. */
   mediaDescriptionGraphemesMax: 1_500,
   /** Size of alt text in UTF-8. */
   mediaDescriptionBytesMax: 8 * 1024,
-  /** Size of an uploaded file. */
+  /** Size of an uploaded image. */
   mediaBytesMax: 16 * 1024 * 1024,
   /** Pixels in an uploaded image. */
   mediaPixelsMax: 70_000_000,
@@ -178,14 +214,16 @@ export const contentLimits = {
   lowDiskBytesMin: 1024 * 1024 * 1024,
   /** Highest threshold of that warning, for large disks. */
   lowDiskBytesMax: 10 * 1024 * 1024 * 1024,
-  /** Timeout for an upload. This allows for slow mobile connections. */
-  uploadTimeoutMs: 10 * 60_000,
+  /** Timeout for an upload. This allows for a video on a mobile connection. */
+  uploadTimeoutMs: 30 * 60_000,
   /** Concurrent uploads per node. */
   uploadsAtOnceMax: 256,
   /** Concurrent uploads per user. */
   uploadsAtOncePerUserMax: 8,
   /** Unused uploads per user. */
   uploadsUnusedMax: 100,
+  /** Stored size of a user's unused uploads, beyond which new ones are rejected. */
+  uploadsUnusedBytesMax: 2 * 1024 * 1024 * 1024,
   /** Lifetime of an unused upload. */
   uploadLeaseMs: 24 * 3_600_000,
   /**

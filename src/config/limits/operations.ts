@@ -74,7 +74,7 @@ export const operationsLimits = {
   importLineBytesMax: 1024 * 1024,
   /** Size of one post or user in a JSON file. A larger record indicates the wrong format, and could exhaust memory. */
   importRecordBytesMax: 4 * 1024 * 1024,
-  /** Size of an imported ZIP, compressed or uncompressed. Videos make archives large, but are never read. */
+  /** Size of an imported ZIP, compressed or uncompressed. Videos make archives large. */
   importZipBytesMax: 64 * 1024 ** 3,
   /** Files in an imported ZIP. The file list is held in memory. */
   importZipFilesMax: 250_000,

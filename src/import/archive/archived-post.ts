@@ -59,7 +59,7 @@ export function withPoll(post: ArchivedPost, poll: Poll | undefined): ArchivedPo
 }
 
 interface Attachment {
-  /** The file name. Undefined unless the attachment is an image. */
+  /** The file name. Undefined if the attachment cannot be imported. */
   readonly name: string | undefined;
   readonly description: unknown;
   readonly focus?: unknown;

@@ -86,7 +86,7 @@ export function parseAttachments({ attachment }: JsonRecord, siblingNames: reado
       .map(({ mediaType, url, name: description, focalPoint }) => {
         const [x, y] = [focalPoint].flat();
         return {
-          name: String(mediaType).startsWith('image/') ? asString(url)?.replace(prefix, '') : undefined,
+          name: /^(?:image|video|audio)\//.test(String(mediaType)) ? asString(url)?.replace(prefix, '') : undefined,
           description,
           focus: { x, y },
         };

@@ -53,15 +53,16 @@ export function versionsOf({ edit_info: info }: JsonRecord): string[] {
   return Array.isArray(ids) ? ids.slice(-versionsMax).filter((id) => typeof id === 'string') : [];
 }
 
-/** A file is named after its tweet and the end of its URL. For a video, that URL is only a thumbnail. */
+/** A file is named after its tweet and the end of its URL. For a video, the archive has the variant with the highest bit rate. */
 function parseMedia(id: string, entities: unknown, { names }: Folder): PostImages {
   const folder = names.includes('tweet_media') ? 'tweet_media' : 'tweets_media';
   return toPostImages(
-    getRecords(entities, 'media').flatMap(({ type, media_url_https: secure, media_url: plain, ext_alt_text: description }) => {
-      const file = asString(secure ?? plain)
-        ?.split('/')
+    getRecords(entities, 'media').flatMap(({ type, media_url_https: secure, media_url: plain, ext_alt_text: description, video_info: video }) => {
+      const [best] = getRecords(video, 'variants').toSorted((a, b) => Number(b['bitrate'] ?? -1) - Number(a['bitrate'] ?? -1));
+      const file = asString(best?.['url'] ?? secure ?? plain)
+        ?.replace(/\?.*/, '').split('/')
         .at(-1);
-      return file === undefined ? [] : { name: type === 'photo' ? `${folder}/${id}-${file}` : undefined, description };
+      return file === undefined ? [] : { name: type === 'photo' || best ? `${folder}/${id}-${file}` : undefined, description };
     }),
   );
 }

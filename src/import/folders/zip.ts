@@ -9,6 +9,7 @@ import { ImportFileError } from '../text/import-file-error.ts';
 import type { PackedFile } from '../text/input-file.ts';
 import { quote } from '../users.ts';
 import { type Folder, isSystemFile } from './folder.ts';
+import { clipFileTooLarge } from '../../media/clips/errors.ts';
 
 // Nothing is unpacked to disk. The limits are checked against the ZIP's directory before anything is decompressed. The directory may lie, so the
 // size and checksum of each file are checked again while it is read.
@@ -84,7 +85,7 @@ function zipFolder(zipPath: string, prefix: string, entries: Entries): Folder {
       const name = posix.normalize(named);
       const entry = entries.get(prefix + name);
       if (entry === undefined) throw new MediaError('media-not-found');
-      if (entry.uncompressedSize > limits.mediaBytesMax) throw new MediaError('media-file-too-large');
+      if (entry.uncompressedSize > limits.clipBytesMax) throw clipFileTooLarge();
       return file(name)!;
     },
   };

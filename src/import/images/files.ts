@@ -4,6 +4,7 @@ import { limits } from '../../config/limits.ts';
 import { MediaError } from '../../media/image.ts';
 import type { Caption } from '../../network/model/image.ts';
 import type { Folder } from '../folders/folder.ts';
+import { clipFileTooLarge } from '../../media/clips/errors.ts';
 
 /** A reference to an image in a table or an archive. */
 export interface ImageReference extends Caption {
@@ -24,7 +25,7 @@ export async function findImage(folder: string, name: string): Promise<string> {
   );
   const found = await stat(requireInside(await realpath(folder), real));
   if (!found.isFile()) throwNotFound('This is not a regular file. Give the path of the image itself.');
-  if (found.size > limits.mediaBytesMax) throw new MediaError('media-file-too-large');
+  if (found.size > limits.clipBytesMax) throw clipFileTooLarge();
   await access(real, constants.R_OK).catch(() => throwNotFound('Starling has no permission to read this file. Change its permissions.'));
   return real;
 }

@@ -59,14 +59,14 @@ export class ImageImport {
       throw new ImportFileError(file.path, undefined, `refers to images, but this node has no media store: ${noStoreAdvice}`);
     const images = await this.#findNew(posts);
     if (uploader === undefined)
-      return this.#dropImages(new Set(images.keys()), 'pictures, since this node has no STARLING_MEDIA or no database');
+      return this.#dropImages(file, new Set(images.keys()), 'pictures, since this node has no STARLING_MEDIA or no database');
 
-    const rejected = new Set<string>();
+    const [rejected, needFfmpeg] = [new Set<string>(), new Set<string>()];
     const attempt = (image: LocatedImage, work: Promise<unknown>) =>
       work.catch((error: unknown) => {
         const isFileError = error instanceof MediaError && error.code !== 'media-unavailable';
         if (!isFileError || file.format !== 'archive') throw this.#toImportError(error, image.name, image.line);
-        rejected.add(keyOf(image));
+        (error.reason.messageId === 'error.clipsDisabled' ? needFfmpeg : rejected).add(keyOf(image));
       });
     // Check all names first, so that a wrong one is not reported only after minutes of decoding.
     for (const image of images.values()) if (!signal.aborted) await attempt(image, this.#find(image));
@@ -76,7 +76,8 @@ export class ImageImport {
       await attempt(image, this.#find(image).then(uploader.check));
       report({ phase: 'checking the pictures', done: index + 1, total: found.length, unit: 'pictures' });
     }
-    return this.#dropImages(rejected, 'pictures that the archive lacks, or that are damaged or too large');
+    const rest = this.#dropImages(file, rejected, 'pictures that the archive lacks, or that are damaged or too large');
+    return this.#dropImages(rest, needFfmpeg, 'video and audio files, since this node has no ffmpeg');
   }
 
   /** Stores the images of each post and attaches them. `ownerOf` returns undefined for an inactive user. */
@@ -133,8 +134,7 @@ export class ImageImport {
     return folder ? folder.findImage(name) : findImage(dirname(this.#file.path), name);
   }
 
-  #dropImages(keys: ReadonlySet<string>, what: string): PostsFile {
-    const file = this.#file;
+  #dropImages(file: PostsFile, keys: ReadonlySet<string>, what: string): PostsFile {
     if (file.format !== 'archive' || keys.size === 0) return file;
     const posts = file.posts.map((post) => ({ ...post, images: post.images?.filter((image) => !keys.has(keyOf(image))) ?? [] }));
     const empty = new Set(posts.filter(({ text, images }) => !isVisible(text) && images.length === 0));

@@ -1,13 +1,15 @@
-import { copyFile, writeFile } from 'node:fs/promises';
+import { createReadStream } from 'node:fs';
 import type { UserId } from '../../events/ids.ts';
 import { createMetrics } from '../../platform/metrics.ts';
 import { live } from '../../network/model/live-schema.ts';
 import type { Caption, Image, Purpose } from '../../network/model/image.ts';
-import { type ImagePorts, type UploadSource, startImages } from '../../network/instance/media/images.ts';
+import { type ImagePorts, startImages } from '../../network/instance/media/images.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import type { Config } from '../../config/config.ts';
 import { plainArray } from '../../projections/postgres/database.ts';
 import type { InputFile } from '../text/input-file.ts';
+import type { UploadSource } from '../../network/instance/media/intake.ts';
+import { saveUpload } from '../../media/save-upload.ts';
 
 /** The node services that an import uses to validate and store images. */
 export interface ImageUploader {
@@ -32,13 +34,14 @@ export interface ImageUploader {
  * uploads.
  */
 export async function openUploader(
-  ports: Pick<ImagePorts, 'log' | 'database' | 'clock' | 'random'>,
-  media: Config['media'],
+  ports: Pick<ImagePorts, 'log' | 'database' | 'clock' | 'random' | 'logger'>,
+  { media, ffmpeg }: Pick<Config, 'media' | 'ffmpeg'>,
+  signal: AbortSignal,
 ): Promise<ImageUploader | undefined> {
   if (media === undefined) return undefined;
-  const { log, database, clock, random } = ports;
+  const { log, database, clock, random, logger } = ports;
   // Use a separate registry, because the node's metrics describe the gateway's decoder.
-  const images = await startImages({ log, database, clock, random, metrics: createMetrics() }, { media }, {});
+  const images = await startImages({ log, database, clock, random, logger, metrics: createMetrics() }, { media, ffmpeg }, { signal });
   return {
     findExistingPosts: (ids) =>
       database.query({
@@ -58,9 +61,13 @@ export async function openUploader(
 
 function toUploadSource(file: InputFile, caption: Caption, purpose: Purpose = 'post'): UploadSource {
   return {
-    async send(to) {
-      await (typeof file === 'string' ? copyFile(file, to) : writeFile(to, file.read()));
+    async send(to, admitClip) {
+      await saveUpload(readChunks(file), to, admitClip);
       return { purpose, ...caption };
     },
   };
+}
+
+async function* readChunks(file: InputFile): AsyncGenerator<Buffer> {
+  yield* typeof file === 'string' ? createReadStream(file) : file.read();
 }

@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import { access, mkdir, open, opendir, rename, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { syncPath } from '../../platform/disk/sync-path.ts';
-import { checkKey, isMediaKey, MediaStoreUnavailable, detectContentType } from './media-store.ts';
+import { checkKey, isMediaKey, MediaStoreUnavailable } from './media-store.ts';
 import type { MediaKey, MediaStore, StoredFile } from './media-store.ts';
 
 /**
@@ -74,11 +74,14 @@ export function fileStoreAt(folder: string): MediaStore {
 }
 
 /** Detects the type from the magic bytes, so no separate metadata is needed. */
-async function detectFileType(path: string): Promise<StoredFile['type']> {
+export async function detectFileType(path: string): Promise<StoredFile['type']> {
   const file = await open(path);
   try {
-    const { buffer } = await file.read(Buffer.alloc(4), 0, 4, 0);
-    return detectContentType(buffer);
+    const { buffer } = await file.read(Buffer.alloc(12), 0, 12, 0);
+    const start = buffer.toString('latin1');
+    if (start.startsWith('RIFF')) return 'image/webp';
+    if (start.startsWith('ftyp', 4)) return start.endsWith('M4A ') ? 'audio/mp4' : 'video/mp4';
+    return 'image/jpeg';
   } finally {
     await file.close();
   }

@@ -32,9 +32,15 @@ export interface MediaStore {
 /** An image id and a variant. */
 export type MediaKey = `${string}.${'original' | 'small'}`;
 
+/** The content types of stored files. */
+export const fileExtensions = { 'image/jpeg': 'jpg', 'image/webp': 'webp', 'video/mp4': 'mp4', 'audio/mp4': 'm4a' } as const;
+
+/** Larger files are always streamed. */
+export const bufferedFileBytesMax = 8 * 2 ** 20;
+
 export interface StoredFile {
   readonly bytes: number;
-  readonly type: 'image/jpeg' | 'image/webp';
+  readonly type: keyof typeof fileExtensions;
   read(range?: ByteRange): Readable;
 }
 
@@ -72,9 +78,4 @@ export function isMediaKey(text: string): text is MediaKey {
 export function checkKey(key: MediaKey): MediaKey {
   if (!isMediaKey(key)) throw new TypeError(`${JSON.stringify(key)} is not a valid media key`);
   return key;
-}
-
-/** Needs only the first four bytes. */
-export function detectContentType(content: Buffer): StoredFile['type'] {
-  return content.toString('latin1', 0, 4) === 'RIFF' ? 'image/webp' : 'image/jpeg';
 }

@@ -1,9 +1,11 @@
-import { createHash } from 'node:crypto';
 import { addAbortSignal, Readable } from 'node:stream';
 import { variants } from '../image.ts';
 import type { Variant } from '../image.ts';
 import { toStoreError } from './file-store.ts';
 import type { MediaKey, MediaStore } from './media-store.ts';
+import { bufferedFileBytesMax, MediaStoreUnavailable } from './media-store.ts';
+import { digestOf } from '../digest.ts';
+import type { Digest } from '../digest.ts';
 
 /** Files are read concurrently to hide S3's latency. */
 const concurrency = 4;
@@ -13,30 +15,34 @@ interface ReadFile {
   readonly variant: Variant;
   readonly key: MediaKey;
   /** Undefined if the file does not exist. */
-  readonly found: { readonly content: readonly Buffer[]; readonly bytes: number; readonly sha256: string } | undefined;
+  readonly found: (Digest & { readonly content: Iterable<Buffer> | AsyncIterable<Buffer> }) | undefined;
 }
 
 /**
- * Yields the files of these images in order, holding only a few in memory.
+ * Yields the files of these images in order, holding only a few small ones in memory. The `content` of a large file is read again.
  * @throws {MediaStoreUnavailable}
  */
 export function readFiles(store: MediaStore, ids: Iterable<string>, signal: AbortSignal): AsyncIterable<ReadFile> {
   async function read(key: MediaKey): Promise<ReadFile['found']> {
     const file = await store.open(key);
     if (file === undefined) return undefined;
-    const [content, sum] = [[] as Buffer[], createHash('sha256')];
     try {
-      for await (const chunk of addAbortSignal(signal, file.body)) {
-        content.push(chunk as Buffer);
-        sum.update(chunk as Buffer);
-      }
+      const body = addAbortSignal(signal, file.body);
+      if (file.bytes > bufferedFileBytesMax) return { ...(await digestOf(body)), content: readAgain(key) };
+      const content = (await body.toArray()) as Buffer[];
+      return { ...(await digestOf(content)), content };
     } catch (cause) {
       signal.throwIfAborted();
       // The sweeper may have just deleted the file.
       if ((await store.get(key)) === undefined) return undefined;
       throw toStoreError(cause);
     }
-    return { content, bytes: content.reduce((bytes, { length }) => bytes + length, 0), sha256: sum.digest('hex') };
+  }
+
+  async function* readAgain(key: MediaKey): AsyncGenerator<Buffer> {
+    const file = await store.open(key);
+    if (file === undefined) throw new MediaStoreUnavailable(`${key} was deleted while it was being copied; try again`);
+    yield* addAbortSignal(signal, file.body);
   }
 
   return Readable.from(ids)

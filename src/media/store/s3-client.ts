@@ -1,3 +1,4 @@
+import { createReadStream } from 'node:fs';
 import { AwsClient } from 'aws4fetch';
 import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
@@ -12,6 +13,8 @@ export interface S3Request {
   readonly method?: 'PUT' | 'DELETE';
   readonly headers?: Record<string, string>;
   readonly body?: Uint8Array<ArrayBuffer>;
+  /** A body that is streamed from disk. Its checksum must be in the headers. */
+  readonly file?: { readonly path: string; readonly bytes: number };
 }
 
 /** A successful response. Read its body to the end, or cancel it. */
@@ -51,18 +54,24 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
   let wasReached = false;
 
   /** Only time spent waiting for the server counts, so our own client may read as slowly as it likes. */
-  async function waitForServer<T>(connection: AbortController, step: () => Promise<T>): Promise<T> {
+  async function waitForServer<T>(connection: AbortController, step: (onProgress: () => void) => Promise<T>): Promise<T> {
     job?.signal?.throwIfAborted();
     const abort = () => connection.abort(new Error(`no response for ${limits.mediaStoreMs / 1_000} seconds`));
-    const cancelTimeout = clock.after(limits.mediaStoreMs, abort);
+    let cancelTimeout = clock.after(limits.mediaStoreMs, abort);
+    let isWaiting = true;
+    const restartTimeout = () => {
+      cancelTimeout();
+      if (isWaiting) cancelTimeout = clock.after(limits.mediaStoreMs, abort);
+    };
     job?.signal?.addEventListener('abort', abort);
     try {
-      return await step();
+      return await step(restartTimeout);
     } catch (cause) {
       job?.signal?.throwIfAborted();
       const { message, code } = ((cause as Error).cause ?? cause) as NodeJS.ErrnoException;
       throw new S3Failure(message || String(code), { isTransient: true, reason: code, cause });
     } finally {
+      isWaiting = false;
       cancelTimeout();
       job?.signal?.removeEventListener('abort', abort);
     }
@@ -76,9 +85,11 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
     async send(path, request) {
       const connection = new AbortController();
       // The signal goes to fetch itself: a Request stops following its signal once it has been garbage collected.
-      const { ok, status, headers, body } = await waitForServer(connection, async () =>
-        fetch(await signer.sign(`${url}${path}`, request), { redirect: 'manual', signal: connection.signal }),
-      );
+      const { ok, status, headers, body } = await waitForServer(connection, async (onProgress) => {
+        const signed = await signer.sign(`${url}${path}`, request);
+        const { signal } = connection;
+        return request?.file ? putFile(signed, request.file, signal, onProgress) : fetch(signed, { redirect: 'manual', signal });
+      });
       wasReached = true;
       const reader = body?.getReader();
       const response: S3Response = {
@@ -104,6 +115,21 @@ export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bu
       }
     },
   };
+}
+
+function putFile(signed: Request, file: NonNullable<S3Request['file']>, signal: AbortSignal, onProgress: () => void): Promise<Response> {
+  // Errors reach fetch through the iterator.
+  const content = createReadStream(file.path).on('error', () => undefined);
+  async function* body(): AsyncGenerator<Buffer> {
+    for await (const chunk of content) {
+      onProgress();
+      yield chunk as Buffer;
+    }
+  }
+  const headers = { ...Object.fromEntries(signed.headers), 'content-length': String(file.bytes) };
+  // With any other `redirect` or `window`, fetch keeps a copy of the whole body in case it must send it again.
+  const options = { method: 'PUT', headers, body: body(), duplex: 'half', redirect: 'error', window: null, signal };
+  return fetch(signed.url, options as unknown as RequestInit).finally(() => content.destroy());
 }
 
 export async function readText(response: S3Response): Promise<string> {

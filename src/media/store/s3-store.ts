@@ -1,12 +1,14 @@
-import { createHash } from 'node:crypto';
+import { createReadStream } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import type { Clock } from '../../platform/clock.ts';
 import type { Bucket } from '../../config/addresses/media-store.ts';
-import { checkKey, isMediaKey, detectContentType } from './media-store.ts';
+import { checkKey, isMediaKey, bufferedFileBytesMax, fileExtensions } from './media-store.ts';
 import type { ByteRange, MediaKey, MediaStore, StoredFile, StoreJob } from './media-store.ts';
 import { createS3Client, elementText, readText, S3Failure } from './s3-client.ts';
 import type { S3Request, S3Response } from './s3-client.ts';
+import { digestOf } from '../digest.ts';
+import { detectFileType } from './file-store.ts';
 
 /** Objects in an S3 bucket. The bucket stays private, because gateways serve its files. */
 export function openS3Store(bucket: Bucket, clock: Clock, job?: StoreJob, keysPerPage = 1_000): MediaStore {
@@ -45,9 +47,10 @@ export function openS3Store(bucket: Bucket, clock: Clock, job?: StoreJob, keysPe
 
   return {
     async put(key, path) {
-      const body = await readFile(path);
-      const headers = { 'content-type': detectContentType(body), 'x-amz-content-sha256': createHash('sha256').update(body).digest('hex') };
-      await fetchText(pathOf(key), { method: 'PUT', body, headers });
+      const { bytes, sha256 } = await digestOf(createReadStream(path));
+      const headers = { 'content-type': await detectFileType(path), 'x-amz-content-sha256': sha256 };
+      const content = bytes > bufferedFileBytesMax ? { file: { path, bytes } } : { body: await readFile(path) };
+      await fetchText(pathOf(key), { method: 'PUT', headers, ...content });
       await rm(path);
     },
     async get(key) {
@@ -98,7 +101,8 @@ function sizeOf({ headers }: S3Response): number {
 }
 
 function typeOf({ headers }: S3Response): StoredFile['type'] {
-  return headers.get('content-type') === 'image/webp' ? 'image/webp' : 'image/jpeg';
+  const type = headers.get('content-type') ?? '';
+  return Object.hasOwn(fileExtensions, type) ? (type as StoredFile['type']) : 'image/jpeg';
 }
 
 /** A missing bucket remains an error, because it does not prove that the file was deleted. */

@@ -1,8 +1,12 @@
 import { isStorable } from '../../actors/decider.ts';
 import { isRecord } from '../../platform/json.ts';
 import { limits } from '../../config/limits.ts';
+import type { Playback } from '../../media/image.ts';
 
-/** Image metadata, as stored in commands, events and rows. The files are in the media store. */
+/**
+ * Image metadata, as stored in commands, events and rows. The files are in the media store. A video or audio file is an image, its poster,
+ * with `playback`.
+ */
 export interface Image extends Caption {
   /** 128 random bits, also used in the image's file names. */
   readonly id: string;
@@ -10,6 +14,7 @@ export interface Image extends Caption {
   readonly height: number;
   readonly animated: boolean;
   readonly blurhash: string;
+  readonly playback?: Playback;
 }
 
 /** The metadata that the author supplies: alt text (`description`) and a focal point. */
@@ -32,7 +37,7 @@ export const isImageId = (id: unknown): boolean => typeof id === 'string' && /^[
 
 export function isImage(value: unknown): value is Image {
   if (!isRecord(value)) return false;
-  const { id, width, height, animated, blurhash, description, focus, ...unknown } = value;
+  const { id, width, height, animated, blurhash, description, focus, playback, ...unknown } = value;
   return (
     isImageId(id) &&
     [width, height].every((side) => Number.isInteger(side) && (side as number) > 0) &&
@@ -40,9 +45,24 @@ export function isImage(value: unknown): value is Image {
     typeof blurhash === 'string' &&
     (description === undefined || (typeof description === 'string' && isStorable(description))) &&
     (focus === undefined || isFocus(focus)) &&
+    (playback === undefined || isPlayback(playback)) &&
     Object.keys(unknown).length === 0
   );
 }
+
+function isPlayback(playback: unknown): boolean {
+  if (!isRecord(playback)) return false;
+  const { type, durationMs, frameRate = 0, ...unknown } = playback;
+  return (
+    (type === 'video' || type === 'audio') &&
+    Number.isInteger(durationMs) &&
+    Number.isFinite(frameRate) &&
+    Object.keys(unknown).length === 0
+  );
+}
+
+/** Video and audio need event generation 5 and message format 7. */
+export const hasClips = (media: readonly Image[] | undefined): boolean => media?.some(({ playback }) => playback !== undefined) ?? false;
 
 export function isFocus(focus: unknown): boolean {
   return isRecord(focus) && [focus['x'], focus['y']].every((part) => typeof part === 'number' && Math.abs(part) <= 1);

@@ -43,7 +43,7 @@ export const importJob = defineJob('import', parameters, async (node, { password
   importing.add(node);
   let uploader: ImageUploader | undefined;
   async function open() {
-    uploader ??= node.readSide && (await openUploader({ ...node, database: node.readSide.database }, node.media));
+    uploader ??= node.readSide && (await openUploader({ ...node, database: node.readSide.database }, node, context.signal));
     // The read model must be current, because it shows which posts an earlier import created.
     if (uploader) await waitUntilReadable(node, context);
     return uploader;

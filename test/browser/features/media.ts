@@ -6,9 +6,10 @@ import { gql, register } from '../../support/graphql-client.ts';
 import { axeViolations } from '../../support/windows.ts';
 import type { Window, Windows } from '../../support/windows.ts';
 
+const addImages = /^Add images/;
 const phone = { viewport: { width: 390, height: 800 }, hasTouch: true, isMobile: true };
 const sample = (name: string) => readFile(new URL(`../../pictures/${name}`, import.meta.url));
-const button = (within: Window | Locator, name: string) => within.getByRole('button', { name, exact: true });
+const button = (within: Window | Locator, name: string | RegExp) => within.getByRole('button', { name, exact: true });
 
 export function mediaTests(stage: () => { site: string; gateway: string; windows: Windows }): void {
   let site: string, gateway: string, windows: Windows;
@@ -47,7 +48,7 @@ export function mediaTests(stage: () => { site: string; gateway: string; windows
     const photographer = await openAsNewUser('photographer', '/');
     const photo = sharp({ create: { width: 10_000, height: 7_500, channels: 3, background: 'teal' } }).withMetadata({ orientation: 6 });
     const buffer = Buffer.concat([await photo.jpeg({ optimiseCoding: false }).toBuffer(), Buffer.alloc(16 * 1024 * 1024)]);
-    const [chooser] = await Promise.all([photographer.waitForEvent('filechooser'), button(photographer, 'Add images').click()]);
+    const [chooser] = await Promise.all([photographer.waitForEvent('filechooser'), button(photographer, addImages).click()]);
     const [response] = await Promise.all([
       photographer.waitForResponse('**/media', { timeout: 60_000 }),
       chooser.setFiles({ name: 'photo.jpg', mimeType: 'image/jpeg', buffer }, { timeout: 60_000 }),
@@ -57,13 +58,13 @@ export function mediaTests(stage: () => { site: string; gateway: string; windows
 
   test('attaches images by file picker, paste, drop and camera, and publishes them in order with alt text', async () => {
     const [alba, boris] = await Promise.all([openAsNewUser('alba', '/'), openAsNewUser('boris', '/everyone', phone)]);
-    await choose(alba, 'Add images', 'orientation-6.jpg', 'photo.heic');
+    await choose(alba, addImages, 'orientation-6.jpg', 'photo.heic');
     await alba.getByText(/Use JPEG instead/).waitFor();
     expect(await button(alba, 'Post').isDisabled()).toBe(true);
     await transferFile(alba.getByLabel('What’s happening?'), 'paste', 'transparent.png');
     await transferFile(alba.getByRole('heading', { name: 'Home' }), 'drop', 'location.jpg');
-    await choose(alba, 'Add images', 'photo.avif');
-    await alba.getByText('You can attach up to 4 images.').waitFor();
+    await choose(alba, addImages, 'photo.avif');
+    await alba.getByText('You can attach up to 4 files.').waitFor();
     expect(await axeViolations(alba, '.composer')).toEqual([]);
     await button(alba, 'Remove image 2').click();
     await alba.getByLabel('Alt text for image 1').fill('Upright');
@@ -88,7 +89,7 @@ export function mediaTests(stage: () => { site: string; gateway: string; windows
     await choose(boris, 'Take a photo', 'display-p3.jpg');
     await button(boris.getByRole('dialog'), 'Reply').click();
     await alba.getByRole('link', { name: 'Notifications 1 unread' }).click();
-    await poll(() => loaded(alba.getByRole('article', { name: 'boris: An image' }).getByRole('img'))).toHaveLength(1);
+    await poll(() => loaded(alba.getByRole('article', { name: 'boris: An attachment' }).getByRole('img'))).toHaveLength(1);
   });
 
   test('keeps attachments across reloads, disconnections and expired uploads, and deletes them on logout', async () => {
@@ -96,7 +97,7 @@ export function mediaTests(stage: () => { site: string; gateway: string; windows
     const feed = carla.getByRole('feed');
     const cut = gate();
     await carla.route('**/media', (route) => cut.passed.then(() => route.abort()));
-    await choose(carla, 'Add images', 'location.jpg');
+    await choose(carla, addImages, 'location.jpg');
     await carla.getByRole('progressbar', { name: 'Uploading image 1' }).waitFor();
     cut.open();
     await carla.getByLabel('Alt text for image 1').fill('From a tunnel');
@@ -116,14 +117,14 @@ export function mediaTests(stage: () => { site: string; gateway: string; windows
 
     // Simulate an expired upload.
     await carla.route('**/media', (route) => route.fulfill({ json: { id: '0'.repeat(32) } }), { times: 1 });
-    await choose(carla, 'Add images', 'location.jpg');
+    await choose(carla, addImages, 'location.jpg');
     await carla.getByLabel('Alt text for image 1').fill('From last week');
     await button(carla, 'Post').click();
     await poll(() => loaded(feed.getByRole('img'))).toEqual(['From last week', 'From a tunnel']);
 
     await transferFile(carla.getByLabel('What’s happening?'), 'drop', 16 * 1024 * 1024 + 1);
     await carla.getByText('up to 16 MiB').waitFor();
-    await choose(carla, 'Add images', 'location.jpg');
+    await choose(carla, addImages, 'location.jpg');
     await poll(() => storedFiles(carla)).toBe(1);
     await carla.getByRole('link', { name: 'Settings' }).click();
     await button(carla, 'Log out').click();
@@ -250,7 +251,7 @@ export function mediaTests(stage: () => { site: string; gateway: string; windows
   });
 }
 
-async function choose(window: Window, label: string, ...names: string[]): Promise<void> {
+async function choose(window: Window, label: string | RegExp, ...names: string[]): Promise<void> {
   const [chooser] = await Promise.all([window.waitForEvent('filechooser'), button(window, label).click()]);
   // Phones report every image as JPEG.
   await chooser.setFiles(await Promise.all(names.map(async (name) => ({ name, mimeType: 'image/jpeg', buffer: await sample(name) }))));

@@ -22,7 +22,7 @@ export const hasShortcuts = storedSignal('shortcuts', true);
 
 /** Shortcuts do not apply in forms, menus and dialogs. */
 function isTyping({ target, isComposing }: KeyboardEvent): boolean {
-  const isInForm = target instanceof Element && target.closest('form, input, textarea, select, [role=menu]') !== null;
+  const isInForm = target instanceof Element && target.closest('form, input, textarea, select, video, audio, [role=menu]') !== null;
   return isInForm || isComposing || document.querySelector('dialog[open]') !== null;
 }
 

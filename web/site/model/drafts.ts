@@ -37,6 +37,8 @@ export interface Attachment {
   /** Identifies both the stored file and its upload. */
   readonly key: string;
   readonly description: string;
+  /** Whether it is a video or audio file. */
+  readonly isClip?: boolean;
 }
 
 export const emptyDraft: Draft = {

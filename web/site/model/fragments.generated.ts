@@ -4,6 +4,8 @@ export type FilterAction = 'BLUR' | 'HIDE' | 'WARN';
 
 export type FilterContext = 'ACCOUNT' | 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD';
 
+export type PlaybackType = 'AUDIO' | 'VIDEO';
+
 export type PostVisibility = 'FOLLOWERS' | 'PUBLIC' | 'UNLISTED';
 
 export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
@@ -63,8 +65,9 @@ export type Media = {
   readonly description: string | null;
   readonly focus: { readonly x: number; readonly y: number } | null;
   readonly blurhash: string;
+  readonly playback: { readonly type: PlaybackType; readonly url: string; readonly seconds: number } | null;
 };
-export const mediaFragment = "fragment Media on Media{url previewUrl width height animated description focus{x y}blurhash}";
+export const mediaFragment = "fragment Media on Media{url previewUrl width height animated description focus{x y}blurhash playback{type url seconds}}";
 
 export type PostContent = {
   readonly id: string;

@@ -80,7 +80,7 @@ function instanceV1(site: SiteInfo, contact: Account | null) {
   };
 }
 
-function commonFields({ about, root, version, isMembersOnly, pushKey }: SiteInfo) {
+function commonFields({ about, root, version, isMembersOnly, pushKey, uploadLimits }: SiteInfo) {
   const pages = { about: `${root}/about`, privacy_policy: `${root}/privacy`, status: null, terms_of_service: null };
   return {
     title: about.name,
@@ -92,6 +92,7 @@ function commonFields({ about, root, version, isMembersOnly, pushKey }: SiteInfo
       urls: { streaming: root.replace(/^http/, 'ws'), ...pages },
       vapid: { public_key: pushKey },
       timelines_access: timelinesAccess(isMembersOnly ? 'authenticated' : 'public'),
+      media_attachments: toMediaLimits(uploadLimits),
       ...capabilities,
     },
   };
@@ -117,16 +118,6 @@ const capabilities = {
     profile_field_name_limit: 255,
     profile_field_value_limit: 255,
   },
-  media_attachments: {
-    supported_mime_types: ['image/jpeg', 'image/png', 'image/webp', 'image/gif', 'image/avif'],
-    description_limit: limits.mediaDescriptionGraphemesMax,
-    image_size_limit: limits.mediaBytesMax,
-    // Apps downscale images to this size. It covers progressive images too. Only AVIF has a lower limit.
-    image_matrix_limit: limits.mediaProgressivePixelsMax,
-    video_size_limit: 0,
-    video_frame_rate_limit: 0,
-    video_matrix_limit: 0,
-  },
   polls: {
     max_options: limits.pollOptionsMax,
     max_characters_per_option: limits.pollOptionGraphemesMax,
@@ -136,6 +127,20 @@ const capabilities = {
   translation: { enabled: false },
   limited_federation: false,
 };
+
+function toMediaLimits({ image, video, audio }: SiteInfo['uploadLimits']) {
+  return {
+    supported_mime_types: [image, video, audio].flatMap((kind) => kind?.mimeTypes ?? []),
+    description_limit: limits.mediaDescriptionGraphemesMax,
+    image_size_limit: image.bytesMax,
+    // Apps downscale images to this size. It covers progressive images too. Only AVIF has a lower limit.
+    image_matrix_limit: limits.mediaProgressivePixelsMax,
+    video_size_limit: video?.bytesMax ?? 0,
+    // Any frame rate is accepted. This is that of a phone's slow motion.
+    video_frame_rate_limit: video ? 240 : 0,
+    video_matrix_limit: video ? limits.videoPixelsMax : 0,
+  };
+}
 
 function toRules({ rules }: About) {
   return rules.map((text, index) => ({ id: String(index + 1), text, hint: '' }));

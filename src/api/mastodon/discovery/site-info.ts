@@ -3,6 +3,7 @@ import { findLogoUrl } from '../../../network/instance/about/logo.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { getSiteCounts } from '../../../network/reporting/statistics/site-counts.ts';
 import { readVersion } from '../../../platform/version.ts';
+import { getUploadLimits } from '../../../network/instance/media/service/upload-limits.ts';
 
 export type SiteInfo = Awaited<ReturnType<typeof readSiteInfo>>;
 let version: string | undefined;
@@ -10,14 +11,15 @@ let version: string | undefined;
 /** The data shared by the instance and NodeInfo documents. */
 export async function readSiteInfo(context: Context) {
   const { services, clientInfo } = context;
-  const [about, logoUrl, mode, counts, pushKey] = await Promise.all([
+  const [about, logoUrl, mode, counts, pushKey, uploadLimits] = await Promise.all([
     services.about.read(),
     findLogoUrl(services.about, clientInfo.publicUrl),
     getRegistrationMode(context),
     getSiteCounts(services),
     services.webPush.publicKey(),
+    getUploadLimits(context),
   ]);
   version ??= readVersion().version;
   const registration = { isOpen: mode === 'OPEN' || mode === 'APPROVAL', needsApproval: mode === 'APPROVAL' };
-  return { about, logoUrl, counts, pushKey, version, root: clientInfo.publicUrl, isMembersOnly: services.membersOnly.isOn, ...registration };
+  return { about, logoUrl, counts, pushKey, uploadLimits, version, root: clientInfo.publicUrl, isMembersOnly: services.membersOnly.isOn, ...registration };
 }

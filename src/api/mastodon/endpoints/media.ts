@@ -1,33 +1,44 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { limits } from '../../../config/limits.ts';
-import { MediaError } from '../../../media/image.ts';
+import { serverMessage } from '../../../i18n/server-message.ts';
+import { receiveForm } from '../../../media/receive.ts';
 import { toStoreError } from '../../../media/store/file-store.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { MediaInput } from '../../../network/instance/media/service/claim.ts';
-import { isImageId } from '../../../network/model/image.ts';
-import type { Image, Purpose } from '../../../network/model/image.ts';
-import { uploadImage, deleteUpload, describeUpload, getUpload, keepForRedraft } from '../../../network/instance/media/service/uploads.ts';
-import { toAttachment, toRedraftAttachment } from '../entities/attachment.ts';
+import type { Caption, Image, Purpose } from '../../../network/model/image.ts';
+import { uploadImage, keepForRedraft } from '../../../network/instance/media/service/uploads.ts';
+import { toAttachment, toPendingAttachment, toRedraftAttachment } from '../entities/attachment.ts';
 import { numericIdToHex, hexToNumericId } from '../../../network/model/numeric-ids.ts';
 import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
-import type { Params } from '../transport/params.ts';
-import { orNotFound, invalid } from '../transport/errors.ts';
-import { completeWrite } from '../complete-write.ts';
+import { Params } from '../transport/params.ts';
+import { orNotFound, invalid, MastodonError } from '../transport/errors.ts';
+import { withValidationErrors } from '../complete-write.ts';
 import { parseIds } from './accounts.ts';
 import { mediaErrors } from '../../../network/instance/media/errors.ts';
 import type { Upload } from '../../../network/instance/media/uploads.ts';
+import {
+  cancelUpload,
+  changeCaption,
+  findUploadState,
+  isPending,
+  startUpload,
+  waitForUpload,
+} from '../../../network/instance/media/service/upload-states.ts';
+import type { UploadState } from '../../../network/instance/media/service/upload-states.ts';
+import { parseCaption } from '../../../network/instance/media/caption.ts';
 
-export const mediaRoutes = [
-  ...['v1', 'v2'].map((version) => ({
-    ...route(`POST /api/${version}/media`, 'write:media', upload),
-    onFile: imageUploadHandler({ file: 'post' }),
-  })),
-  route('GET media/:id', 'write:media', async (call) => serializeUpload(await requireUpload(call), call.context)),
-  route('PUT media/:id', 'write:media', async (call) => updateCaption(await requireUpload(call), call)),
+export const mediaRoutes: readonly Route[] = [
+  { ...route('POST media', 'write:media', (call) => upload(call, { waits: true })), readsBody: true },
+  { ...route('POST /api/v2/media', 'write:media', (call) => upload(call, { waits: false })), readsBody: true },
+  route('GET media/:id', 'write:media', async (call) => respond(call, await requireUpload(call), 206)),
+  {
+    ...route('PUT media/:id', 'write:media', updateCaption),
+    onFile: () => Promise.reject(invalid('A thumbnail cannot be changed later. Upload the file again, together with its thumbnail.')),
+  },
   route('DELETE media/:id', 'write:media', async (call) => {
-    await completeWrite(call.context, deleteUpload(call.context, await requireUpload(call)));
+    await withValidationErrors(async () => cancelUpload(call.context, await requireUpload(call)));
     return {};
   }),
 ];
@@ -54,26 +65,44 @@ export function resolveMedia(call: Call, attached: readonly Image[] = []): Promi
   const captions = call.params.records('media_attributes');
   return Promise.all(
     parseIds(call, limits.mediaPerPostMax, 'media_ids').map(async (numericId) => {
-      const image =
-        attached.find(({ id }) => hexToNumericId(id) === numericId) ?? (await findUploadByNumericId(numericId, call.context))?.picture;
-      if (image === undefined) throw invalid(mediaErrors['media-not-found'].message);
+      const picture = attached.find(({ id }) => hexToNumericId(id) === numericId);
+      const found = picture ? { picture } : await findUploadByNumericId(numericId, call.context);
+      if (found === undefined) throw invalid(mediaErrors['media-not-found'].message);
+      if (isPending(found)) throw invalid((found.error ?? serverMessage('error.clipNotReady')).message);
       const caption = captions.find((each) => each.text('id') === numericId);
-      return { id: image.id, ...(caption && parseCaptionParams(caption, image)) };
+      return { id: found.picture.id, ...(caption && parseCaptionParams(caption, found.picture)) };
     }),
   );
 }
 
-async function upload(call: Call) {
-  const id = call.params.text('file') ?? '';
-  if (!isImageId(id)) throw new MediaError('media-file-missing');
-  return updateCaption(orNotFound(await findUploadByNumericId(hexToNumericId(id), call.context)), call);
+async function upload(call: Call, { waits }: { readonly waits: boolean }): Promise<object> {
+  const { context, params, request, reply } = call;
+  const isWaiting = () => !reply.raw.destroyed;
+  const started = await startUpload(context, {
+    isWaiting,
+    async send(path, admitClip) {
+      const fields = new Params([...(await receiveForm(request.raw, path, admitClip))]);
+      return {
+        purpose: 'post',
+        ...(await withValidationErrors(() => parseCaption(parseCaptionParams(fields, parseCaptionParams(params, {}))))),
+      };
+    },
+  });
+  return respond(call, waits ? await waitForUpload(context, started, isWaiting) : started, 202);
 }
 
-async function updateCaption(before: Upload, { params, context }: Call) {
-  return serializeUpload(
-    await completeWrite(context, describeUpload(context, before, parseCaptionParams(params, before.picture))),
-    context,
-  );
+async function updateCaption(call: Call): Promise<object> {
+  const before = await requireUpload(call);
+  const caption = parseCaptionParams(call.params, isPending(before) ? before.caption : before.picture);
+  return respond(call, await withValidationErrors(() => changeCaption(call.context, before, caption)), 200);
+}
+
+function respond({ context, reply }: Call, state: UploadState, statusIfPending: number): object {
+  if (!isPending(state)) return serializeUpload(state, context);
+  // Apps would keep polling after a 503.
+  if (state.error) throw new MastodonError(422, state.error.message);
+  reply.code(statusIfPending);
+  return toPendingAttachment(state);
 }
 
 /** The attachments of a deleted status, ready to be posted again. */
@@ -86,14 +115,14 @@ function serializeUpload({ picture: image, isShown, wasShown }: Upload, context:
   return wasShown && !isShown ? toRedraftAttachment(image, context) : toAttachment({ ...image, signed: true }, context);
 }
 
-function parseCaptionParams(params: Params, before: Image) {
+function parseCaptionParams(params: Params, before: Caption): Caption {
   const [x, y = NaN] = params.text('focus')?.split(',').map(Number) ?? [];
   return { description: params.raw('description') ?? before.description, focus: x === undefined ? before.focus : { x, y } };
 }
 
 const requireUpload = async ({ params, context }: Call) => orNotFound(await findUploadByNumericId(params.required('id'), context));
 
-async function findUploadByNumericId(numericId: string, context: Context): Promise<Upload | undefined> {
+async function findUploadByNumericId(numericId: string, context: Context): Promise<UploadState | undefined> {
   const idPrefix = numericIdToHex(numericId);
-  return idPrefix === undefined ? undefined : getUpload(context, idPrefix);
+  return idPrefix === undefined ? undefined : findUploadState(context, idPrefix);
 }

@@ -13,6 +13,7 @@ import { parsePostId } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostEdited } from './events.ts';
 import { postCharges } from '../posts/charges.ts';
+import { hasClips } from '../../model/image.ts';
 
 // Actors do not store the text of posts. The gateway builds the new version from the latest one, and the actor uses the edit number to
 // check that no other edit came in between.
@@ -57,7 +58,7 @@ const editPost: CommandDefinition<EditPost, EditsState & PostsState & PollsState
   rateLimit: { charges: ({ text, formerHandles }, author, namespace) => postCharges({ text, formerHandles }, author, namespace) },
   format: 6,
   requiredFormat: ({ details, history, changesData, refused }) =>
-    (details.poll ?? details.data ?? history ?? changesData ?? refused) ? 7 : undefined,
+    (details.poll ?? details.data ?? history ?? changesData ?? refused) || hasClips(details.media) ? 7 : undefined,
   parse(body) {
     const { number, asked, formerHandles, history, preview } = body;
     if (history !== undefined && !isPostHistory(history)) return undefined;

@@ -10,6 +10,7 @@ import type { PostDetails } from '../posts/details.ts';
 import type { PostHistory, PostRow } from '../../model/post-row.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { eraseContent, postImagesKey, postKey, removedImagesRule } from '../posts/redaction.ts';
+import { hasClips } from '../../model/image.ts';
 
 /** Contains the complete new content, not a diff. */
 export type PostEdited = {
@@ -32,7 +33,9 @@ export const editEvents = {
     generation: 5,
     // Version 1 could not change a poll, and had no history or data.
     oldest: ({ details, history }) =>
-      (details?.poll ?? details?.data ?? history) ? { version: 2, generation: 5 } : { version: 1, generation: 4 },
+      (details?.poll ?? details?.data ?? history) || hasClips(details?.media)
+        ? { version: 2, generation: 5 }
+        : { version: 1, generation: 4 },
     upcasters: { 1: (fields) => fields },
     personal: ['text', 'details', 'formerHandles'],
     redaction: {

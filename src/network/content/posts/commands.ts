@@ -16,7 +16,7 @@ import { operatorFlagFormat, parseOperatorFlag } from '../../model/operator-flag
 import { isValidPoll, pollFingerprintFields } from '../../model/poll.ts';
 import type { LockState } from '../../graph/follow-requests/commands.ts';
 import { IdSet } from '../../../actors/id-set.ts';
-import { isWithinMediaLimits } from '../../model/image.ts';
+import { isWithinMediaLimits, hasClips } from '../../model/image.ts';
 import { postCharges, withoutBystanders } from './charges.ts';
 import { postTextRejection, importedTextRejection } from './text-rules.ts';
 import { isQuotePolicy, isQuoteRestriction } from '../../model/quote-policy.ts';
@@ -69,7 +69,7 @@ export const createPost: PostCommandDefinition<CreatePost> = {
   format: 3,
   requiredFormat({ details, closed, refused, quotePolicy }) {
     if (isQuoteRestriction(quotePolicy)) return 7;
-    if (refused || details?.data) return 7;
+    if (refused || details?.data || hasClips(details?.media)) return 7;
     if (closed || !isPublicOrUnlisted(details)) return 6;
     return details && (details.media || details.to || details.answers || details.quote || details.poll ? 6 : 4);
   },

@@ -8,6 +8,7 @@ import { isPublicOrUnlisted, isPostDetails } from './details.ts';
 import type { PostDetails } from './details.ts';
 import { isPostHistory } from './history.ts';
 import { eraseContent, postKey, removedImagesRule, votesKey } from './redaction.ts';
+import { hasClips } from '../../model/image.ts';
 
 export type PostCreated = {
   readonly type: 'PostCreated';
@@ -42,7 +43,7 @@ export const postEvents = {
     },
     oldest({ details, history }) {
       if (history !== undefined || details?.data !== undefined) return { version: 4, generation: 5 };
-      if (details?.quotePolicy) return { version: 4, generation: 5 };
+      if (details?.quotePolicy || hasClips(details?.media)) return { version: 4, generation: 5 };
       if (details === undefined) return { version: 1, generation: 1 };
       const { media, quote, poll, to, answers } = details;
       return isPublicOrUnlisted(details) && !(media ?? quote ?? poll ?? to ?? answers)

@@ -15,7 +15,7 @@ export const contentFields = {
   contentWarning: ['string | null', 'The content warning.'],
   sensitive: ['boolean', 'Whether the images are marked as sensitive.'],
   language: ['string | null', 'A BCP 47 language tag.'],
-  mediaIds: ['string[]', 'The ids of the images. Query `Post.media` for their URLs.'],
+  mediaIds: ['string[]', 'The ids of the images, videos and audio files. Query `Post.media` for their URLs.'],
 } as const;
 
 export function toContentData({ postId, text, details }: PostContent) {

@@ -3,6 +3,7 @@ import type { StateTable } from '../../model/state-table.ts';
 import { mediaErrors } from './errors.ts';
 import type { Images } from './images.ts';
 import { uploadsTable } from './uploads.ts';
+import { transcodesTable } from './clips/transcodes.ts';
 
 export const uploadsState: StateTable = {
   name: 'starling.uploads',
@@ -17,7 +18,7 @@ export const uploadsState: StateTable = {
 export const mediaFeature: Feature<'media'> = {
   errors: mediaErrors,
   state: {
-    migrations: [uploadsTable],
+    migrations: [uploadsTable, transcodesTable],
     tables: [
       {
         name: 'starling.sweeper_rests',
@@ -29,6 +30,15 @@ export const mediaFeature: Feature<'media'> = {
         onErasure: { skipBecause: 'it stores nothing about users' },
       },
       uploadsState,
+      {
+        name: 'starling.transcodes',
+        description: 'the progress of video and audio uploads',
+        notInLogBecause: 'the data is short-lived',
+        backup: 'none',
+        onAccountDeletion: { deleteBy: 'owner' },
+        expiry: { timestamp: 'expires_at' },
+        onErasure: 'rewrite',
+      },
     ],
   },
   resolvers: () => import('./resolvers.ts'),

@@ -1,6 +1,8 @@
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { imageUrl } from './urls.ts';
 import type { Attachment } from './urls.ts';
+import { formatPlayback } from './clips/playback.ts';
+import { getUploadLimits } from './service/upload-limits.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -9,8 +11,13 @@ declare module '../../model/graphql/sources.ts' {
 }
 
 export const resolvers = {
+  Query: {
+    uploadLimits: (_, __, context) => getUploadLimits(context),
+  },
+
   Media: {
     url: (image, _, context) => imageUrl(context, image, 'original'),
     previewUrl: (image, _, context) => imageUrl(context, image, 'small'),
+    playback: (image, _, context) => formatPlayback(image, (name) => imageUrl(context, image, name)),
   },
 } satisfies Resolvers;

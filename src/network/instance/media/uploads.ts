@@ -64,10 +64,11 @@ export function createUploads(database: Database) {
   const query = <Row extends object>(name: string, text: string, ...values: unknown[]) => database.query<Row>({ name, text, values });
 
   return {
-    async add(owner: UserId, purpose: Purpose, image: Image, files: Encoded['files']): Promise<void> {
+    /** Without `image`, the upload cannot be found or claimed yet. */
+    async add(id: string, owner: UserId, purpose: Purpose, files: Encoded['files'], image?: Image): Promise<void> {
       const insert = `insert into starling.uploads values ($1, $2, $3, 'new', ${newLease}, $4, $5, $6)`;
       const bytes = files.original.bytes + files.small.bytes;
-      await query('add-upload', insert, image.id, owner, purpose, JSON.stringify(image), JSON.stringify(files), bytes);
+      await query('add-upload', insert, id, owner, purpose, image ? JSON.stringify(image) : null, JSON.stringify(files), bytes);
     },
 
     /** Marks the upload for deletion by the sweeper. */
@@ -93,9 +94,10 @@ export function createUploads(database: Database) {
       return (await query('discard-upload', update, id, owner)).length > 0;
     },
 
-    async countUnused(owner: UserId): Promise<number> {
-      const count = `select count(*) from starling.uploads where owner = $1 and lease_ends > now() and state <> 'going' and not ${wasUsed}`;
-      return Number((await query<{ count: string }>('unused-uploads', count, owner))[0]!.count);
+    async measureUnused(owner: UserId): Promise<{ readonly count: number; readonly bytes: number }> {
+      const select = `select count(*)::float8, coalesce(sum(bytes), 0)::float8 as bytes from starling.uploads
+        where owner = $1 and lease_ends > now() and state <> 'going' and not ${wasUsed}`;
+      return (await query<{ count: number; bytes: number }>('unused-uploads', select, owner))[0]!;
     },
 
     /**

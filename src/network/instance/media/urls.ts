@@ -1,14 +1,16 @@
-import type { Variant } from '../../../media/image.ts';
+import type { FileName } from '../../../media/image.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import type { Image } from '../../model/image.ts';
+import { withPoster } from './clips/playback.ts';
 
 export interface Attachment extends Image {
   /** The image is not public, so its URLs need a signature. */
   readonly signed?: true | undefined;
 }
 
-export function imageUrl({ services, clientInfo }: Context, { id, signed }: Attachment, variant: Variant): string {
-  return services.images.urlOf(id, variant, clientInfo.publicUrl) + signatureQuery(services, id, signed);
+export function imageUrl({ services, clientInfo }: Context, image: Attachment, name: FileName): string {
+  const { id, signed } = image;
+  return services.images.urlOf(id, withPoster(image, name), clientInfo.publicUrl) + signatureQuery(services, id, signed);
 }
 
 function signatureQuery({ images: { signatures }, membersOnly }: NetworkServices, id: string, signed: true | undefined): string {
@@ -29,3 +31,8 @@ export const redraftSigningInput = (imageId: string): string => `${imageId} for 
 
 /** The text to sign for a URL that shows an image even though its post or owner is gone. */
 export const evidenceSigningInput = (imageId: string): string => `${imageId} as evidence`;
+
+export function evidenceUrl({ services: { images }, clientInfo }: Context, image: Image, name: FileName): string {
+  const signature = images.signatures.sign(evidenceSigningInput(image.id));
+  return `${images.urlOf(image.id, withPoster(image, name), clientInfo.publicUrl)}?signature=${signature}`;
+}

@@ -8,7 +8,7 @@ import { isLongerThan } from '../../../text/text-length.ts';
 import { isVisible } from '../../../text/visible-text.ts';
 import { createCharge, directCharge } from '../../instance/rate-limits/charges.ts';
 import type { Charge } from '../../instance/rate-limits/charges.ts';
-import { isWithinMediaLimits, isImage } from '../../model/image.ts';
+import { isWithinMediaLimits, isImage, hasClips } from '../../model/image.ts';
 import { areMessageDetails, pickMessageDetails, parseMessageId } from './events.ts';
 import type { MessageDetails, MessageId, MessageSent } from './events.ts';
 
@@ -41,7 +41,7 @@ const sendMessage: CommandDefinition<SendMessage, MessagesState, Rejection> = {
   type: 'SendMessage',
   rateLimit: { charges: messageCharges },
   format: 6,
-  requiredFormat: (command) => pickMessageDetails(command) && 7,
+  requiredFormat: (command) => (pickMessageDetails(command) || hasClips(command.media) ? 7 : undefined),
   parse({ to, media = [], contentWarning, sensitive, inReplyTo, ...body }) {
     const messageId = parseString(body['messageId'], parseMessageId);
     const text = parseString(body['text'], storableText);

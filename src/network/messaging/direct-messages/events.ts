@@ -4,7 +4,7 @@ import { isTimedId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { eraseImage, isImage } from '../../model/image.ts';
+import { eraseImage, isImage, hasClips } from '../../model/image.ts';
 import type { Image } from '../../model/image.ts';
 import { postTime } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
@@ -52,7 +52,7 @@ export const messageEvents = {
         },
       ],
     },
-    oldest: (event) => (pickMessageDetails(event) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
+    oldest: (event) => (pickMessageDetails(event) || hasClips(event.media) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
     toFields(event) {
       const details = pickMessageDetails(event);
       return [event.messageId, event.to, event.text, ...(event.media ?? []), ...(details ? [details] : [])];

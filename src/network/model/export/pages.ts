@@ -55,7 +55,7 @@ body { max-width: 38rem; margin: auto; padding: 1.5rem 1rem; font: 1rem/1.5 syst
 a { color: light-dark(#0b666b, #7fd1cb); }
 p, li { margin: 0.5rem 0; }
 article { padding: 0.75rem 0; border-top: 1px solid #8884; }
-img { display: block; max-width: 100%; height: auto; margin: 0.5rem 0; border-radius: 0.875rem; }
+img, video { display: block; max-width: 100%; height: auto; margin: 0.5rem 0; border-radius: 0.875rem; }
 .face img { width: 6rem; border-radius: 36%; }
 `,
 };

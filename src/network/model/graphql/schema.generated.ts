@@ -28,6 +28,8 @@ export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
 
 export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE' | 'QUOTE' | 'EDIT' | 'POLL' | 'POST';
 
+export type PlaybackType = 'VIDEO' | 'AUDIO';
+
 export type PostVisibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
 
 export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
@@ -779,6 +781,7 @@ export interface ObjectTypes {
   };
   EvidencePicture: {
     readonly description?: string | null;
+    readonly playback?: Source<'Playback'> | null;
     readonly url: string;
   };
   ExternalUserPayload: {
@@ -796,6 +799,11 @@ export interface ObjectTypes {
     readonly time: number;
     readonly type: string;
     readonly userId: string;
+  };
+  FileLimits: {
+    readonly bytesMax: number;
+    readonly mimeTypes: ReadonlyArray<string>;
+    readonly secondsMax?: number | null;
   };
   Filter: {
     readonly action: FilterAction;
@@ -963,6 +971,7 @@ export interface ObjectTypes {
     readonly focus?: Source<'Focus'> | null;
     readonly height: number;
     readonly id: string;
+    readonly playback?: Source<'Playback'> | null;
     readonly previewUrl: string;
     readonly url: string;
     readonly width: number;
@@ -1249,6 +1258,11 @@ export interface ObjectTypes {
     readonly store?: string | null;
     readonly stored?: Source<'StoredPictures'> | null;
   };
+  Playback: {
+    readonly seconds: number;
+    readonly type: PlaybackType;
+    readonly url: string;
+  };
   Poll: {
     readonly changedAfterVoting: boolean;
     readonly ended: boolean;
@@ -1434,6 +1448,7 @@ export interface ObjectTypes {
     readonly unreadConversations: number;
     readonly unreadNotifications: number;
     readonly unreadStanding: number;
+    readonly uploadLimits: Source<'UploadLimits'>;
     readonly user?: Source<'User'> | null;
     readonly userByExternalId?: Source<'User'> | null;
     readonly viewer?: Source<'User'> | null;
@@ -1704,6 +1719,11 @@ export interface ObjectTypes {
   UndoEmailChangePayload: {
     readonly resetToken?: string | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  UploadLimits: {
+    readonly audio?: Source<'FileLimits'> | null;
+    readonly image: Source<'FileLimits'>;
+    readonly video?: Source<'FileLimits'> | null;
   };
   User: {
     readonly avatar?: Source<'Media'> | null;

@@ -1,10 +1,11 @@
 import { toNumericId, unpackPosition } from '../../../events/position.ts';
-import { evidenceSigningInput } from '../../instance/media/urls.ts';
+import { evidenceUrl } from '../../instance/media/urls.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { Image } from '../../model/image.ts';
 import type { Evidence } from './posts.ts';
 import { listEvidenceVersions } from './service.ts';
 import { decodeData } from '../../model/data.ts';
+import { formatPlayback } from '../../instance/media/clips/playback.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -24,7 +25,7 @@ export const resolvers = {
   },
 
   EvidencePicture: {
-    url: ({ id }, _, { services: { images }, clientInfo }) =>
-      `${images.urlOf(id, 'original', clientInfo.publicUrl)}?signature=${images.signatures.sign(evidenceSigningInput(id))}`,
+    url: (image, _, context) => evidenceUrl(context, image, 'original'),
+    playback: (image, _, context) => formatPlayback(image, (name) => evidenceUrl(context, image, name)),
   },
 } satisfies Resolvers;

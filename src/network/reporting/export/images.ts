@@ -1,5 +1,6 @@
 import type { Image } from '../../model/image.ts';
 import type { ExportedFile, Exporter, ExportSource } from '../../model/export/exporter.ts';
+import { fileExtensions } from '../../../media/store/media-store.ts';
 
 /**
  * Skips images whose file is missing.
@@ -9,7 +10,7 @@ export async function* imageFiles(source: ExportSource, exporters: readonly Expo
   for await (const { id } of usedImages(source, exporters)) {
     const file = source.images.has(id) ? undefined : await source.store?.get(`${id}.original`);
     if (file === undefined) continue;
-    const path = `media_attachments/${id}.${file.type === 'image/webp' ? 'webp' : 'jpg'}`;
+    const path = `media_attachments/${id}.${fileExtensions[file.type]}`;
     source.images.set(id, { path, type: file.type });
     yield { name: path, content: file.read() };
   }

@@ -16,7 +16,7 @@ export function createZipStream(files: AsyncIterable<ExportedFile>): Readable {
     for await (const { name, content } of files) {
       current = content instanceof Readable ? content : Readable.from(content, { objectMode: false });
       if (output.destroyed) current.destroy();
-      else zip.addReadStream(current, name, { compress: !/\.(?:jpg|webp)$/.test(name) });
+      else zip.addReadStream(current, name, { compress: !/\.(?:jpg|webp|mp4|m4a)$/.test(name) });
       await finished(current);
     }
     zip.end();

@@ -13,8 +13,9 @@ import { discardDraft } from '../../model/outbox.ts';
 import type { Attachment } from '../../model/drafts.ts';
 import { cachedPost } from '../../model/posts.ts';
 import { upload, uploadOf } from '../../instance/media/uploads.ts';
+import { AttachButton } from '../../instance/media/attach-button.tsx';
 import { Attachments } from '../../instance/media/attachments.tsx';
-import { FilePicker, handlePastedFiles } from '../../instance/media/file-picker.tsx';
+import { handlePastedFiles } from '../../instance/media/file-picker.tsx';
 import { knownLanguages } from '../posts/composer/language.ts';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
 import { Quoted } from '../quotes/quote.tsx';
@@ -93,9 +94,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
         {poll && <PollEditor poll={poll} onChange={(changed) => change({ poll: changed })} />}
         {quote && <div class="quote">{quote.post ? <Quoted post={quote.post} /> : t('quotes.unavailable')}</div>}
         <footer role="none">
-          <FilePicker class="round-button" label={t('media.add')} from="many" onFiles={onFiles}>
-            <Icon name="image" />
-          </FilePicker>
+          <AttachButton onFiles={onFiles} />
           <Counter id={counter} text={text} />
         </footer>
       </div>

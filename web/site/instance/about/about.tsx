@@ -10,6 +10,7 @@ import { Query } from '../../components/query.tsx';
 import { site, isMembersOnly } from '../../../base/site.ts';
 import type { About } from './operations.generated.ts';
 import { aboutQuery } from './operations.generated.ts';
+import { AcceptedFiles } from '../media/accepted-files.tsx';
 import './about.css';
 
 export function AboutPage({ staff }: { readonly staff: ComponentChildren }) {
@@ -28,6 +29,7 @@ export function AboutPage({ staff }: { readonly staff: ComponentChildren }) {
               <p>{registrationModeTexts[about.joining]}</p>
             </section>
             {staff}
+            <AcceptedFiles />
             <Contact contact={about.contact} />
             <div class="about-row">
               <a class="button" href={siteUrl('/privacy')}>

@@ -5,6 +5,7 @@ import { loadFile } from './files.ts';
 import type { Attachment } from '../../model/drafts.ts';
 import { uploadAgain, uploadOf } from './uploads.ts';
 import { useObjectUrl } from './file-picker.tsx';
+import type { Upload } from './uploads.ts';
 import './attachments.css';
 
 const descriptionMax = 1_500;
@@ -43,8 +44,8 @@ export function Attachments({ pictures, onChange }: AttachmentsProps) {
           <textarea
             rows={2}
             dir="auto"
-            aria-label={t('media.altText', { number: index + 1 })}
-            placeholder={t('media.altTextHint')}
+            aria-label={t(image.isClip ? 'clips.descriptionOf' : 'media.altText', { number: index + 1 })}
+            placeholder={t(image.isClip ? 'clips.descriptionHint' : 'media.altTextHint')}
             hidden={uploadOf(image.key).state === 'refused'}
             value={image.description}
             onInput={(event) => onChange(pictures.with(index, { ...image, description: event.currentTarget.value }))}
@@ -57,19 +58,19 @@ export function Attachments({ pictures, onChange }: AttachmentsProps) {
               <>
                 <Tool
                   icon="up"
-                  label={t('media.moveUp', { number: index + 1 })}
+                  label={t(image.isClip ? 'clips.moveUp' : 'media.moveUp', { number: index + 1 })}
                   isDisabled={index === 0}
                   onClick={() => move(index, index - 1)}
                 />
                 <Tool
                   icon="down"
-                  label={t('media.moveDown', { number: index + 1 })}
+                  label={t(image.isClip ? 'clips.moveDown' : 'media.moveDown', { number: index + 1 })}
                   isDisabled={index === pictures.length - 1}
                   onClick={() => move(index, index + 1)}
                 />
               </>
             )}
-            <Tool icon="close" label={t('media.remove', { number: index + 1 })} onClick={() => onChange(pictures.toSpliced(index, 1))} />
+            <Tool icon="close" label={t(image.isClip ? 'clips.remove' : 'media.remove', { number: index + 1 })} onClick={() => onChange(pictures.toSpliced(index, 1))} />
           </div>
         </li>
       ))}
@@ -77,28 +78,29 @@ export function Attachments({ pictures, onChange }: AttachmentsProps) {
   );
 }
 
-/** Previews the local file, so that it appears immediately and works offline. */
-export function Thumbnail({ image: { key }, number }: { readonly image: Attachment; readonly number: number }) {
+/** Previews the local file, so that it appears immediately and works offline. The browser may be unable to decode a video, so that waits for its poster. */
+export function Thumbnail({ image: { key, isClip }, number }: { readonly image: Attachment; readonly number: number }) {
   const upload = uploadOf(key);
   const [file, setFile] = useState<Blob>();
   const [isBroken, setBroken] = useState(false);
   // Retry on each state change, because another tab may still be storing the file.
   useEffect(() => void (file ?? loadFile(key).then(setFile)), [key, upload.state]);
-  const url = useObjectUrl(file);
+  const url = useObjectUrl(isClip ? undefined : file) ?? (upload.state === 'done' ? upload.previewUrl : undefined);
   const isShown = url && !isBroken && upload.state !== 'refused';
   return (
     <div class="thumbnail" data-state={upload.state}>
       {isShown ? (
         <img src={url} alt="" decoding="async" draggable={false} onError={() => setBroken(true)} />
       ) : (
-        <Icon name={upload.state === 'refused' ? 'warning' : 'image'} />
+        <Icon name={upload.state === 'refused' ? 'warning' : isClip ? 'play' : 'image'} />
       )}
-      {upload.state === 'sending' && <progress class="progress" aria-label={t('media.uploading', { number })} value={upload.part} />}
+      {isShown && isClip && <span class="image-overlay"><Icon name="play" /></span>}
+      {'part' in upload && <progress class="progress" aria-label={isClip ? describeProgress(upload) : t('media.uploading', { number })} value={upload.part} />}
     </div>
   );
 }
 
-function State({ image: { key, description } }: { readonly image: Attachment }) {
+function State({ image: { key, description, isClip } }: { readonly image: Attachment }) {
   const upload = uploadOf(key);
   const excess = excessOf(description);
   if (upload.state === 'refused') {
@@ -118,8 +120,11 @@ function State({ image: { key, description } }: { readonly image: Attachment }) 
         {upload.why} {t('connection.retrying')}
       </p>
     );
+  if (isClip && 'part' in upload) return <p>{describeProgress(upload)}</p>;
   return description.trim() === '' ? <span>{t('media.noAltText')}</span> : null;
 }
+
+const describeProgress = ({ state }: Upload): string => (state === 'processing' ? t('clips.processing') : t('clips.uploading'));
 
 interface ToolProps {
   readonly icon: 'up' | 'down' | 'close';

@@ -3,7 +3,7 @@ import { t } from '../../../base/texts.ts';
 import { saveFile } from './files.ts';
 import { newCommandId } from '../../model/mutate.ts';
 import { isScalable, imageBytesMax } from './scale-image.ts';
-import { tooLarge } from './send-image.ts';
+import { isClip, tooLarge } from './send-image.ts';
 import { keepOnlyUploads, upload } from './uploads.ts';
 import { drafts, draftOf, saveDraft } from '../../model/drafts.ts';
 import type { Draft } from '../../model/drafts.ts';
@@ -15,12 +15,12 @@ const imagesMax = 4;
 /** Adds images to a draft and starts uploading them. Returns a message if some were left out. */
 export function attach(draftKey: string, files: readonly File[], existingCount = 0): string | undefined {
   const { pictures = [] } = draftOf(draftKey);
-  const fitting = files.filter((file) => file.size <= imageBytesMax || isScalable(file));
+  const fitting = files.filter((file) => file.size <= imageBytesMax || isScalable(file) || isClip(file));
   const added = fitting.slice(0, imagesMax - existingCount - pictures.length).map((file) => {
     const key = newCommandId();
     saveFile(key, file);
     void upload(key);
-    return { key, description: '' };
+    return { key, description: '', ...(isClip(file) && { isClip: true }) };
   });
   saveDraft(draftKey, { pictures: [...pictures, ...added] });
   if (added.length < fitting.length) return t('media.tooMany', { max: imagesMax });

@@ -8,12 +8,14 @@ interface FilePickerProps {
   readonly label: string;
   readonly class: string;
   readonly from?: 'one' | 'many' | 'camera';
+  /** The content types to offer in addition to images. */
+  readonly otherTypes?: readonly string[];
   readonly onFiles: OnFiles;
   readonly children: ComponentChildren;
 }
 
 /** A button that opens the file picker or the camera. */
-export function FilePicker({ label, class: className, from = 'one', onFiles, children }: FilePickerProps) {
+export function FilePicker({ label, class: className, from = 'one', otherTypes = [], onFiles, children }: FilePickerProps) {
   const input = useRef<HTMLInputElement>(null);
   const onChange = () => {
     const files = [...input.current!.files!];
@@ -30,7 +32,7 @@ export function FilePicker({ label, class: className, from = 'one', onFiles, chi
         ref={input}
         type="file"
         hidden
-        accept={from === 'camera' ? 'image/*' : imageTypes.join()}
+        accept={from === 'camera' ? 'image/*' : [...imageTypes, ...otherTypes].join()}
         multiple={from === 'many'}
         capture={from === 'camera' ? 'environment' : undefined}
         onChange={onChange}

@@ -1,13 +1,13 @@
 import { createStore, del, get, keys, set } from 'idb-keyval';
 import { rootUrl } from '../../../base/urls.ts';
-import { imageTypes } from './send-image.ts';
+import { imageTypes, isClip } from './send-image.ts';
 
 // Stores the images of unsent drafts in IndexedDB, because they are too large for `localStorage`. If IndexedDB is unavailable, they last
 // until the page closes.
 
 /** Holds a copy of the bytes, because the original file may be moved or changed later. */
 interface StoredFile {
-  readonly bytes: ArrayBuffer;
+  readonly bytes: ArrayBuffer | Blob;
   readonly type: string;
 }
 
@@ -16,6 +16,11 @@ const files = new Map<string, Promise<Blob | undefined>>();
 
 export function saveFile(key: string, file: File): void {
   const copy = async () => {
+    if (isClip(file)) {
+      // A video may not fit in memory, so the browser copies it while the upload runs.
+      void ignoringErrors(() => set(key, { bytes: file.slice(), type: file.type }, store));
+      return file;
+    }
     // Other types are replaced, so that a blob URL can never render SVG or HTML in the site's origin.
     const storedFile = { bytes: await file.arrayBuffer(), type: imageTypes.includes(file.type) ? file.type : 'application/octet-stream' };
     if (files.has(key)) await ignoringErrors(() => set(key, storedFile, store));

@@ -1,17 +1,19 @@
-import { decode, isBlurhashValid } from 'blurhash';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { connection } from '../../../base/live.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { isForNewTab } from '../../navigation/router.ts';
 import type { Media } from '../../model/fragments.generated.ts';
+import { lazy } from '../../../ui/lazy.tsx';
+import { Blur } from './blur.tsx';
 import './gallery.css';
 
 /** The range of aspect ratios for a single image. Panoramas and long screenshots are cropped. */
 const aspectRatioMin = 3 / 4;
 const aspectRatioMax = 3;
-const blurPixels = 24;
+
+const Player = lazy(async () => (await import('./player.tsx')).Player, { hideSpinner: true });
 
 interface GalleryProps {
   readonly media: readonly Media[];
@@ -22,8 +24,29 @@ interface GalleryProps {
   readonly isFullSize: boolean;
 }
 
+/** Shows the attachments of a post or message. Players need the full width for their controls, so they follow the images. */
+export function Gallery(props: GalleryProps) {
+  const images = props.media.filter(({ playback }) => !playback);
+  return (
+    <>
+      {images.length > 0 && <ImageGrid {...props} media={images} />}
+      {props.media.map(
+        (clip, index) =>
+          clip.playback && (
+            <div key={index} class="gallery of-1" style={{ '--aspect-ratio': String(clip.playback.type === 'AUDIO' ? 2 : Math.min(2, Math.max(aspectRatioMin, clip.width / clip.height))), '--width': '100vw' }}>
+              <div class="gallery-tile">
+                <Blur hash={clip.blurhash} />
+                <Player clip={clip} isHidden={props.isHidden} onShow={props.onShow} />
+              </div>
+            </div>
+          ),
+      )}
+    </>
+  );
+}
+
 /** Shows one to four images, and reserves their space before they load. */
-export function Gallery({ media, isHidden, onShow, isFullSize }: GalleryProps) {
+function ImageGrid({ media, isHidden, onShow, isFullSize }: GalleryProps) {
   const gallery = useRef<HTMLDivElement>(null);
   const { width, height } = media[0]!;
   const isSingle = media.length === 1;
@@ -114,16 +137,4 @@ function Tile({ image: { url, previewUrl, width, height, animated, description }
       )}
     </>
   );
-}
-
-function Blur({ hash }: { readonly hash: string }) {
-  const canvas = useRef<HTMLCanvasElement>(null);
-  useLayoutEffect(() => {
-    const context = canvas.current?.getContext('2d');
-    if (!context || !isBlurhashValid(hash).result) return;
-    const image = context.createImageData(blurPixels, blurPixels);
-    image.data.set(decode(hash, blurPixels, blurPixels));
-    context.putImageData(image, 0, 0);
-  }, [hash]);
-  return <canvas ref={canvas} width={blurPixels} height={blurPixels} aria-hidden="true" />;
 }

@@ -7,6 +7,9 @@ import type { ServerMessage } from '../../../../src/i18n/server-message.ts';
 /** When a file input accepts only these types, iOS converts HEIC photos to JPEG. */
 export const imageTypes = ['image/jpeg', 'image/png', 'image/webp', 'image/gif', 'image/avif'];
 
+/** Whether a file is video or audio. The pattern excludes types that end in `+xml`, which a browser would render as a document. */
+export const isClip = ({ type }: Blob): boolean => /^(video|audio)\/[\w.-]+$/.test(type);
+
 export const tooLarge = t('media.tooLarge');
 
 /** Detects a dead connection. It is long because the server may have a queue of images. */
@@ -23,10 +26,18 @@ interface UploadOptions {
  * Uploads an image without retrying, and returns its id.
  * @throws {ApiError}
  */
-export async function sendImage(chosen: Blob, { purpose = 'post', onProgress, signal }: UploadOptions): Promise<string> {
+export async function sendImage(chosen: Blob, options: UploadOptions): Promise<string> {
   const file = await scaleImage(chosen);
   // Check the size first, so that a long upload does not end in a rejection.
   if (file.size > imageBytesMax) throw new ApiError(tooLarge, 'TOO_LARGE');
+  return sendFile(file, options);
+}
+
+/**
+ * Returns the id of the upload. A video or audio file is not ready yet.
+ * @throws {ApiError}
+ */
+export async function sendFile(file: Blob, { purpose = 'post', onProgress, signal }: UploadOptions): Promise<string> {
   if (signal.aborted) throw unreachableError();
   const requestToken = token.peek();
   const form = new FormData();
@@ -43,7 +54,7 @@ export async function sendImage(chosen: Blob, { purpose = 'post', onProgress, si
     idleTimer = setTimeout(abort, idleTimeoutMs);
     if (total > 0) onProgress(loaded / total);
   });
-  request.open('POST', siteUrl('/media'));
+  request.open('POST', siteUrl('/media') + (isClip(file) ? '?wait=false' : ''));
   request.setRequestHeader('authorization', `Bearer ${requestToken}`);
   request.responseType = 'json';
   request.send(form);

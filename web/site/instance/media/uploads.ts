@@ -3,13 +3,13 @@ import { ApiError, token } from '../../../base/api.ts';
 import { storedSignal } from '../../../base/storage.ts';
 import { t } from '../../../base/texts.ts';
 import { loadFile, keepOnlyFiles } from './files.ts';
-import { sendImage } from './send-image.ts';
+import { isClip, sendImage } from './send-image.ts';
 
 // An image is uploaded as soon as it is attached, and retried until the server accepts or rejects it. Uploads run one at a time, so that a
-// dropped connection loses the progress of only one image.
+// dropped connection loses the progress of only one image. Video and audio take minutes, so they have a queue of their own.
 
-type Outcome = { readonly state: 'done'; readonly id: string } | { readonly state: 'refused'; readonly why: string };
-type Progress = { readonly state: 'sending'; readonly part: number } | { readonly state: 'waiting'; readonly why: string };
+type Outcome = { readonly state: 'done'; readonly id: string; readonly previewUrl?: string } | { readonly state: 'refused'; readonly why: string };
+type Progress = { readonly state: 'sending' | 'processing'; readonly part: number } | { readonly state: 'waiting'; readonly why: string };
 export type Upload = Outcome | Progress;
 
 const retryMs = 3_000;
@@ -18,7 +18,7 @@ const retryMs = 3_000;
 const outcomes = storedSignal<Readonly<Record<string, Outcome>>>('uploads', {});
 const progress = signal<Readonly<Record<string, Progress>>>({});
 const running = new Map<string, { readonly stop: AbortController; readonly ended: Promise<void> }>();
-let queue = Promise.resolve();
+const queues = { images: Promise.resolve(), clips: Promise.resolve() };
 
 // Cancel uploads when the session changes, so that none is sent as the next user.
 token.subscribe(() => [...running.keys()].forEach(stopUpload));
@@ -31,8 +31,11 @@ export function uploadOf(key: string): Upload {
 export function upload(key: string): Promise<void> {
   if (!running.has(key) && !outcomes.peek()[key]) {
     const stop = new AbortController();
-    queue = queue.then(() => sendWithRetries(key, stop.signal));
-    running.set(key, { stop, ended: queue });
+    const ended = loadFile(key).then((file) => {
+      const kind = file && isClip(file) ? 'clips' : 'images';
+      return (queues[kind] = queues[kind].then(() => sendWithRetries(key, stop.signal)));
+    });
+    running.set(key, { stop, ended });
   }
   return running.get(key)?.ended ?? Promise.resolve();
 }
@@ -59,10 +62,10 @@ async function sendWithRetries(key: string, stopped: AbortSignal): Promise<void>
   while (!stopped.aborted) {
     try {
       if (!file) throw new ApiError(t('media.unreadable'), 'UNREADABLE');
-      end({
-        state: 'done',
-        id: await sendImage(file, { signal: stopped, onProgress: (part) => setProgress({ state: 'sending', part }) }),
-      });
+      const sent = isClip(file)
+        ? await (await import('./send-clip.ts')).sendClip(key, file, stopped, setProgress)
+        : { id: await sendImage(file, { signal: stopped, onProgress: (part) => setProgress({ state: 'sending', part }) }) };
+      end({ state: 'done', ...sent });
     } catch (error) {
       if (stopped.aborted) return;
       const { isTransient, message: why, retryAfterMs = retryMs } = error as ApiError;

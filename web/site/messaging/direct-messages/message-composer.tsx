@@ -5,8 +5,9 @@ import { Icon } from '../../../ui/icon.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { attach } from '../../instance/media/draft-images.ts';
 import { draftOf, saveDraft } from '../../model/drafts.ts';
+import { AttachButton } from '../../instance/media/attach-button.tsx';
 import { Attachments, isPostable } from '../../instance/media/attachments.tsx';
-import { FilePicker, handlePastedFiles, useDrop } from '../../instance/media/file-picker.tsx';
+import { handlePastedFiles, useDrop } from '../../instance/media/file-picker.tsx';
 
 const [graphemesMax, bytesMax, imagesMax] = [2_000, 8_192, 4];
 /** On touch devices, Enter inserts a line break and the field is not focused automatically. */
@@ -44,9 +45,7 @@ export function MessageComposer({ draftKey, onSend }: { readonly draftKey: strin
         <Attachments pictures={pictures} onChange={(changed) => saveDraft(draftKey, { pictures: changed })} />
         {isTooLong && <p role="alert">{t('messages.tooLong', { max: graphemesMax, bytes: bytesMax })}</p>}
       </div>
-      <FilePicker class="round-button" label={t('media.add')} from="many" onFiles={onFiles}>
-        <Icon name="image" />
-      </FilePicker>
+      <AttachButton onFiles={onFiles} />
       <textarea
         class="input"
         ref={field}

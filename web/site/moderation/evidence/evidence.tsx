@@ -78,9 +78,9 @@ export function PostEvidence({ post }: { readonly post: Evidence }) {
       {post.pictures.length > 0 && (
         <details>
           <summary>{t('moderation.imageCount', { count: post.pictures.length })}</summary>
-          {post.pictures.map(({ url, description }) => (
+          {post.pictures.map(({ url, description, playback }) => (
             <figure key={url}>
-              <img src={url} alt="" loading="lazy" />
+              {playback ? <video src={playback.url} poster={url} controls playsInline preload="none" /> : <img src={url} alt="" loading="lazy" />}
               <figcaption dir="auto">{description}</figcaption>
             </figure>
           ))}

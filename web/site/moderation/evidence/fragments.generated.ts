@@ -14,7 +14,11 @@ export type Evidence = {
   readonly data: object | string | number | boolean | null;
   readonly deleted: boolean;
   readonly erased: boolean;
-  readonly pictures: ReadonlyArray<{ readonly url: string; readonly description: string | null }>;
+  readonly pictures: ReadonlyArray<{
+    readonly url: string;
+    readonly description: string | null;
+    readonly playback: { readonly url: string } | null;
+  }>;
   readonly linkPreview: {
     readonly url: string;
     readonly title: string;
@@ -28,7 +32,7 @@ export type Evidence = {
     readonly createdAt: string;
   }>;
 };
-export const evidenceFragment = "fragment Evidence on Evidence{postId isMessage isQuote url handle createdAt text contentWarning data deleted erased pictures{url description}linkPreview{url title description siteName}edits{text contentWarning data createdAt}}";
+export const evidenceFragment = "fragment Evidence on Evidence{postId isMessage isQuote url handle createdAt text contentWarning data deleted erased pictures{url description playback{url}}linkPreview{url title description siteName}edits{text contentWarning data createdAt}}";
 
 export type ModeratedUser = {
   readonly handle: string;

@@ -35,7 +35,11 @@ export async function claimAttachments(
     }),
   );
   if (media.every((image) => image !== undefined)) return { ok: true, media };
-  return fail('media-not-found', 'media', String(media.indexOf(undefined)));
+  const index = media.indexOf(undefined);
+  const { id } = inputs[index]!;
+  const pending = isImageId(id) && (await context.services.images.transcodes.findByPrefix(viewerOf(context), id));
+  if (pending) throw badUserInput(pending.error?.reason ?? serverMessage('error.clipNotReady'));
+  return fail('media-not-found', 'media', String(index));
 }
 
 /**

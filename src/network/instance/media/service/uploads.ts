@@ -1,9 +1,8 @@
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import type { Image } from '../../../model/image.ts';
-import type { UploadSource } from '../images.ts';
+import type { UploadSource } from '../intake.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
-import type { Result } from '../../../model/result.ts';
 import { parseCaption } from '../caption.ts';
 import type { CaptionInput } from '../caption.ts';
 import type { Upload } from '../uploads.ts';
@@ -30,18 +29,18 @@ export async function getUpload(context: Context, idPrefix: string): Promise<Upl
  * Replaces the alt text and focal point of an upload that is not in use.
  * @throws BAD_USER_INPUT
  */
-export async function describeUpload(context: Context, upload: Upload, caption: CaptionInput): Promise<Result<Upload>> {
+export async function describeUpload(context: Context, upload: Upload, caption: CaptionInput): Promise<Upload> {
   const owner = viewerOf(context);
   if (upload.isShown) throw badUserInput('This image has already been posted. Edit the post to change its alt text.');
   const { description, focus } = parseCaption(caption);
   const image = { ...upload.picture, description, focus };
   await context.services.images.uploads.saveCaption(owner, image);
-  return { ok: true, ...upload, picture: image };
+  return { ...upload, picture: image };
 }
 
 /** @throws BAD_USER_INPUT if the image has been posted. */
-export async function deleteUpload(context: Context, { picture: image }: Upload): Promise<Result> {
-  if (await context.services.images.uploads.discardUnclaimed(viewerOf(context), image.id)) return { ok: true };
+export async function deleteUpload(context: Context, { picture: image }: Upload): Promise<void> {
+  if (await context.services.images.uploads.discardUnclaimed(viewerOf(context), image.id)) return;
   throw badUserInput('This image has already been posted. Delete the post to remove it.');
 }
 

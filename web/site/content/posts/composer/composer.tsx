@@ -13,6 +13,7 @@ import { cachedPost } from '../../../model/posts.ts';
 import { viewer } from '../../../model/viewer.ts';
 import { AudienceControl } from './audience.tsx';
 import { visibilityOf } from './visibility.ts';
+import { AttachButton } from '../../../instance/media/attach-button.tsx';
 import { Attachments, isPostable } from '../../../instance/media/attachments.tsx';
 import { FilePicker, handlePastedFiles, useDrop } from '../../../instance/media/file-picker.tsx';
 import { UserAvatar } from '../../../components/user-avatar.tsx';
@@ -172,9 +173,7 @@ export function Composer({ inReplyTo, draftKey = inReplyTo ?? 'new', isFocused =
         {scheduledAt !== undefined && <DraftSchedule draftKey={draftKey} />}
         <AudienceControl draftKey={draftKey} isReply={inReplyTo !== undefined} />
         <footer>
-          <FilePicker class="round-button" label={t('media.add')} from="many" onFiles={onFiles}>
-            <Icon name="image" />
-          </FilePicker>
+          <AttachButton onFiles={onFiles} />
           <FilePicker class="round-button composer-camera" label={t('media.camera')} from="camera" onFiles={onFiles}>
             <Icon name="camera" />
           </FilePicker>

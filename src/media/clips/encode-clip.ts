@@ -1,0 +1,62 @@
+import { createReadStream } from 'node:fs';
+import { rename } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Decoder } from '../decoder.ts';
+import { digestOf } from '../digest.ts';
+import type { Encoded } from '../image.ts';
+import type { Probed } from './probe.ts';
+import { runFfmpeg } from './run-ffmpeg.ts';
+import type { ClipTools, Options } from './run-ffmpeg.ts';
+import { transcode } from './transcode.ts';
+
+export interface ClipJob {
+  /** The uploaded file. */
+  readonly path: string;
+  /** The output directory for the files `original` and `small`. */
+  readonly folder: string;
+  readonly source: Probed;
+  /** The uploader's own poster, whose files are already in `folder`. */
+  readonly poster?: Encoded | undefined;
+  readonly onProgress?: (part: number) => void;
+}
+
+const shrink = "scale=w='min(iw,1280)':h='min(ih,1280)':force_original_aspect_ratio=decrease";
+
+const waveform = [
+  // The drawing filter keeps all samples in memory, and needs at least one for each column.
+  'aformat=channel_layouts=mono,aresample=2000,apad=whole_len=2000,asetnsamples=n=2000:p=0',
+  'showwavespic=s=640x200:colors=0x5fd0c5:scale=sqrt:draw=full',
+  "format=rgb24,pad=640:360:0:80,lutrgb=r='max(val,23)':g='max(val,37)':b='max(val,43)'",
+].join();
+
+/**
+ * Produces the same two files as for an image: `original` is the MP4, and `small` is its poster.
+ * @throws {MediaError}
+ */
+export async function encodeClip(tools: ClipTools, decoder: Decoder, job: ClipJob): Promise<Encoded> {
+  const { path, folder, source, onProgress } = job;
+  const output = join(folder, 'transcoded');
+  const { type, video, durationMs = 0 } = await transcode(tools, { input: path, output, source, onProgress });
+
+  async function render(input: string, options: Options, startSeconds = 0): Promise<Encoded> {
+    const frame = join(folder, 'frame');
+    await runFfmpeg(tools, { input, output: frame, startSeconds, options: { ...options, 'frames:v': 1, 'c:v': 'png', f: 'image2pipe' } });
+    return decoder.encode({ path: frame, folder });
+  }
+
+  function createPoster(): Promise<Encoded> {
+    // The first frame is often black, but it may be the only one.
+    if (video) return render(output, { vf: shrink }, Math.min(1, durationMs / 4_000)).catch(() => render(output, { vf: shrink }));
+    const drawWaveform = () => render(output, { filter_complex: waveform });
+    return source.coverIndex === undefined
+      ? drawWaveform()
+      : render(path, { map: `0:${source.coverIndex}`, vf: shrink }).catch(drawWaveform);
+  }
+
+  const poster = job.poster ?? (await createPoster());
+  const original = await digestOf(createReadStream(output));
+  await rename(output, join(folder, 'original'));
+  const { width, height } = video ?? poster;
+  const playback = { type, durationMs, ...(video && { frameRate: video.frameRate }) };
+  return { width, height, animated: false, blurhash: poster.blurhash, playback, files: { original, small: poster.files.small } };
+}

@@ -1,0 +1,53 @@
+import { serverMessage } from '../../i18n/server-message.ts';
+import { MediaError } from '../image.ts';
+import { clipUnsupported } from './errors.ts';
+
+// A clip is a video or audio file. This file lists the formats that uploads can have.
+
+export const videoTypes = ['video/mp4', 'video/quicktime', 'video/webm', 'video/x-matroska', 'video/x-m4v', 'video/3gpp', 'video/ogg'];
+export const audioTypes = 'mpeg mp3 mp4 m4a x-m4a aac ogg opus webm wav wave x-wav flac x-flac 3gpp'
+  .split(' ')
+  .map((name) => `audio/${name}`);
+
+/** Of these, only `mov` can refer to other files, and ffmpeg ignores such references unless it is given `enable_drefs`. */
+export const demuxers = ['mov', 'matroska', 'ogg', 'wav', 'flac', 'mp3', 'aac'];
+
+export const videoCodecs = ['h264', 'hevc', 'vp8', 'vp9', 'av1', 'mpeg4', 'h263', 'prores', 'theora', 'mjpeg'];
+const pcmCodecs = 'u8 s16le s16be s24le s24be s32le f32le f64le alaw mulaw'.split(' ').map((name) => `pcm_${name}`);
+export const audioCodecs = ['aac', 'mp3', 'opus', 'vorbis', 'flac', 'alac', 'ac3', 'eac3', 'amr_nb', 'amr_wb', ...pcmCodecs];
+
+/** These decoders are not named after their codec. */
+const otherDecoders = ['libdav1d', 'libaom-av1', 'mp3float', 'amrnb', 'amrwb'];
+/** Subtitles are dropped, but ffprobe fails unless it can open a decoder for every track. */
+const subtitleDecoders = ['mov_text', 'srt', 'subrip', 'ssa', 'ass', 'webvtt', 'text', 'cc_dec'];
+const coverDecoders = ['mjpeg', 'png'];
+export const decoders = [...videoCodecs, ...audioCodecs, ...otherDecoders, ...subtitleDecoders, ...coverDecoders];
+
+/** How much of a file `isClip` needs. */
+export const signatureBytes = 32;
+
+/** Each pattern matches the first bytes of a file, read as Latin-1. */
+const signatures = [
+  // HEIC, AVIF and Canon's raw images use the same container as MP4.
+  /^.{4}ftyp(?!avi[fs]|he[iv].|m[is]f.|crx )/s,
+  /^.{4}(moov|mdat|wide)/s,
+  /^.E\xdf\xa3/s,
+  /^(OggS|fLaC|ID3|RIFF.{4}WAVE)/s,
+  // The header of an MP3 or AAC frame.
+  /^\xff[\xe2\xe3\xf0-\xf3\xf8-\xfb]/,
+];
+const playlist = /^(\xef\xbb\xbf)?\s*(#EXTM3U|ffconcat|\[playlist\])/i;
+/** AVI, Flash Video, Windows Media, AIFF and MPEG program streams. */
+const unsupported = /^(RIFF.{4}AVI |FLV|0&\xb2u|FORM.{4}AIF|\0\0.\xba)/s;
+
+/**
+ * Tells a clip from an image by its first bytes.
+ * @throws {MediaError} for a playlist or an unsupported container.
+ */
+export function isClip(start: Buffer): boolean {
+  const text = start.toString('latin1', 0, signatureBytes);
+  if (signatures.some((signature) => signature.test(text))) return true;
+  if (playlist.test(text)) throw new MediaError('media-type-unsupported', serverMessage('error.clipIsPlaylist'));
+  if (unsupported.test(text)) throw clipUnsupported();
+  return false;
+}
