@@ -40,6 +40,7 @@ import { settingsTexts } from './catalogue/settings.ts';
 import { setupTexts } from './catalogue/setup.ts';
 import { threadsTexts } from './catalogue/threads.ts';
 import { timelinesTexts } from './catalogue/timelines.ts';
+import { trendsTexts } from './catalogue/trends.ts';
 import { webPushTexts } from './catalogue/web-push.ts';
 import { welcomeTexts } from './catalogue/welcome.ts';
 import { serverTexts } from './server-message.ts';
@@ -91,6 +92,7 @@ export const catalogue = {
   ...setupTexts,
   ...threadsTexts,
   ...timelinesTexts,
+  ...trendsTexts,
   ...webPushTexts,
   ...welcomeTexts,
 };

@@ -25,6 +25,8 @@ const kindMessages = {
   PASSWORD_SET: 'moderationLog.passwordSet',
   ACCOUNT_DELETED: 'moderationLog.accountDeleted',
   REPORT_CLOSED: 'moderationLog.reportClosed',
+  TREND_REMOVED: 'trends.removed',
+  TREND_RESTORED: 'trends.restored',
   INVITATION_CREATED: 'moderationLog.invitationCreated',
   INVITATION_REVOKED: 'moderationLog.invitationRevoked',
   APPLICATION_APPROVED: 'moderationLog.requestApproved',

@@ -62,6 +62,7 @@ export { notificationsFeature } from './feeds/notifications/feature.ts';
 export { searchFeature } from './feeds/search/feature.ts';
 export { suggestionsFeature } from './feeds/suggestions/feature.ts';
 export { timelinesFeature } from './feeds/timelines/feature.ts';
+export { trendsFeature } from './feeds/trends/feature.ts';
 export { webPushFeature } from './feeds/web-push/feature.ts';
 
 export { dashboardFeature } from './reporting/dashboard/feature.ts';

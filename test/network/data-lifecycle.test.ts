@@ -252,6 +252,7 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
   await execute('DismissAnnouncement', { announcementId: await appendAnnouncement(node.log, me, 'Welcome') });
   const guest = `guest${handles.indexOf(handle)}`;
   await execute('RegisterUser', { handle: guest, name: 'Guest', passwordHash: 'none', inviterId: me }, guest);
+  await execute('ModerateTrend', { kind: 'hashtag', name: 'spam', removed: true, changesNothing: false });
   await execute('RecordAdmission', { kind: 'APPLICATION_APPROVED', by: other, count: null, until: null });
   for (const moderator of [true, false]) await execute('SetRole', { by: other, moderator });
   await execute('SetRateLimitExemption', { exempt: true, byOperator: true });

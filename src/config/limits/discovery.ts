@@ -30,4 +30,18 @@ export const discoveryLimits = {
   previewCachedMs: 24 * 3_600_000,
   /** How long a page without a preview is not fetched again. */
   previewFailureCachedMs: 10 * 60_000,
+
+  // ---- Trends
+  /** Accounts that must use a hashtag, or like or repost a post, before it trends. One person cannot start a trend, but a small site has some. */
+  trendAccountsMin: 2,
+  /** Days from which posts count toward trends, including today. Mastodon apps chart this many. */
+  trendDays: 7,
+  /** Newest posts that are read to compute trends. On a busy site, they cover fewer days. */
+  trendSamplePostsMax: 20_000,
+  /** Newest likes, and newest reposts, that count toward a trending post. */
+  trendReactionsMax: 500,
+  /** Trending hashtags, and trending posts. */
+  trendsMax: 100,
+  /** Trending posts per author. */
+  trendsPerAuthorMax: 3,
 } as const;

@@ -535,6 +535,7 @@ describe('API coverage', () => {
     for (const path of ['suggestions', '/api/v2/suggestions', `accounts?id[]=${amy.id}`, `accounts/familiar_followers?id=${amy.id}`])
       expect(await ada.get(path)).not.toEqual([]);
     await ada.get('/api/v2/notifications/policy');
+    for (const path of ['trends', 'trends/tags', 'trends/statuses']) await ada.get(path);
     expect(await ada.get('statuses/1/card')).toEqual({});
     await ada.post(`accounts/${amy.id}/note`, { comment: 'Met at the harbour' });
     expect(await ada.get('directory')).not.toEqual([]);

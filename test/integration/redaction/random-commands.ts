@@ -220,6 +220,8 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   SetRole: ({ otherId, oneIn }) => ({ by: otherId, moderator: oneIn(2) }),
   RecordResetLink: otherUser,
   DismissAnnouncement: ({ any }) => any('AnnouncementSaved'),
+  ModerateTrend: ({ marker, oneIn, any }) =>
+    oneIn(2) ? { kind: 'hashtag', name: marker(), removed: true } : { ...any('TrendModerated'), removed: oneIn(2) },
   RecordAdmission: ({ otherId }) => ({ kind: 'APPLICATION_APPROVED', by: otherId, count: null, until: null }),
   DeleteSuspendedAccount: nothing,
 };

@@ -10,6 +10,16 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
   ...because('limits.conversationPeopleMax', 'Conversation.others', 'Conversation.unavailableCount', 'Message.likeCount'),
   ...because('limits.trackersPerUserMax', 'Query.trackers'),
   ...because('limits.scheduledPostsMax', ...v1('scheduled_statuses')),
+  ...because(
+    'limits.trendSamplePostsMax and limits.trendsMax',
+    'Query.trendingHashtags',
+    'Query.trendingPosts',
+    'TrendingHashtag.accountCount',
+    'HashtagDay.accountCount',
+    'HashtagDay.postCount',
+    ...v1('trends', 'trends/tags', 'trends/statuses'),
+  ),
+  ...because('It reads only the newest rows of an index, and has no further pages.', 'Query.removedTrends'),
   ...because('limits.followedTagsMax', ...v1('followed_tags')),
   ...because(
     'limits.notificationsScannedMax',

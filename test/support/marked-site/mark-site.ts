@@ -92,6 +92,7 @@ export async function markSite(site: Site): Promise<MarkedSite> {
 
 /** Leaves a closed case, whose decisions outlive the account. */
 async function markModeration(operator: Client, { handle, mark, send, query }: MarkedUser, markers: Markers): Promise<void> {
+  await operator.send('removeTrend', { tag: markers.add('kept', 'removed trend') });
   await operator.send('makeNote', { handle, words: mark("moderator's note") });
   await operator.mutate(
     `decide(input: { handle: "${handle}", measures: [WARN], words: "${markers.add('kept', 'decision')}" })`,

@@ -200,6 +200,12 @@ const version1: Record<
       preview: { url: 'https://a.example/', title: 'A', description: 'B', siteName: 'C' },
     },
   ),
+  TrendModerated: written(`["TrendModerated",1,"hashtag","spam",true]`, {
+    type: 'TrendModerated',
+    kind: 'hashtag',
+    name: 'spam',
+    removed: true,
+  }),
   LinkPreviewsSet: [
     `[1,"link-previews",3,8,1763700000123,null,[["LinkPreviewsSet",1,true]]]`,
     { ...recordedOf({ type: 'LinkPreviewsSet', enabled: true }), stream: linkPreviewsStream },
@@ -836,6 +842,7 @@ describe('the codec', () => {
       MembersOnlyDisabled: [],
       OutboundAllowed: [],
       LinkPreviewAttached: ['preview'],
+      TrendModerated: ['name'],
       LinkPreviewsSet: [],
       PrivacyChosen: [],
       PostCreated: ['text', 'details'],

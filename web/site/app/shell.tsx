@@ -96,6 +96,7 @@ function Rail({ handle }: { readonly handle: string }) {
       <Brand />
       <RailLink icon="home" text={t('nav.home')} path="/" />
       <RailLink icon="flock" text={t('nav.everyone')} path="/everyone" />
+      <RailLink icon="trend" text={t('trends.explore')} path="/explore" isMinor />
       {!site.isBackendOnly && <RailLink icon="person" text={t('directory.title')} path="/members" isMinor />}
       <RailLink icon="search" text={t('search.title')} path="/search" />
       <RailLink icon="bell" text={t('notifications.title')} path="/notifications" count={unread.value + unreadNotices.value} />

@@ -5,6 +5,7 @@ import { navigate, route } from '../navigation/router.ts';
 /** The pages about the whole community. On phones, they share one item of the navigation bar. */
 export const communityPages: readonly { readonly path: string; readonly title: string }[] = [
   { path: '/everyone', title: t('nav.everyone') },
+  { path: '/explore', title: t('trends.explore') },
   ...(site.isBackendOnly ? [] : [{ path: '/members', title: t('directory.title') }]),
   { path: '/announcements', title: t('announcements.title') },
 ];

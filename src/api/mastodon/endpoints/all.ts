@@ -23,6 +23,7 @@ import { searchRoutes } from './search.ts';
 import { statusRoutes } from './statuses.ts';
 import { tagRoutes } from './tags.ts';
 import { timelineRoutes } from './timelines.ts';
+import { trendRoutes } from './trends.ts';
 
 export const endpoints: readonly Route[] = [
   ...accountRoutes,
@@ -49,4 +50,5 @@ export const endpoints: readonly Route[] = [
   ...statusRoutes,
   ...tagRoutes,
   ...timelineRoutes,
+  ...trendRoutes,
 ].map(withMessageFallback);

@@ -13,10 +13,7 @@ const emptyLists = [
   'featured_tags/suggestions',
   '/api/v2/filters/:id/statuses',
   'timelines/link',
-  'trends',
   'trends/links',
-  'trends/statuses',
-  'trends/tags',
 ];
 
 /** Each key completes the message "This server does not support …". */

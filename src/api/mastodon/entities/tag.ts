@@ -1,6 +1,7 @@
 import { followsTag } from '../../../network/graph/followed-tags/service.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { hashToNumericId } from '../../../network/model/numeric-ids.ts';
+import type { TrendingHashtag } from '../../../network/feeds/trends/queries.ts';
 import { parseHashtag } from '../../../text/entities.ts';
 
 export const toTagLink = (name: string, { clientInfo }: Context) => ({
@@ -11,4 +12,15 @@ export const toTagLink = (name: string, { clientInfo }: Context) => ({
 export async function toTag(name: string, context: Context) {
   const following = await followsTag(context, { tag: name });
   return { id: hashToNumericId(parseHashtag(name)?.key ?? name), ...toTagLink(name, context), history: [], following };
+}
+
+export async function toTrendingTag({ tag, history }: TrendingHashtag, context: Context): Promise<object> {
+  return {
+    ...(await toTag(tag, context)),
+    history: history.map(({ day, postCount, accountCount }) => ({
+      day: `${day / 1_000}`,
+      uses: `${postCount}`,
+      accounts: `${accountCount}`,
+    })),
+  };
 }

@@ -35,8 +35,7 @@ export async function attemptPreview(ports: AttemptPorts, job: Job, signal: Abor
   if (!post || !url) return { type: 'discard' };
   const page = (await loadCached(ports, job, url)) ?? (await loadFresh(ports, job, url, signal));
   if (typeof page === 'string') return { type: page };
-  await attach(ports, job, post, { url: url.href, ...page });
-  return { type: 'done' };
+  return attach(ports, job, post, { url: url.href, ...page });
 }
 
 async function loadCached({ database, images }: AttemptPorts, job: Job, url: URL): Promise<PagePreview | 'discard' | undefined> {
@@ -69,10 +68,18 @@ async function loadFresh(ports: AttemptPorts, job: Job, url: URL, signal: AbortS
 }
 
 /** The actor rejects the preview if the post was edited or deleted during the fetch, or its author was suspended. */
-async function attach({ commands, images }: AttemptPorts, { userId, postId }: Job, post: WaitingPost, preview: LinkPreview): Promise<void> {
+async function attach(
+  { commands, images }: AttemptPorts,
+  { userId, postId, attempts }: Job,
+  post: WaitingPost,
+  preview: LinkPreview,
+): Promise<AttemptResult> {
   const { version, followersOnly } = post;
   if (preview.image) await images.uploads.claim(userId, preview.image.id);
   const options = { commandId: `preview-${postId}-${version}` as CommandId, clientChose: false };
   const { reply } = await commands.send(userId, { type: 'AttachLinkPreview', postId, version, followersOnly, preview }, options);
   if (reply.outcome === 'rejected' && preview.image) await images.uploads.discard(preview.image.id);
+  const isDecided = reply.outcome === 'accepted' || reply.outcome === 'rejected';
+  // Attempts are limited, because each one stores another image.
+  return { type: isDecided || attempts >= limits.previewAttemptsMax ? 'done' : 'retry' };
 }

@@ -2,6 +2,9 @@ import type { Clock } from '../../../platform/clock.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
+import { lifetimeOfRanking, rankTrends } from '../trends/ranking.ts';
+import type { Ranking } from '../trends/ranking.ts';
+import { CachedValue } from '../../../platform/cached-value.ts';
 import { countedTags } from './search-hashtags.ts';
 import type { CountedTag } from './search-hashtags.ts';
 
@@ -21,20 +24,33 @@ const mostFollowed = `
 
 const mostUsed = `${countedTags('true')} order by post_count desc, tag limit ${cachedMax}`;
 
-/** Caches the most followed users and the most used hashtags, for searches with too many matches to rank them all. */
+/** Caches the site-wide rankings: the trends, and the most followed users and most used hashtags for searches with too many matches. */
 export class PopularityCache {
-  readonly #users: CachedRows<{ readonly id: UserId; readonly words: string }>;
-  readonly #hashtags: CachedRows<CountedTag>;
+  readonly #users: CachedValue<{ readonly id: UserId; readonly words: string }[]>;
+  readonly #hashtags: CachedValue<CountedTag[]>;
+  readonly #trends: CachedValue<Ranking>;
 
   constructor(db: Queryable, clock: Clock) {
-    this.#users = new CachedRows(() => db.query({ text: mostFollowed }), clock);
-    this.#hashtags = new CachedRows(() => db.query({ text: mostUsed }), clock);
+    this.#users = new CachedValue(
+      () => db.query({ text: mostFollowed }),
+      clock,
+      () => ({ ttlMs: cacheTtlMs, staleMsMax }),
+    );
+    this.#hashtags = new CachedValue(
+      () => db.query({ text: mostUsed }),
+      clock,
+      () => ({ ttlMs: cacheTtlMs, staleMsMax }),
+    );
+    this.#trends = new CachedValue(() => rankTrends(db, clock.now()), clock, lifetimeOfRanking);
   }
 
   /** Fills the cache so that the first search does not have to wait. Never rejects. */
   async preload(): Promise<void> {
-    await this.#users.preload();
-    await this.#hashtags.preload();
+    for (const cache of [this.#users, this.#hashtags]) {
+      const rows = await cache.get().catch(() => []);
+      // Discard the rows of a small site. They are cheap to reload, and an import may be about to make them stale.
+      if (rows.length < cachedMax) cache.clear();
+    }
   }
 
   /** The users who have a prefix match for each of `words`, most followed first. */
@@ -43,42 +59,12 @@ export class PopularityCache {
     return (await this.#users.get()).filter((user) => prefixes.every((prefix) => user.words.includes(prefix))).map(({ id }) => id);
   }
 
+  trends(): Promise<Ranking> {
+    return this.#trends.get();
+  }
+
   /** Most used first. */
   async hashtags(prefix: string): Promise<CountedTag[]> {
     return (await this.#hashtags.get()).filter(({ tag }) => tag.startsWith(prefix));
-  }
-}
-
-/** Loads rows on first use. Once they expire, it serves the stale rows while refreshing them in the background. */
-class CachedRows<Row> {
-  readonly #read: () => Promise<readonly Row[]>;
-  readonly #clock: Clock;
-  #rows: readonly Row[] | undefined;
-  #reading: Promise<readonly Row[]> | undefined;
-  #readAt = -Infinity;
-  #loadedAt = -Infinity;
-
-  constructor(read: () => Promise<readonly Row[]>, clock: Clock) {
-    this.#read = read;
-    this.#clock = clock;
-  }
-
-  async get(): Promise<readonly Row[]> {
-    if (this.#clock.monotonicMs() - this.#loadedAt >= staleMsMax) this.#rows = undefined;
-    if (this.#clock.monotonicMs() - this.#readAt >= cacheTtlMs) {
-      this.#readAt = this.#clock.monotonicMs();
-      this.#reading = this.#read().then((rows) => {
-        this.#loadedAt = this.#clock.monotonicMs();
-        return (this.#rows = rows);
-      });
-      this.#reading.catch(() => (this.#readAt = -Infinity));
-    }
-    return this.#rows ?? this.#reading!;
-  }
-
-  async preload(): Promise<void> {
-    const rows = await this.get().catch(() => []);
-    // Discard the rows of a small site. They are cheap to reload, and an import may be about to make them stale.
-    if (rows.length < cachedMax) [this.#rows, this.#readAt] = [undefined, -Infinity];
   }
 }

@@ -36,7 +36,7 @@ export type QuotePolicy = 'EVERYBODY' | 'FOLLOWERS' | 'NOBODY';
 
 export type QuoteState = 'SHOWN' | 'REVOKED' | 'UNAVAILABLE';
 
-export type RecordKind = 'DECISION' | 'ENDED' | 'NOTE' | 'APPEAL' | 'APPEAL_GRANTED' | 'APPEAL_DECLINED' | 'ROLE_GIVEN' | 'ROLE_TAKEN' | 'RESET_LINK' | 'PASSWORD_SET' | 'ACCOUNT_DELETED' | 'REPORT_CLOSED' | 'INVITATION_CREATED' | 'INVITATION_REVOKED' | 'APPLICATION_APPROVED' | 'APPLICATIONS_REFUSED' | 'ANNOUNCEMENT_PUBLISHED' | 'ANNOUNCEMENT_EDITED' | 'ANNOUNCEMENT_REMOVED';
+export type RecordKind = 'DECISION' | 'ENDED' | 'NOTE' | 'APPEAL' | 'APPEAL_GRANTED' | 'APPEAL_DECLINED' | 'ROLE_GIVEN' | 'ROLE_TAKEN' | 'RESET_LINK' | 'PASSWORD_SET' | 'ACCOUNT_DELETED' | 'REPORT_CLOSED' | 'TREND_REMOVED' | 'TREND_RESTORED' | 'INVITATION_CREATED' | 'INVITATION_REVOKED' | 'APPLICATION_APPROVED' | 'APPLICATIONS_REFUSED' | 'ANNOUNCEMENT_PUBLISHED' | 'ANNOUNCEMENT_EDITED' | 'ANNOUNCEMENT_REMOVED';
 
 export type ReportOutcome = 'OPEN' | 'ACTED' | 'DISMISSED' | 'CLOSED';
 
@@ -525,6 +525,12 @@ export interface ThreadInput {
   readonly commandId?: string | null;
 }
 
+export interface TrendInput {
+  readonly tag?: string | null;
+  readonly postId?: string | null;
+  readonly commandId?: string | null;
+}
+
 export interface UnmuteWordInput {
   readonly word: string;
   readonly commandId?: string | null;
@@ -873,6 +879,11 @@ export interface ObjectTypes {
     readonly postCount: number;
     readonly tag: string;
   };
+  HashtagDay: {
+    readonly accountCount: number;
+    readonly day: number;
+    readonly postCount: number;
+  };
   HideAnswersPayload: {
     readonly count: number;
     readonly position?: Position | null;
@@ -1147,11 +1158,13 @@ export interface ObjectTypes {
     readonly removeFromList: Source<'ListPayload'>;
     readonly removePasskey: Source<'WaysInPayload'>;
     readonly removePassword: Source<'WaysInPayload'>;
+    readonly removeTrend: Source<'TrendPayload'>;
     readonly renameList: Source<'ListPayload'>;
     readonly report: Source<'ReportPayload'>;
     readonly repost: Source<'RepostPayload'>;
     readonly requestPasswordReset: Source<'MailPayload'>;
     readonly resetPassword: Source<'SessionPayload'>;
+    readonly restoreTrend: Source<'TrendPayload'>;
     readonly revokeHiddenQuotes: Source<'RevokeHiddenQuotesPayload'>;
     readonly revokeQuote: Source<'PostPayload'>;
     readonly schedulePost: Source<'ScheduledPostPayload'>;
@@ -1431,6 +1444,7 @@ export interface ObjectTypes {
     readonly privacy: Source<'Privacy'>;
     readonly publicTimeline: Source<'PostConnection'>;
     readonly registrationOpen: boolean;
+    readonly removedTrends: ReadonlyArray<Source<'RemovedTrend'>>;
     readonly scheduledPosts: ReadonlyArray<Source<'ScheduledPost'>>;
     readonly search: Source<'SearchConnection'>;
     readonly sendsMail: boolean;
@@ -1444,6 +1458,8 @@ export interface ObjectTypes {
     readonly suspendedAccounts: ReadonlyArray<Source<'SuspendedAccount'>>;
     readonly tracker?: Source<'Tracker'> | null;
     readonly trackers: Source<'TrackerConnection'>;
+    readonly trendingHashtags: ReadonlyArray<Source<'TrendingHashtag'>>;
+    readonly trendingPosts: ReadonlyArray<Source<'Post'>>;
     readonly unconfirmedEmail?: Source<'Email'> | null;
     readonly unreadConversations: number;
     readonly unreadNotifications: number;
@@ -1494,6 +1510,10 @@ export interface ObjectTypes {
   RefuseApplicationsPayload: {
     readonly count: number;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  RemovedTrend: {
+    readonly post?: Source<'Post'> | null;
+    readonly tag?: string | null;
   };
   ReplayProgress: {
     readonly done: number;
@@ -1715,6 +1735,16 @@ export interface ObjectTypes {
     readonly position?: Position | null;
     readonly tracker?: Source<'Tracker'> | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  TrendPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  TrendingHashtag: {
+    readonly accountCount: number;
+    readonly history: ReadonlyArray<Source<'HashtagDay'>>;
+    readonly tag: string;
   };
   UndoEmailChangePayload: {
     readonly resetToken?: string | null;
@@ -2079,6 +2109,9 @@ export interface FieldArguments {
   'Mutation.removePasskey': {
     readonly input: RemovePasskeyInput;
   };
+  'Mutation.removeTrend': {
+    readonly input: TrendInput;
+  };
   'Mutation.renameList': {
     readonly input: RenameListInput;
   };
@@ -2093,6 +2126,9 @@ export interface FieldArguments {
   };
   'Mutation.resetPassword': {
     readonly input: ResetPasswordInput;
+  };
+  'Mutation.restoreTrend': {
+    readonly input: TrendInput;
   };
   'Mutation.revokeHiddenQuotes': {
     readonly id: string;
@@ -2385,6 +2421,9 @@ export interface FieldArguments {
     readonly before?: string | null;
     readonly atLeast?: Position | null;
   };
+  'Query.removedTrends': {
+    readonly first: number | null;
+  };
   'Query.scheduledPosts': {
     readonly atLeast?: Position | null;
   };
@@ -2425,6 +2464,16 @@ export interface FieldArguments {
   'Query.trackers': {
     readonly first?: number | null;
     readonly after?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.trendingHashtags': {
+    readonly first: number | null;
+    readonly offset: number | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.trendingPosts': {
+    readonly first: number | null;
+    readonly offset: number | null;
     readonly atLeast?: Position | null;
   };
   'Query.unreadConversations': {

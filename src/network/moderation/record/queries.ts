@@ -42,23 +42,24 @@ function read(db: Queryable, where: string, values: readonly unknown[], count: n
   });
 }
 
-const isAnnouncement = `entry.kind in ('${announcementKinds.join("', '")}')`;
+/** These entries concern no account, and are filed under the staff member who acted. */
+const isSiteWide = `entry.kind in ('TREND_REMOVED', 'TREND_RESTORED', '${announcementKinds.join("', '")}')`;
 const isAdmission = `entry.kind in ('${admissionKinds.join("', '")}')`;
 
-/** SQL condition on `entry`. Users see the entries about them, except notes, admissions, announcements and dismissed reports. */
-export const isShownToUser = `(entry.kind not in ('NOTE', 'REPORT_CLOSED') and not ${isAdmission} and not ${isAnnouncement}
+/** SQL condition on `entry`. Users see the entries about them, except notes, admissions, site-wide actions and dismissed reports. */
+export const isShownToUser = `(entry.kind not in ('NOTE', 'REPORT_CLOSED') and not ${isAdmission} and not ${isSiteWide}
   and (entry.kind <> 'DECISION' or entry.measures <> '{}'))`;
 
 /** Moderators see no more about themselves than any other user does. */
 export async function readRecord(db: Queryable, viewer: UserId, after: string | null, count: number): Promise<RecordEntry[]> {
-  const where = `(users.id <> $1 or ${isShownToUser} or ${isAdmission} or ${isAnnouncement}) and entry.place < $2`;
+  const where = `(users.id <> $1 or ${isShownToUser} or ${isAdmission} or ${isSiteWide}) and entry.place < $2`;
   const entries = await read(db, where, [viewer, after ?? Number.MAX_SAFE_INTEGER], count);
   return entries.map((each) => (each.userId === viewer && each.by !== each.handle ? { ...each, by: null } : each));
 }
 
 export function readHistory(db: Queryable, user: UserId): Promise<RecordEntry[]> {
   // A moderator's own invitations and announcements must not push decisions about that moderator off the page.
-  return read(db, `entry.user_id = $1 and report_id is null and people is null and not ${isAnnouncement}`, [user], limits.pageSizeMax);
+  return read(db, `entry.user_id = $1 and report_id is null and people is null and not ${isSiteWide}`, [user], limits.pageSizeMax);
 }
 
 /** Omits the moderators' names. */

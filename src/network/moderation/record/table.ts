@@ -34,6 +34,11 @@ export const moderationRecord = readModelTable({
     AppealMade: ({ decisionId, words }, context) => toRow('APPEAL', context, { decision_id: decisionId, words }),
     AppealAnswered: ({ decisionId, by, granted, words }, context) =>
       toRow(granted ? 'APPEAL_GRANTED' : 'APPEAL_DECLINED', context, { decision_id: decisionId, by_id: by, words }),
+    TrendModerated: ({ kind, name, removed }, context) =>
+      toRow(removed ? 'TREND_REMOVED' : 'TREND_RESTORED', context, {
+        by_id: context.user,
+        ...(kind === 'post' ? { post_id: name } : { words: `#${name}` }),
+      }),
     RoleGiven: ({ by }, context) => toRow('ROLE_GIVEN', context, { by_id: by }),
     RoleTaken: ({ by }, context) => toRow('ROLE_TAKEN', context, { by_id: by }),
     ResetLinkGiven: ({ by }, context) => toRow('RESET_LINK', context, { by_id: by }),

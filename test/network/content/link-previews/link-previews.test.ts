@@ -5,6 +5,7 @@ import { userIdOf } from '../../../../src/events/ids.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 import { newPostId } from '../../../../src/network/model/post-id.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
+import { Publisher } from '../../../../src/network/content/scheduled-posts/publisher.ts';
 import { measureDatabaseCost } from '../../../support/database-cost.ts';
 import { download } from '../../../support/images.ts';
 import { html, redirect, startLinkedSite } from '../../../support/linked-site.ts';
@@ -94,6 +95,17 @@ test('an edit keeps the preview of an unchanged link, and otherwise replaces or 
   expect((await download(preview.image.url)).status).toBe(404);
   await ann.act('editPost', `id: "${id}" text: "Never mind"`);
   expect(await homeOf(ann)).toEqual([{ node: { linkPreview: null } }]);
+});
+
+test('a scheduled post gets its preview when it is published', async () => {
+  const ann = await join();
+  const later = Date.now() + 3_600_000;
+  await ann.app.post('statuses', { status: `${news.origin}/scheduled`, scheduled_at: new Date(later).toISOString() });
+  await finishJobs();
+  expect(requestsFor('scheduled')).toEqual([]);
+  const { services } = site.system;
+  await new Publisher(services, { isOpen: async () => true }).publishDue(later);
+  await expect.poll(() => homeOf(ann)).toMatchObject([{ node: { linkPreview: { title: 'scheduled' } } }]);
 });
 
 test('a slow host delays no other, and its late preview does not reach an edited post', async () => {

@@ -18,5 +18,5 @@ function contextOf(path: string): FilterContext {
   const [, first = '', second] = path.split('/');
   if (first.startsWith('@')) return second ? 'THREAD' : 'ACCOUNT';
   if (first === 'notifications') return 'NOTIFICATIONS';
-  return ['everyone', 'tags', 'search'].includes(first) ? 'PUBLIC' : 'HOME';
+  return ['everyone', 'explore', 'tags', 'search'].includes(first) ? 'PUBLIC' : 'HOME';
 }

@@ -267,6 +267,7 @@ const ignoredEventTypes: ReadonlySet<EventType> = new Set([
   ...(['CommandNoted', 'UserUnblocked', 'UserMuted', 'UserUnmuted', 'MuteTimed', 'WordMuted', 'WordUnmuted'] as const),
   'ListReplyPolicyChanged',
   ...(['FollowOptionChosen', 'DefaultQuotePolicyChosen', 'NotificationSenderAccepted'] as const),
+  'TrendModerated',
   ...(['RecordCreated', 'RecordDeleted'] as const),
   'WebhookCheckpointed',
   ...(['InviterRecorded', 'AnnouncementSaved', 'AnnouncementRemoved', 'AnnouncementDismissed'] as const),

@@ -1,0 +1,65 @@
+import { limits } from '../../../config/limits.ts';
+import type { LogId, UserId } from '../../../events/ids.ts';
+import { plainArray, textArray } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
+import { extractEntities } from '../../../text/entities.ts';
+import { live } from '../../model/live-schema.ts';
+import type { PostId } from '../../model/post-id.ts';
+import { postColumns, postRow } from '../../model/post-row.ts';
+import type { PostColumns, PostRow } from '../../model/post-row.ts';
+import { hiddenFrom } from '../../visibility/accounts-sql.ts';
+import { isListedFor } from '../../visibility/sql.ts';
+import type { Trend } from './events.ts';
+import type { RankedHashtag } from './ranking.ts';
+import { canPostTrend, isCountedAccount, isRemoved } from './rules.ts';
+import { keyOf } from './table.ts';
+
+export interface TrendingHashtag extends RankedHashtag {
+  /** The spelling in the latest post. */
+  readonly tag: string;
+}
+
+const isShown = `${isListedFor('$1::uuid')} and ${isCountedAccount('posts.author_id')}`;
+
+/** Keeps the hashtags that still have enough examples which the viewer can see. */
+export async function filterHashtags(db: Queryable, viewer: UserId | null, ranked: readonly RankedHashtag[]): Promise<TrendingHashtag[]> {
+  const rows = await db.query<{ key: string; text: string }>({
+    name: 'trending-hashtags',
+    text: `with ${hiddenFrom('$1::uuid')}
+      select key, texts[1] as text from unnest($2::text[], $3::text[]) as ranked (key, examples), lateral (select array(
+        select text from unnest(string_to_array(examples, ' ')::uuid[]) as example (id), lateral (
+          select text from ${live}.posts where posts.id = example.id and ${isShown}
+            and ranked.key in (select tag from ${live}.hashtags where post_id = example.id offset 0) offset 0) shown
+        limit ${limits.trendAccountsMin}) as texts offset 0) found
+      where cardinality(texts) = ${limits.trendAccountsMin} and not ${isRemoved('hashtag', 'ranked.key')}`,
+    values: [viewer, textArray(ranked.map(({ key }) => key)), textArray(ranked.map(({ examples }) => examples.join(' ')))],
+  });
+  const texts = new Map(rows.map(({ key, text }) => [key, text]));
+  return ranked.flatMap((hashtag) => {
+    const spelling = extractEntities(texts.get(hashtag.key) ?? '').hashtags.find(({ key }) => key === hashtag.key);
+    return spelling ? { ...hashtag, tag: spelling.name } : [];
+  });
+}
+
+/** Reads the posts that can still trend and that the viewer can see, in the given order. */
+export async function filterPosts(db: Queryable, logId: LogId, viewer: UserId | null, ids: readonly PostId[]): Promise<PostRow[]> {
+  const rows = await db.query<PostColumns>({
+    name: 'trending-posts',
+    text: `with ${hiddenFrom('$1::uuid')}
+      select ${postColumns} from unnest($2::uuid[]) with ordinality as ranked (id, rank)
+        cross join lateral (select * from ${live}.posts where posts.id = ranked.id and ${isShown} and ${canPostTrend} offset 0) post
+        join ${live}.users on users.id = post.author_id
+      order by rank`,
+    values: [viewer, plainArray(ids)],
+  });
+  return rows.map((row) => postRow(logId, row));
+}
+
+export async function isTrendRemoved(db: Queryable, trend: Trend): Promise<boolean> {
+  return (await db.query({ text: `select where ${isRemoved(trend.kind, '$1')}`, values: [keyOf(trend)] })).length > 0;
+}
+
+/** Newest first. */
+export function findRemovedTrends(db: Queryable, count: number): Promise<Trend[]> {
+  return db.query({ text: `select kind, name from ${live}.removed_trends order by place desc limit $1`, values: [count] });
+}
