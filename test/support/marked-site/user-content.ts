@@ -46,13 +46,6 @@ export const writers: Readonly<Record<string, Writer>> = {
       media: [{ id: await upload('scheduled image') }],
     };
     const time = new Date(Date.now() + 86_400_000).toISOString();
-    const { schedulePost } = await gql(
-      site.url,
-      `mutation { schedulePost(input: ${toLiteral(input)}, scheduledAt: "${time}") { scheduledPost { id } } }`,
-      {},
-      token,
-    );
-    return () => send('cancelScheduledPost', schedulePost.scheduledPost);
     const { scheduledPost } = await mutate(`schedulePost(input: ${toLiteral(input)}, scheduledAt: "${time}")`, 'scheduledPost { id }');
     return () => send('cancelScheduledPost', scheduledPost);
   },
