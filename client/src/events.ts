@@ -224,6 +224,10 @@ interface EventData {
     readonly name?: string;
     /** The bio. */
     readonly bio?: string;
+    /** All profile fields. */
+    readonly fields?: { name: string; value: string }[];
+    /** Whether the account is marked as automated. */
+    readonly bot?: boolean;
     /** The id of the avatar, or null if it was removed. */
     readonly avatarId?: string | null;
     /** The id of the header image, or null if it was removed. */

@@ -28,6 +28,7 @@ import { passwordTexts } from './catalogue/password.ts';
 import { pollsTexts } from './catalogue/polls.ts';
 import { postsTexts } from './catalogue/posts.ts';
 import { privateNotesTexts } from './catalogue/private-notes.ts';
+import { profileFieldsTexts } from './catalogue/profile-fields.ts';
 import { profileTexts } from './catalogue/profile.ts';
 import { quotePoliciesTexts } from './catalogue/quote-policies.ts';
 import { quotesTexts } from './catalogue/quotes.ts';
@@ -79,6 +80,7 @@ export const catalogue = {
   ...pollsTexts,
   ...postsTexts,
   ...privateNotesTexts,
+  ...profileFieldsTexts,
   ...profileTexts,
   ...quotePoliciesTexts,
   ...quotesTexts,

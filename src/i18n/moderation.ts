@@ -6,6 +6,7 @@ const actionMessages = {
   DELETE: 'moderationLog.postDeleted',
   REMOVE_AVATAR: 'moderationLog.avatarRemoved',
   REMOVE_HEADER: 'moderationLog.headerRemoved',
+  CLEAR_PROFILE: 'profileFields.cleared',
   LIMIT: 'moderationLog.limited',
   SUSPEND: 'moderationLog.suspended',
   UNLIMIT: 'moderationLog.limitLifted',

@@ -74,7 +74,10 @@ export function subscribe<T, Variables extends object>({
       ).catch((cause: unknown) => {
         if (!(cause instanceof StarlingError)) throw cause;
         const { code, errors } = cause;
-        const error = code === 'UNAUTHENTICATED' ? new ApiError(t('sessions.endedError'), code) : toApiError(errors[0]);
+        const error =
+          code === 'UNAUTHENTICATED' && errors[0]?.extensions?.['messageId'] !== 'error.membersOnly'
+            ? new ApiError(t('sessions.endedError'), code)
+            : toApiError(errors[0]);
         // While a cluster is upgraded, a gateway may be older than this page.
         if (error.isTransient || code === 'UNEXPECTED_RESPONSE') setTimeout(run, upgradeRetryMs);
         else onError?.(error);

@@ -4,6 +4,7 @@ import { getUserTimeline } from '../../network/feeds/timelines/service.ts';
 import { getUser } from '../../network/identity/accounts/service/profile.ts';
 import type { Context } from '../../network/model/context.ts';
 import { profileUrl } from '../../network/model/user-row.ts';
+import { renderProfileFields } from '../../network/model/linked-text.ts';
 import { html } from '../../platform/html.ts';
 import { renderArticles } from './article.ts';
 import { renderAvatar, avatarPreview, renderImage } from './images.ts';
@@ -38,7 +39,8 @@ export async function profilePage(context: Context, language: Language, handle: 
     image: avatarPreview(context, user),
     body: html`${header && renderImage(context, header, 'original', '')}
       <h1>${renderAvatar(context, user)} ${isolatedName(user)}</h1>
-      ${bio && html`<p class="text" dir="auto">${isolateMentions(bio)}</p>`}
+      ${bio && html`<p class="text" dir="auto">${isolateMentions(bio)}</p>`} ${user.bot && html`<p>${t('profileFields.bot')}</p>`}
+      ${renderProfileFields(user, '.')}
       <p>${counts}</p>
       ${timeline} ${hasNextPage && html`<p><a href="./@${user.handle}?after=${endCursor}">${t('profile.olderPosts')}</a></p>`}`,
   };

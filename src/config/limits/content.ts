@@ -79,6 +79,12 @@ export const contentLimits = {
   bioGraphemesMax: 500,
   /** Size of a bio in UTF-8. */
   bioBytesMax: 8 * 1024,
+  /** Fields in a profile. Mastodon apps have room for this many. */
+  profileFieldsMax: 4,
+  /** Graphemes in the name or the value of a profile field, as in Mastodon. */
+  profileFieldGraphemesMax: 255,
+  /** Size of the name or the value of a profile field in UTF-8. */
+  profileFieldBytesMax: 2 * 1024,
   /** Graphemes in the reason for a report. */
   reportReasonGraphemesMax: 500,
   /** Size of the reason for a report in UTF-8. */

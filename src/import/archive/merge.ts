@@ -71,7 +71,14 @@ export async function mergeArchives(path: string, archives: readonly OwnedArchiv
     accounts: archives.map(({ account, owner, folder, network, server, username }) => ({
       ...account,
       ...(followersOnly && { locked: true }),
-      profile: network === 'starling' ? account.profile : { ...account.profile, bio: qualifyMentions(account.profile.bio, server, owners) },
+      profile:
+        network === 'starling'
+          ? account.profile
+          : {
+              ...account.profile,
+              bio: qualifyMentions(account.profile.bio, server, owners),
+              fields: (account.profile.fields ?? []).map(({ name, value }) => ({ name, value: qualifyMentions(value, server, owners) })),
+            },
       owner,
       folder,
       network,

@@ -135,6 +135,10 @@ function parseProfile({ accountId, accountDisplayName }: JsonRecord, profile: Js
   return {
     name: asString(accountDisplayName) ?? '',
     bio: unescapeHtml(asString(getRecord(profile, 'description')['bio']) ?? ''),
+    fields: ['Location', 'Website'].flatMap((name) => {
+      const value = asString(getRecord(profile, 'description')[name.toLowerCase()]);
+      return value ? { name, value: unescapeHtml(value) } : [];
+    }),
     avatar: imagePath(profile['avatarMediaUrl']),
     header: imagePath(profile['headerMediaUrl']),
   };

@@ -88,6 +88,10 @@ function parseProfile(actor: JsonRecord): Profile {
   return {
     name: asString(actor['name']) ?? '',
     bio: htmlToText(asString(actor['summary']) ?? '', { qualifyMentions: true }),
+    fields: getRecords(actor, 'attachment')
+      .filter(({ type }) => type === 'PropertyValue')
+      .map(({ name, value }) => ({ name: asString(name) ?? '', value: htmlToText(asString(value) ?? '', { qualifyMentions: true }) })),
+    bot: actor['type'] === 'Service' || actor['type'] === 'Application',
     avatar: asString(getRecord(actor, 'icon')['url']),
     header: asString(getRecord(actor, 'image')['url']),
   };

@@ -1,11 +1,12 @@
 import type { Handle } from '../../platform/handle.ts';
 import type { Filter } from '../../network/graph/filters/filter.ts';
 import type { ReplyPolicy } from '../../network/feeds/lists/events.ts';
+import type { ProfileDetails } from '../../network/identity/accounts/profile-details.ts';
 import type { Folder } from '../folders/folder.ts';
 import type { FileUser } from '../users.ts';
 import type { FollowOptionsByHandle } from './addresses-file.ts';
 
-export interface Profile {
+export interface Profile extends ProfileDetails {
   readonly name: string;
   readonly bio: string;
   /** Paths inside the archive. */

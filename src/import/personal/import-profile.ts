@@ -1,9 +1,11 @@
+import { limits } from '../../config/limits.ts';
 import { type UserId, userIdOf } from '../../events/ids.ts';
 import { MediaError } from '../../media/image.ts';
 import { profileImageKinds } from '../../network/identity/accounts/events.ts';
-import { parseBio, parseName } from '../../network/identity/accounts/names.ts';
+import { parseBio, parseName, parseProfileFields } from '../../network/identity/accounts/names.ts';
 import { live } from '../../network/model/live-schema.ts';
 import type { Image } from '../../network/model/image.ts';
+import type { ProfileField } from '../../network/model/user-row.ts';
 import type { ImportContext } from '../context.ts';
 import { handleOf } from '../users.ts';
 import type { ArchivedAccount } from './archived-account.ts';
@@ -11,14 +13,15 @@ import type { ItemImporter } from './item-importer.ts';
 
 type ProfileImages = Partial<Record<(typeof profileImageKinds)[number], Image>>;
 
-const selectBlank = `select from ${live}.users where id = $1 and lower(name) = handle and bio = '' and avatar is null and header is null`;
+const selectBlank = `select from ${live}.users
+  where id = $1 and lower(name) = handle and bio = '' and avatar is null and header is null and profile_fields is null`;
 
 /** Fills in a blank profile. A profile that its owner has already set up is never overwritten. */
 export async function importProfile(account: ArchivedAccount, importer: ItemImporter, context: ImportContext): Promise<void> {
   const { profile } = account;
   const handle = handleOf(account.owner);
   const hasName = ![handle, account.formerName, ''].includes(profile.name);
-  if (!hasName && !profile.bio && !profile.avatar && !profile.header) return;
+  if (!hasName && !profile.bio && !profile.avatar && !profile.header && !profile.fields?.length && !profile.bot) return;
   const ownerId = userIdOf(handle, context.namespace);
   const database = await context.readModels?.();
   if (database === undefined) return importer.skipItem('profiles, because this node has no database', handle);
@@ -34,10 +37,26 @@ export async function importProfile(account: ArchivedAccount, importer: ItemImpo
     }
   }
   const [name, bio] = [hasName && valid(parseName, profile.name), valid(parseBio, profile.bio)];
-  const texts = { ...(name && { name }), ...(bio && { bio }) };
+  const fields = validFields(account, importer);
+  const texts = { ...(name && { name }), ...(bio && { bio }), ...(fields.length > 0 && { fields }), ...(profile.bot && { bot: true }) };
   const images = await storeImages(account, ownerId, importer, context);
   if (images.avatar ?? images.header) await importer.send('profile', ownerId, handle, { type: 'ChangeFaces', ...texts, faces: images });
-  else if (name || bio) await importer.send('profile', ownerId, handle, { type: 'UpdateProfile', ...texts });
+  else if (Object.keys(texts).length > 0) await importer.send('profile', ownerId, handle, { type: 'UpdateProfile', ...texts });
+}
+
+function validFields({ profile, owner }: ArchivedAccount, importer: ItemImporter): ProfileField[] {
+  let fields: ProfileField[] = [];
+  for (const field of profile.fields ?? []) {
+    try {
+      fields = parseProfileFields([...fields, field]);
+    } catch {
+      importer.skipItem(
+        `profile fields that are too long, have no label or exceed the limit of ${limits.profileFieldsMax}`,
+        handleOf(owner),
+      );
+    }
+  }
+  return fields;
 }
 
 async function storeImages(

@@ -2,6 +2,7 @@ import { textParts } from '../../text/text-parts.ts';
 import type { TextPart } from '../../text/text-parts.ts';
 import { html } from '../../platform/html.ts';
 import type { Content } from '../../platform/html.ts';
+import type { UserRow } from './user-row.ts';
 
 /** Renders user-written text as HTML with links and line breaks. `siteUrl` has no trailing slash. */
 export function linkedText(text: string, siteUrl: string): Content {
@@ -10,6 +11,15 @@ export function linkedText(text: string, siteUrl: string): Content {
       ? part.text.split('\n').map((line, index) => [index > 0 && html`<br />`, line])
       : html`<a href="${hrefOf(part, siteUrl)}">${part.text}</a>`,
   );
+}
+
+export function renderProfileFields({ fields = [] }: UserRow, siteUrl: string): Content {
+  const rows = fields.map(
+    ({ name, value }) =>
+      html`<dt dir="auto">${name}</dt>
+        <dd dir="auto">${linkedText(value, siteUrl)}</dd>`,
+  );
+  return rows.length > 0 && html`<dl>${rows}</dl>`;
 }
 
 export function hrefOf(part: Exclude<TextPart, { type: 'text' }>, siteUrl: string): string {

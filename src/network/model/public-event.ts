@@ -36,6 +36,7 @@ interface FieldTypes {
   'string | null': string | null;
   'string | undefined': string | undefined;
   'string | null | undefined': string | null | undefined;
+  '{ name: string; value: string }[] | undefined': readonly { readonly name: string; readonly value: string }[] | undefined;
   'string[]': readonly string[];
   'Record<string, unknown> | null': object | null;
   "'PUBLIC' | 'UNLISTED' | 'FOLLOWERS'": 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';

@@ -4,6 +4,9 @@ import type { Image } from './image.ts';
 import { column, selectList } from './selection.ts';
 import type { Complete, Selected } from './selection.ts';
 
+/** A labeled line of plain text in a profile, such as a website or pronouns. */
+export type ProfileField = { readonly name: string; readonly value: string };
+
 export interface UserRow extends UserCounts {
   readonly id: UserId;
   readonly handle: Handle;
@@ -11,6 +14,8 @@ export interface UserRow extends UserCounts {
   readonly bio: string;
   readonly avatar?: Image | null;
   readonly header?: Image | null;
+  readonly fields?: readonly ProfileField[];
+  readonly bot?: boolean;
   readonly createdAt: number;
 }
 
@@ -33,6 +38,8 @@ const selection = {
   bio: column<string>('users.bio'),
   avatar: column<string | null>('users.avatar'),
   header: column<string | null>('users.header'),
+  profile_fields: column<string | null>('users.profile_fields'),
+  bot: column<boolean>('users.bot'),
   user_created_at: column<string>('users.created_at'),
   ...countSelection,
 };
@@ -61,6 +68,8 @@ export function userRow(found: UserColumns): UserRow {
     ...userCounts(found),
     ...(found.avatar !== null && { avatar: JSON.parse(found.avatar) as Image }),
     ...(found.header !== null && { header: JSON.parse(found.header) as Image }),
+    ...(found.profile_fields !== null && { fields: JSON.parse(found.profile_fields) as ProfileField[] }),
+    ...(found.bot && { bot: true }),
   };
   return row satisfies Complete<typeof row, UserRow>;
 }

@@ -436,7 +436,7 @@ describe('errors and edge cases', () => {
     ['POST statuses', formOf(sample('location.jpg')), /^422 This endpoint does not accept files/],
     ['POST statuses/1/reblog', { visibility: 'private' }, /^422 This server does not support followers-only boosts/],
     ['POST /api/v2/filters', { title: 'a', context: ['garden'] }, /^422 .*one or more of home/],
-    ['PATCH accounts/update_credentials', { fields_attributes: [{ name: 'a' }] }, /^422 This server does not support profile fields/],
+    ['PATCH accounts/update_credentials', { fields_attributes: 'a' }, /^422 .*Send profile fields as/],
     ['GET timelines/home?max_id=abc', undefined, /^400 .*numeric id/],
     ['GET /api/v3/unheard/of', undefined, /^404 This server/],
     ['POST collections', {}, /^422 This server/],

@@ -11,7 +11,11 @@ const nothing = () => ({});
 const otherUser: Generator = ({ otherId }) => ({ otherId, followeeId: otherId, followerId: otherId, by: otherId });
 const ownPost: Generator = ({ own, state }) => ({ ...own('PostCreated'), authorId: state.userId });
 const muteTerm = ({ oneIn, time }: Turn) => oneIn(2) && { term: { seconds: 60, until: time + 60_000 } };
-const profile = ({ oneIn, marker }: Turn) => ({ ...(oneIn(2) && { name: marker() }), ...(oneIn(2) && { bio: marker() }) });
+const profile = ({ oneIn, marker }: Turn) => ({
+  ...(oneIn(2) && { name: marker() }),
+  ...(oneIn(2) && { bio: marker() }),
+  ...(oneIn(2) && { fields: [{ name: marker(), value: marker() }], bot: oneIn(2) }),
+});
 const filterSettings = ({ marker }: Turn) => ({ title: marker(), action: 'hide', contexts: ['home'], expiresAt: null });
 const keyword = ({ numericId, marker, oneIn }: Turn) => ({ id: numericId(), keyword: marker(), wholeWord: oneIn(2) });
 

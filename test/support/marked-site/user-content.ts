@@ -21,8 +21,13 @@ type Writer = (user: MarkedUser, site: Site) => Promise<() => Promise<unknown>>;
 /** When you add a `personal` field to an event, fill it here. */
 export const writers: Readonly<Record<string, Writer>> = {
   async profile({ send, mark, upload }) {
-    await send('updateProfile', { bio: mark('bio'), avatar: await upload('avatar', 'avatar'), header: await upload('header', 'header') });
-    return () => send('updateProfile', { name: 'Anonymous', bio: '', avatar: null, header: null });
+    await send('updateProfile', {
+      bio: mark('bio'),
+      fields: [{ name: mark('field name'), value: mark('field value') }],
+      avatar: await upload('avatar', 'avatar'),
+      header: await upload('header', 'header'),
+    });
+    return () => send('updateProfile', { name: 'Anonymous', bio: '', fields: [], avatar: null, header: null });
   },
 
   async editedPost({ send, mark, upload }) {

@@ -766,7 +766,7 @@ describe('the codec', () => {
     const personal = Object.fromEntries(Object.entries(eventTypes).map(([type, { personal: fields }]) => [type, fields]));
     expect(personal).toEqual({
       ExternalIdLinked: ['externalId'],
-      ProfileChanged: ['name', 'bio', 'avatar', 'header'],
+      ProfileChanged: ['name', 'bio', 'avatar', 'header', 'fields'],
       ReportMade: ['reason'],
       RateLimitExemptionSet: [],
       ModerationDecided: ['words'],

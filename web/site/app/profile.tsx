@@ -13,6 +13,7 @@ import type { Profile as ProfileData } from '../model/fragments.generated.ts';
 import { isViewer, viewer } from '../model/viewer.ts';
 import { UserAvatar, ProfileHeader } from '../components/user-avatar.tsx';
 import { PageHeader } from '../components/page-header.tsx';
+import { ProfileFields } from '../identity/accounts/profile-fields.tsx';
 import { FollowButton, RelationButton } from '../graph/relationships/user-row.tsx';
 import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
 import { relationshipMenuItems } from '../graph/relationships/menu-items.ts';
@@ -128,6 +129,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
       </h2>
       <p class="profile-handle">
         <bdi>@{handle}</bdi> {profile.staffRole && <RoleBadge of={profile.staffRole} />}{' '}
+        {profile.bot && <span>{t('profileFields.bot')}</span>}{' '}
         {followsViewer && <span>{t('profile.followsYou')}</span>}
       </p>
       {profile.locked && (
@@ -144,6 +146,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
         </p>
       )}
       {bio !== '' && <LongText key={bio} text={bio} />}
+      <ProfileFields fields={profile.fields} />
       <p class="profile-counts">
         <a href={siteUrl(`/@${handle}/following`)}>{rich('profile.followingCount', countValues(followingCount))}</a>
         <a href={siteUrl(`/@${handle}/followers`)}>{rich('profile.followerCount', countValues(followerCount))}</a>

@@ -114,9 +114,9 @@ const capabilities = {
     max_note_length: limits.bioGraphemesMax,
     max_pinned_statuses: limits.pinsMax,
     max_featured_tags: 0,
-    max_profile_fields: 0,
-    profile_field_name_limit: 255,
-    profile_field_value_limit: 255,
+    max_profile_fields: limits.profileFieldsMax,
+    profile_field_name_limit: limits.profileFieldGraphemesMax,
+    profile_field_value_limit: limits.profileFieldGraphemesMax,
   },
   polls: {
     max_options: limits.pollOptionsMax,

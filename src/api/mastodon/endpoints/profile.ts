@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { limits } from '../../../config/limits.ts';
 import { setAccountLocked } from '../../../network/graph/follow-requests/service.ts';
 import { ownUserConnection } from '../../../network/graph/relationships/service.ts';
@@ -6,6 +7,9 @@ import { choosePostingDefault, getPostingDefaults } from '../../../network/ident
 import { privacyName } from '../../../network/identity/posting-defaults/setting.ts';
 import type { Privacy, Setting } from '../../../network/identity/posting-defaults/setting.ts';
 import { changePrivacySettings, getPrivacySettings } from '../../../network/identity/privacy/service.ts';
+import type { ProfileField } from '../../../network/model/user-row.ts';
+import { parseProfileFields } from '../../../network/identity/accounts/names.ts';
+import type { ProfileDetails } from '../../../network/identity/accounts/profile-details.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { toAccount } from '../entities/account.ts';
 import { toOwnRole } from '../entities/role.ts';
@@ -56,7 +60,7 @@ async function loadCredentialAccount(context: Context, { exact = false } = {}) {
   const source = {
     ...defaults,
     note: user.bio,
-    fields: [],
+    fields: (user.fields ?? []).map((field) => ({ ...field, verified_at: null })),
     follow_requests_count: requests.edges.length,
     hide_collections: false,
     discoverable: !notSuggested,
@@ -81,7 +85,8 @@ async function update({ params, context }: Call) {
   const policy = parseQuotePolicy(params, 'source[quote_policy]');
   const [avatar, header] = [params.text('avatar'), params.text('header')];
   const texts = { name: params.raw('display_name') ?? null, bio: params.raw('note')?.replaceAll('\r\n', '\n') ?? null };
-  await completeWrite(context, updateProfile(context, { ...texts, ...(avatar && { avatar }), ...(header && { header }) }));
+  const details = parseChangedDetails(params, before.source.fields, before.bot);
+  await completeWrite(context, updateProfile(context, { ...texts, ...details, ...(avatar && { avatar }), ...(header && { header }) }));
   if (locked !== before.locked) await completeWrite(context, setAccountLocked(context, { locked }));
   const choices = { notSuggested: !discoverable };
   if (discoverable !== before.discoverable) await completeWrite(context, changePrivacySettings(context, choices));
@@ -92,6 +97,21 @@ async function update({ params, context }: Call) {
   if (policy && toMastodonQuotePolicy(policy) !== before.source.quote_policy)
     await completeWrite(context, setDefaultQuotePolicy(context, { policy }));
   return loadCredentialAccount(context, { exact: true });
+}
+
+function parseChangedDetails(params: Params, currentFields: readonly ProfileField[], isBot: boolean): ProfileDetails {
+  const current = currentFields.map(({ name, value }) => ({ name, value }));
+  const [fields, bot] = [parseFields(params) ?? current, params.flag('bot') ?? isBot];
+  return { ...(!isDeepStrictEqual(fields, current) && { fields }), ...(bot !== isBot && { bot }) };
+}
+
+function parseFields(params: Params): ProfileField[] | undefined {
+  if (!params.wasSent('fields_attributes')) return undefined;
+  const records = params.records('fields_attributes').filter((record) => record.wasSent('name') || record.wasSent('value'));
+  // An unknown shape must not be taken for an empty list, which would delete the fields.
+  if (records.length === 0 && params.has('fields_attributes'))
+    throw invalid('Send profile fields as "fields_attributes[0][name]" and "fields_attributes[0][value]".');
+  return parseProfileFields(records.map((record) => ({ name: record.raw('name') ?? '', value: record.raw('value') ?? '' })));
 }
 
 function parseDefaults(params: Params) {
@@ -107,8 +127,6 @@ function parseDefaults(params: Params) {
 }
 
 function rejectUnsupported(params: Params): void {
-  if (params.has('fields_attributes')) throw unsupported('profile fields. Add the information to your bio instead');
-  if (params.flag('bot')) throw unsupported('the bot flag. Mention it in your bio instead');
   if (params.flag('hide_collections')) throw unsupported('hiding your followers and follows');
   if (params.flag('indexable') === false) throw unsupported('excluding public posts from search. Use unlisted posts instead');
 }

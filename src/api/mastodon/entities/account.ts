@@ -11,8 +11,8 @@ import type { Role } from '../../../network/identity/roles/roles.ts';
 import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
 import { packedPositionToNumericId } from '../ids.ts';
-import { textToHtml } from './html.ts';
 import { toRoleBadges } from './role.ts';
+import { lineToHtml, textToHtml } from './html.ts';
 import { formatDay } from './time.ts';
 import { when } from '../../../platform/maybe-promise.ts';
 
@@ -29,13 +29,17 @@ interface CachedAccount {
 
 const bytesMax = 16 * 1024 ** 2;
 
-/** An estimate for an account and the rows that it was built from, without the bio and the seven copies of the site's URL. */
+/** An estimate for an account and the rows that it was built from, without the bio, the fields and the seven copies of the site's URL. */
 const bytesPerAccount = 1_500;
 
 /** An entry is reused only for the same row objects. The hydration cache replaces those when they change, so it cannot be stale. */
 const cache = new LRUCache<UserId, CachedAccount>({
   maxSize: bytesMax,
-  sizeCalculation: ({ user, root, account }) => bytesPerAccount + 7 * root.length + 2 * (user.bio.length + account.note.length),
+  sizeCalculation: ({ user, root, account }) =>
+    bytesPerAccount +
+    7 * root.length +
+    2 * (user.bio.length + account.note.length) +
+    account.fields.reduce((sum, { name, value }) => sum + 2 * name.length + 4 * value.length, 0),
 });
 
 /** Requests share the result, so do not modify it. */
@@ -87,15 +91,15 @@ function serialize(user: UserRow, summary: AccountSummary, role: Role | null, co
     following_count: user.followingCount,
     statuses_count: user.postCount,
     locked: summary.locked,
-    bot: false,
+    bot: user.bot ?? false,
     group: false,
     noindex: false,
     hide_collections: false,
     discoverable: summary.discoverable,
     indexable: true,
     emojis: [],
-    fields: [],
     roles: toRoleBadges(role),
+    fields: (user.fields ?? []).map(({ name, value }) => ({ name, value: lineToHtml(value, root), verified_at: null })),
   };
 }
 

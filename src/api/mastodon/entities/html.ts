@@ -20,6 +20,11 @@ export function textToHtml(text: string, root: string, isKnown: (handle: string)
   return `<p>${parts.join('').replaceAll(/\r?\n((?:\r?\n)*)/g, (_, more) => (more ? '</p><p>' : '<br />'))}</p>`;
 }
 
+/** Like `textToHtml`, for a single line without a paragraph around it. */
+export function lineToHtml(line: string, root: string): string {
+  return textToHtml(line, root).slice('<p>'.length, -'</p>'.length);
+}
+
 /** A fallback link for apps without quote support. Other apps hide it by its class. */
 export function renderQuoteLink(url: string): string {
   return `<p class="quote-inline">RE: ${renderAnchor({ type: 'link', text: url, href: url }, '')}</p>`;

@@ -46,6 +46,8 @@ function flatten(value: unknown, name?: string): NullableField[] {
     throw new MastodonError(400, `Send "${name}" as a string or an integer.`);
   if (typeof value !== 'object') return field(JSON.stringify(value));
   if (Array.isArray(value) && value.length === 0) return field('');
+  // Such a list can also be sent as an object whose keys are indexes.
+  if (name?.endsWith('_attributes') && Object.keys(value).length === 0) return field('');
   return Object.entries(value).flatMap(([key, child]) =>
     key.length > keyLengthMax ? [] : flatten(child, name === undefined ? key : `${name}[${key}]`),
   );

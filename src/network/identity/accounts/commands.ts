@@ -4,6 +4,8 @@ import type { UserId } from '../../../events/ids.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
+import { hasValidDetails, profileDetailsOf } from './profile-details.ts';
+import type { ProfileDetails } from './profile-details.ts';
 import { operatorFlagFormat, parseOperatorFlag } from '../../model/operator-flag.ts';
 import { areProfileImages } from './events.ts';
 import type { ProfileImages } from './events.ts';
@@ -12,6 +14,7 @@ import { parseExternalId } from '../external-users/external-id.ts';
 /** Wire limits in UTF-16 code units. They cover everything that the gateway accepts, and leave room for longer argon2id hashes. */
 const nameLengthMax = 4_096;
 const bioLengthMax = 8_192;
+const fieldsLengthMax = 65_536;
 const passwordHashLengthMax = 512;
 
 export interface AccountState {
@@ -34,7 +37,7 @@ export type RegisterUser = {
 };
 
 /** Omitted fields are unchanged. */
-export type UpdateProfile = { readonly type: 'UpdateProfile'; readonly name?: string; readonly bio?: string };
+export type UpdateProfile = { readonly type: 'UpdateProfile'; readonly name?: string; readonly bio?: string } & ProfileDetails;
 /**
  * Like `UpdateProfile`, with an avatar or header image (`faces`). It is a separate command because older nodes would silently ignore the
  * images.
@@ -100,37 +103,49 @@ const registerUser: AccountCommandDefinition<RegisterUser> = {
   },
 };
 
+const detailsFormat = (command: ProfileDetails) => (profileDetailsOf(command) ? 7 : undefined);
+
+/** A command without details keeps the fingerprint that earlier versions stored. */
+function detailsFingerprint(command: ProfileDetails): string[] {
+  const details = profileDetailsOf(command);
+  return details ? [JSON.stringify(details)] : [];
+}
+
 const updateProfile: AccountCommandDefinition<UpdateProfile> = {
   type: 'UpdateProfile',
   rateLimit: 'profile',
   format: 4,
+  requiredFormat: detailsFormat,
   parse(body) {
     const name = body['name'] === undefined ? undefined : parseString(body['name'], storableText);
     const bio = body['bio'] === undefined ? undefined : parseString(body['bio'], storableText);
     if (typeof body['name'] !== typeof name || typeof body['bio'] !== typeof bio) return undefined;
     if ((name?.length ?? 0) > nameLengthMax || (bio?.length ?? 0) > bioLengthMax) return undefined;
-    return { type: 'UpdateProfile', ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) };
+    if (!hasValidDetails(body) || JSON.stringify(body.fields ?? []).length > fieldsLengthMax) return undefined;
+    return { type: 'UpdateProfile', ...(name !== undefined && { name }), ...(bio !== undefined && { bio }), ...profileDetailsOf(body) };
   },
-  fingerprintFields: ({ name, bio }) => [name ?? null, bio ?? null],
+  fingerprintFields: ({ name, bio, ...rest }) => [name ?? null, bio ?? null, ...detailsFingerprint(rest)],
   conflictKey: () => undefined,
-  decide: ({ name, bio }) =>
-    name === undefined && bio === undefined
-      ? accept()
-      : accept({ type: 'ProfileChanged', ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) }),
+  decide({ name, bio, ...rest }) {
+    const changed = { ...(name !== undefined && { name }), ...(bio !== undefined && { bio }), ...profileDetailsOf(rest) };
+    return Object.keys(changed).length === 0 ? accept() : accept({ type: 'ProfileChanged', ...changed });
+  },
 };
 
 const changeProfileImages: AccountCommandDefinition<ChangeFaces> = {
   type: 'ChangeFaces',
   rateLimit: 'profile',
   format: 6,
+  requiredFormat: detailsFormat,
   parse(body) {
     const texts = updateProfile.parse(body);
     return texts && areProfileImages(body['faces']) ? { ...texts, type: 'ChangeFaces', faces: body['faces'] } : undefined;
   },
-  fingerprintFields: ({ name, bio, faces: { avatar, header } }) => [
+  fingerprintFields: ({ name, bio, faces: { avatar, header }, ...rest }) => [
     name ?? null,
     bio ?? null,
     ...[avatar, header].map((image) => (image === null ? '' : (image?.id ?? null))),
+    ...detailsFingerprint(rest),
   ],
   conflictKey: () => undefined,
   decide: ({ faces, ...texts }) => accept({ ...texts, ...faces, type: 'ProfileChanged' }),

@@ -3,6 +3,8 @@ import { isOperatorField, operatorField } from '../../model/operator-flag.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { isRecord } from '../../../platform/json.ts';
+import { hasValidDetails, profileDetailsOf } from './profile-details.ts';
+import type { ProfileDetails } from './profile-details.ts';
 import { eraseImage, isImage } from '../../model/image.ts';
 import type { Image } from '../../model/image.ts';
 import { type RedactionRule, wholeStream } from '../../../events/redaction-rules.ts';
@@ -14,7 +16,8 @@ export type UserRegistered = {
   readonly passwordHash: string;
 };
 /** Omitted fields are unchanged. */
-export type ProfileChanged = { readonly type: 'ProfileChanged'; readonly name?: string; readonly bio?: string } & ProfileImages;
+export type ProfileChanged = { readonly type: 'ProfileChanged'; readonly name?: string; readonly bio?: string } & ProfileImages &
+  ProfileDetails;
 /** Null removes the image. */
 export type ProfileImages = { [Kind in (typeof profileImageKinds)[number]]?: Image | null };
 export const profileImageKinds = ['avatar', 'header'] as const;
@@ -35,17 +38,19 @@ export type RecoveryCodeMade = { readonly type: 'RecoveryCodeMade'; readonly cod
 /** Also recorded when a code is revoked. */
 export type RecoveryCodeUsed = { readonly type: 'RecoveryCodeUsed' };
 
-const profileFields = ['name', 'bio', ...profileImageKinds] as const;
+/** The parts of a profile that contain the user's own words or images. */
+export const profileParts = ['name', 'bio', ...profileImageKinds, 'fields'] as const;
 
 const passwordKey = () => 'password';
 const recoveryCodeKey = () => 'recovery code';
-const profileKey = (field: (typeof profileFields)[number]) => `profile ${field}`;
+const profileKey = (field: (typeof profileParts)[number]) => `profile ${field}`;
 
 /** An erased field stays present, because `profile_changes` records which fields each event changed. */
-const profileRules = profileFields.map((field): RedactionRule<ProfileChanged> => ({
+const profileRules = profileParts.map((field): RedactionRule<ProfileChanged> => ({
   fields: [field],
   until: () => profileKey(field),
   redact(event) {
+    if (field === 'fields') return event.fields?.length ? { ...event, fields: [] } : event;
     const value = event[field];
     return value ? { ...event, [field]: typeof value === 'string' ? '' : eraseImage(value) } : event;
   },
@@ -67,26 +72,35 @@ export const accountEvents = {
     fromFields: ([handle, name, passwordHash]) => ({ type: 'UserRegistered', handle, name, passwordHash }),
   }),
 
-  ProfileChanged: defineEvent<ProfileChanged, [string | null, string | null, ProfileImages?]>({
-    version: 2,
-    generation: 4,
-    personal: profileFields,
-    redaction: { ends: (event) => profileFields.filter((field) => event[field] !== undefined).map(profileKey), rules: profileRules },
-    oldest: (event) => (profileImagesOf(event) ? { version: 2, generation: 4 } : { version: 1, generation: 2 }),
+  ProfileChanged: defineEvent<ProfileChanged, [string | null, string | null, ProfileImages?, ProfileDetails?]>({
+    version: 3,
+    generation: 5,
+    personal: profileParts,
+    redaction: { ends: (event) => profileParts.filter((field) => event[field] !== undefined).map(profileKey), rules: profileRules },
+    oldest(event) {
+      if (profileDetailsOf(event)) return { version: 3, generation: 5 };
+      return profileImagesOf(event) ? { version: 2, generation: 4 } : { version: 1, generation: 2 };
+    },
     toFields(event) {
       const [name, bio, changed] = [event.name ?? null, event.bio ?? null, profileImagesOf(event)];
+      const details = profileDetailsOf(event);
+      if (details) return [name, bio, changed ?? {}, details];
       return changed ? [name, bio, changed] : [name, bio];
     },
-    fits: ([name, bio, ...rest]) =>
-      [name, bio].every((field) => field === null || isText(field)) && rest.length <= 1 && rest.every(areProfileImages),
-    fromFields: ([name, bio, changed]) => ({
+    fits: ([name, bio, images = {}, details = {}, ...rest]) =>
+      [name, bio].every((field) => field === null || isText(field)) &&
+      areProfileImages(images) &&
+      hasValidDetails(details) &&
+      rest.length === 0,
+    fromFields: ([name, bio, changed, details]) => ({
       type: 'ProfileChanged',
       ...(name !== null && { name }),
       ...(bio !== null && { bio }),
       ...changed,
+      ...(details && profileDetailsOf(details)),
     }),
-    // Version 1 had no images.
-    upcasters: { 1: (fields) => fields },
+    // Version 1 had no images, and version 2 had no profile fields or bot flag.
+    upcasters: { 1: (fields) => fields, 2: (fields) => fields },
   }),
 
   PasswordChanged: defineEvent<PasswordChanged, [string, (true | string)?]>({

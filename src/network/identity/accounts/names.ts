@@ -1,6 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
+import type { ProfileField } from '../../model/user-row.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import { checkStorable } from '../../model/storable.ts';
 
@@ -32,4 +33,28 @@ export function parseName(text: string): string | undefined {
     throw badUserInput(serverMessage('error.nameTooLong', { max: limits.nameGraphemesMax, bytes: limits.nameBytesMax }));
   }
   return isVisible(name) ? name : undefined;
+}
+
+/**
+ * Trims and validates profile fields. Blank ones are dropped, because forms send their unused rows.
+ * @throws BAD_USER_INPUT
+ */
+export function parseProfileFields(entered: readonly ProfileField[]): ProfileField[] {
+  const fields = entered
+    .map(({ name, value }) => ({ name: parseFieldText(name), value: parseFieldText(value) }))
+    .filter(({ name, value }) => name !== '' || value !== '');
+  if (fields.length > limits.profileFieldsMax)
+    throw badUserInput(serverMessage('error.tooManyProfileFields', { max: limits.profileFieldsMax }));
+  if (fields.some(({ name }) => name === '')) throw badUserInput(serverMessage('error.profileFieldUnlabeled'));
+  return fields;
+}
+
+function parseFieldText(entered: string): string {
+  checkStorable(entered, 'fields');
+  // Pasted text often has line breaks or invisible controls, which its author cannot find and remove.
+  const text = entered.split(forbiddenInName).filter(Boolean).join(' ').trim();
+  const { profileFieldGraphemesMax: max, profileFieldBytesMax: bytes } = limits;
+  if (Buffer.byteLength(text) > bytes || hasMoreGraphemes(text, max))
+    throw badUserInput(serverMessage('error.profileFieldTooLong', { max, bytes }));
+  return isVisible(text) ? text : '';
 }

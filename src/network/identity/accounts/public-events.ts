@@ -15,10 +15,19 @@ export const accountPublicEvents = [
     fields: {
       name: ['string | undefined', 'The display name.'],
       bio: ['string | undefined', 'The bio.'],
+      fields: ['{ name: string; value: string }[] | undefined', 'All profile fields.'],
+      bot: ['boolean | undefined', 'Whether the account is marked as automated.'],
       avatarId: ['string | null | undefined', 'The id of the avatar, or null if it was removed.'],
       headerId: ['string | null | undefined', 'The id of the header image, or null if it was removed.'],
     },
-    toData: ({ name, bio, avatar, header }) => ({ name, bio, avatarId: avatar && avatar.id, headerId: header && header.id }),
+    toData: ({ name, bio, fields, bot, avatar, header }) => ({
+      name,
+      bio,
+      fields,
+      bot,
+      avatarId: avatar && avatar.id,
+      headerId: header && header.id,
+    }),
   }),
   emptyPublicEvent(
     'user.suspended',

@@ -54,6 +54,8 @@ export const resolvers = {
   },
 
   User: {
+    fields: ({ fields }) => fields ?? [],
+    bot: ({ bot }) => bot ?? false,
     url: (user, _, { clientInfo }) => profileUrl(clientInfo.publicUrl, user),
   },
 

@@ -16,9 +16,11 @@ export const users = readModelTable({
     handle: 'text collate "C" not null',
     name: 'text not null',
     bio: 'text not null',
-    // `avatar` and `header` contain JSON.
+    // `avatar`, `header` and `profile_fields` contain JSON.
     avatar: 'text',
     header: 'text',
+    profile_fields: 'text',
+    bot: 'boolean not null',
     password_hash: 'text not null',
     // Sessions created before this log position are revoked, except `kept_session` (a token hash).
     sessions_from: 'bigint not null',
@@ -37,6 +39,8 @@ export const users = readModelTable({
       bio: '',
       avatar: null,
       header: null,
+      profile_fields: null,
+      bot: false,
       password_hash: passwordHash,
       sessions_from: place,
       kept_session: null,
@@ -58,14 +62,18 @@ export const users = readModelTable({
       bio: '',
       avatar: null,
       header: null,
+      profile_fields: null,
+      bot: false,
       password_hash: '',
     }),
-    ProfileChanged: ({ name, bio, avatar, header }, { user }) => ({
+    ProfileChanged: ({ name, bio, avatar, header, fields, bot }, { user }) => ({
       id: user,
       ...(name !== undefined && { name }),
       ...(bio !== undefined && { bio }),
       ...(avatar !== undefined && { avatar: avatar && JSON.stringify(avatar) }),
       ...(header !== undefined && { header: header && JSON.stringify(header) }),
+      ...(fields !== undefined && { profile_fields: fields.length > 0 ? JSON.stringify(fields) : null }),
+      ...(bot !== undefined && { bot }),
     }),
   },
   onAccountDeletion: 'by-feature',

@@ -18,7 +18,7 @@ export type Joining = 'OPEN' | 'INVITED' | 'APPROVAL' | 'CLOSED';
 
 export type ListReplyPolicy = 'FOLLOWED' | 'LIST' | 'NONE';
 
-export type Measure = 'MESSAGE' | 'WARN' | 'DELETE' | 'REMOVE_AVATAR' | 'REMOVE_HEADER' | 'LIMIT' | 'SUSPEND' | 'UNLIMIT' | 'RESTORE';
+export type Measure = 'MESSAGE' | 'WARN' | 'DELETE' | 'REMOVE_AVATAR' | 'REMOVE_HEADER' | 'CLEAR_PROFILE' | 'LIMIT' | 'SUSPEND' | 'UNLIMIT' | 'RESTORE';
 
 export type MemberRole = 'OPERATOR' | 'MODERATOR' | 'NONE';
 
@@ -386,6 +386,11 @@ export interface PollInput {
   readonly hidesTotals?: boolean | null;
 }
 
+export interface ProfileFieldInput {
+  readonly name: string;
+  readonly value: string;
+}
+
 export interface ProveByPasswordInput {
   readonly password: string;
 }
@@ -550,6 +555,8 @@ export interface UpdateFilterInput {
 export interface UpdateProfileInput {
   readonly name?: string | null;
   readonly bio?: string | null;
+  readonly fields?: ReadonlyArray<ProfileFieldInput> | null;
+  readonly bot?: boolean | null;
   readonly commandId?: string | null;
   readonly avatar?: string | null;
   readonly header?: string | null;
@@ -1394,6 +1401,10 @@ export interface ObjectTypes {
     readonly user?: Source<'User'> | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  ProfileField: {
+    readonly name: string;
+    readonly value: string;
+  };
   ProjectionStatus: {
     readonly eventsPerSecond: number;
     readonly lagEvents: number;
@@ -1532,6 +1543,7 @@ export interface ObjectTypes {
   ReportedProfile: {
     readonly avatar?: Source<'EvidencePicture'> | null;
     readonly bio: string;
+    readonly fields: ReadonlyArray<Source<'ProfileField'>>;
     readonly header?: Source<'EvidencePicture'> | null;
     readonly name: string;
   };
@@ -1758,8 +1770,10 @@ export interface ObjectTypes {
   User: {
     readonly avatar?: Source<'Media'> | null;
     readonly bio: string;
+    readonly bot: boolean;
     readonly createdAt: number;
     readonly externalId?: string | null;
+    readonly fields: ReadonlyArray<Source<'ProfileField'>>;
     readonly followerCount: number;
     readonly followers: Source<'UserConnection'>;
     readonly following: Source<'UserConnection'>;

@@ -12,7 +12,7 @@ import { parseMessageId } from '../../messaging/direct-messages/events.ts';
 import type { PostsState } from '../../content/posts/commands.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { parseReportId } from '../../model/report-id.ts';
-import { areMeasures, commandLineDecisionId, isStrike, parseDecisionId, removesImages } from './events.ts';
+import { areMeasures, commandLineDecisionId, isStrike, parseDecisionId, changesProfile } from './events.ts';
 import type { DecisionFields, DecisionId } from './events.ts';
 
 // These commands go to the actor of the user they concern. The use case has already checked the sender's permission.
@@ -52,7 +52,7 @@ const decide: ModerationCommand<'Decide', Decide> = {
   ...common,
   type: 'Decide',
   rateLimit: 'unlimited',
-  requiredFormat: ({ measures }) => (removesImages(measures) ? 7 : undefined),
+  requiredFormat: ({ measures }) => (changesProfile(measures) ? 7 : undefined),
   parse: createParser('Decide', {
     decisionId: isDecisionId,
     by: isUserId,
@@ -71,14 +71,15 @@ const decide: ModerationCommand<'Decide', Decide> = {
     // Reports outlive an account, and can still be closed.
     if (state.standing === 'deleted' && measures.length > 0) return reject('account-deleted');
     if (postId && !state.posts?.has(postId) && !state.deletedPosts?.has(postId) && !hasSent(state, postId)) return reject('post-not-found');
-    return accept({ ...decided, type: 'ModerationDecided' }, ...imageRemovals(decided), ...effectsOf(decided, state));
+    return accept({ ...decided, type: 'ModerationDecided' }, ...profileRemovals(decided), ...effectsOf(decided, state));
   },
 };
 
-function imageRemovals({ measures }: DecisionFields): UserEvent[] {
+function profileRemovals({ measures }: DecisionFields): UserEvent[] {
   const events: UserEvent[] = [];
   if (measures.includes('REMOVE_AVATAR')) events.push({ type: 'ProfileChanged', avatar: null });
   if (measures.includes('REMOVE_HEADER')) events.push({ type: 'ProfileChanged', header: null });
+  if (measures.includes('CLEAR_PROFILE')) events.push({ type: 'ProfileChanged', bio: '', fields: [] });
   return events;
 }
 

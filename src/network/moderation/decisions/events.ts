@@ -13,6 +13,7 @@ export const allMeasures = [
   'DELETE',
   'REMOVE_AVATAR',
   'REMOVE_HEADER',
+  'CLEAR_PROFILE',
   'LIMIT',
   'SUSPEND',
   'UNLIMIT',
@@ -61,8 +62,8 @@ export const moderationEvents = {
   ModerationDecided: defineEvent<ModerationDecided, StoredDecisionFields>({
     version: 2,
     generation: 5,
-    oldest: ({ measures }) => (removesImages(measures) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
-    // Version 1 could not remove avatars or header images.
+    oldest: ({ measures }) => (changesProfile(measures) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
+    // Version 1 could not change profiles.
     upcasters: { 1: (fields) => fields },
     personal: ['words'],
     redaction: { keepBecause: 'the moderation record outlives the account' },
@@ -129,14 +130,14 @@ export function areMeasures(value: unknown): value is readonly Measure[] {
   return Array.isArray(value) && value.every((each) => allMeasures.includes(each as Measure));
 }
 
-export function removesImages(measures: readonly Measure[]): boolean {
-  return measures.includes('REMOVE_AVATAR') || measures.includes('REMOVE_HEADER');
+export function changesProfile(measures: readonly Measure[]): boolean {
+  return measures.includes('REMOVE_AVATAR') || measures.includes('REMOVE_HEADER') || measures.includes('CLEAR_PROFILE');
 }
 
 /** Whether the decision penalizes the user. Only strikes can be appealed, and a message alone is not one. */
 export function isStrike(measures: readonly Measure[]): boolean {
   return (
-    removesImages(measures) ||
+    changesProfile(measures) ||
     measures.some((measure) => measure === 'WARN' || measure === 'DELETE' || measure === 'LIMIT' || measure === 'SUSPEND')
   );
 }

@@ -2,12 +2,14 @@ import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Image } from '../../model/image.ts';
+import type { ProfileField } from '../../model/user-row.ts';
 import { readEventAt } from './posts.ts';
 import type { EvidenceServices } from './posts.ts';
 
 export interface ReportedProfile {
   name: string;
   bio: string;
+  fields: readonly ProfileField[];
   avatar: Image | null;
   header: Image | null;
 }
@@ -33,12 +35,12 @@ export async function readReportedProfiles(
 
 /** `places` holds the log positions of the registration and of each field's last change, in ascending order. */
 async function rebuildProfile(sources: EvidenceServices, places: readonly string[]): Promise<ReportedProfile> {
-  let profile: ReportedProfile = { name: '', bio: '', avatar: null, header: null };
+  let profile: ReportedProfile = { name: '', bio: '', fields: [], avatar: null, header: null };
   for (const event of await Promise.all(places.map((place) => readEventAt(sources, place)))) {
     if (event?.type === 'UserRegistered') profile.name = event.name;
     if (event?.type !== 'ProfileChanged') continue;
-    const { name = profile.name, bio = profile.bio, avatar = profile.avatar, header = profile.header } = event;
-    profile = { name, bio, avatar, header };
+    const { name = profile.name, bio = profile.bio, fields = profile.fields, avatar = profile.avatar, header = profile.header } = event;
+    profile = { name, bio, fields, avatar, header };
   }
   return profile;
 }

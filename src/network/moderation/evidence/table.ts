@@ -1,3 +1,4 @@
+import { profileParts } from '../../identity/accounts/events.ts';
 import { readModelTable } from '../../model/table.ts';
 
 /** The log position of every profile change, so that a profile can be shown as it was when reported. It stores no text. */
@@ -7,9 +8,7 @@ export const profileChanges = readModelTable({
   key: ['user_id', 'field', 'place'],
   addedBy: {
     ProfileChanged: (event, { user }) =>
-      (['name', 'bio', 'avatar', 'header'] as const)
-        .filter((field) => event[field] !== undefined)
-        .map((field) => ({ user_id: user, field })),
+      profileParts.filter((field) => event[field] !== undefined).map((field) => ({ user_id: user, field })),
   },
   appendedByReplay: true,
   onAccountDeletion: { keepBecause: 'a report may need the profile as it was' },

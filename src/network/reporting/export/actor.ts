@@ -10,13 +10,18 @@ export async function buildActorDocument(source: ExportSource): Promise<object> 
   const { user, publicUrl, database } = source;
   const id = `${publicUrl}/@${user.handle}`;
   return {
-    '@context': activityStreams,
-    type: 'Person',
+    '@context': [...activityStreams, { schema: 'http://schema.org#', PropertyValue: 'schema:PropertyValue', value: 'schema:value' }],
+    type: user.bot ? 'Service' : 'Person',
     id,
     url: id,
     preferredUsername: user.handle,
     name: user.name,
     summary: html`<p>${linkedText(user.bio, publicUrl)}</p>`.markup,
+    attachment: (user.fields ?? []).map(({ name, value }) => ({
+      type: 'PropertyValue',
+      name,
+      value: html`${linkedText(value, publicUrl)}`.markup,
+    })),
     published: new Date(user.createdAt).toISOString(),
     icon: toImageObject(source, user.avatar),
     image: toImageObject(source, user.header),

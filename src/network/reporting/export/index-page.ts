@@ -1,5 +1,5 @@
 import { html } from '../../../platform/html.ts';
-import { linkedText } from '../../model/linked-text.ts';
+import { linkedText, renderProfileFields } from '../../model/linked-text.ts';
 import { renderPage } from '../../model/export/pages.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { renderImage } from '../../model/export/images.ts';
@@ -14,6 +14,7 @@ export function indexPage(source: ExportSource, titles: ReadonlyMap<string, stri
   const body = html`${renderImage(source, user.header)}
     <div class="face">${renderImage(source, user.avatar)}</div>
     <p dir="auto">${linkedText(user.bio, publicUrl)}</p>
+    ${renderProfileFields(user, publicUrl)}
     <ul>
       ${[...names].map((name) => html`<li><a href="${name}">${titles.get(name)}</a></li>`)}
     </ul>

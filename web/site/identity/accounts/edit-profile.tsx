@@ -11,6 +11,7 @@ import { FilePicker, useObjectUrl } from '../../instance/media/file-picker.tsx';
 import { UserAvatar, ProfileHeader } from '../../components/user-avatar.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
 import type { Profile } from '../../model/fragments.generated.ts';
+import { FieldsEditor } from './fields-editor.tsx';
 import { updateProfileMutation } from './operations.generated.ts';
 import './edit-profile.css';
 
@@ -47,6 +48,9 @@ interface ChosenImage {
 export function EditProfile({ profile, onClose }: { readonly profile: Profile; readonly onClose: () => void }) {
   /** Undefined keeps the current image, and null removes it. */
   const [changes, setChanges] = useState<Partial<Record<Purpose, ChosenImage | null>>>({});
+  // These stay undefined until they are edited, so that saving does not undo a change from another tab.
+  const [fields, setFields] = useState<Profile['fields']>();
+  const [bot, setBot] = useState<boolean>();
   const [progress, setProgress] = useState<number>();
   const closing = useMemo(() => new AbortController(), []);
   useEffect(() => () => closing.abort(), []);
@@ -65,7 +69,7 @@ export function EditProfile({ profile, onClose }: { readonly profile: Profile; r
     }
   };
   const save = async ({ name, bio }: FormValues) => {
-    const input = { name, bio, avatar: await uploadImage('avatar'), header: await uploadImage('header') };
+    const input = { name, bio, fields, bot, avatar: await uploadImage('avatar'), header: await uploadImage('header') };
     const { user } = await mutate(updateProfileMutation, input);
     changeViewer(user);
     onClose();
@@ -88,6 +92,11 @@ export function EditProfile({ profile, onClose }: { readonly profile: Profile; r
         <label class="field">
           <span>{t('profile.bio')}</span>
           <textarea class="input" name="bio" dir="auto" rows={3} defaultValue={profile.bio} />
+        </label>
+        <FieldsEditor fields={fields ?? profile.fields ?? []} onChange={setFields} />
+        <label class="bot-choice">
+          <input type="checkbox" checked={bot ?? profile.bot} onChange={(event) => setBot(event.currentTarget.checked)} />
+          {t('profileFields.isBot')}
         </label>
         {progress !== undefined && <progress class="progress" aria-label={t('profile.uploading')} value={progress} />}
       </Form>

@@ -11,6 +11,8 @@ export type ChangePasswordInput = {
 
 export type LoginByLinkInput = { readonly handle: string; readonly secret: string };
 
+export type ProfileFieldInput = { readonly name: string; readonly value: string };
+
 export type ProveByPasswordInput = { readonly password: string };
 
 export type RecoverAccountInput = { readonly code: string; readonly handle: string; readonly newPassword: string };
@@ -18,7 +20,9 @@ export type RecoverAccountInput = { readonly code: string; readonly handle: stri
 export type UpdateProfileInput = {
   readonly avatar?: string | null;
   readonly bio?: string | null;
+  readonly bot?: boolean | null;
   readonly commandId?: string | null;
+  readonly fields?: ReadonlyArray<ProfileFieldInput> | null;
   readonly header?: string | null;
   readonly name?: string | null;
 };
@@ -70,6 +74,8 @@ export type UpdateProfileMutation = {
     readonly user: {
       readonly name: string;
       readonly bio: string;
+      readonly bot: boolean;
+      readonly fields: ReadonlyArray<{ readonly name: string; readonly value: string }>;
       readonly avatar: { readonly previewUrl: string } | null;
       readonly header: { readonly url: string; readonly description: string | null } | null;
     } | null;
@@ -77,7 +83,7 @@ export type UpdateProfileMutation = {
   };
 };
 export const updateProfileMutation = (
-  "mutation($input:UpdateProfileInput!){result:updateProfile(input:$input){user{name bio avatar{previewUrl}header{url description}}userErrors{...UserError}}}" + userErrorFragment
+  "mutation($input:UpdateProfileInput!){result:updateProfile(input:$input){user{name bio bot fields{name value}avatar{previewUrl}header{url description}}userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<UpdateProfileMutation, { readonly input: UpdateProfileInput }>;
 
 export type EndSessionMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };

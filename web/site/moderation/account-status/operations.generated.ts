@@ -15,7 +15,7 @@ export type AppealInput = {
 
 export type DeleteSuspendedAccountInput = { readonly commandId?: string | null; readonly pass: string };
 
-export type Measure = 'DELETE' | 'LIMIT' | 'MESSAGE' | 'REMOVE_AVATAR' | 'REMOVE_HEADER' | 'RESTORE' | 'SUSPEND' | 'UNLIMIT' | 'WARN';
+export type Measure = 'CLEAR_PROFILE' | 'DELETE' | 'LIMIT' | 'MESSAGE' | 'REMOVE_AVATAR' | 'REMOVE_HEADER' | 'RESTORE' | 'SUSPEND' | 'UNLIMIT' | 'WARN';
 
 export type RecordKind = 'ACCOUNT_DELETED' | 'ANNOUNCEMENT_EDITED' | 'ANNOUNCEMENT_PUBLISHED' | 'ANNOUNCEMENT_REMOVED' | 'APPEAL' | 'APPEAL_DECLINED' | 'APPEAL_GRANTED' | 'APPLICATIONS_REFUSED' | 'APPLICATION_APPROVED' | 'DECISION' | 'ENDED' | 'INVITATION_CREATED' | 'INVITATION_REVOKED' | 'NOTE' | 'PASSWORD_SET' | 'REPORT_CLOSED' | 'RESET_LINK' | 'ROLE_GIVEN' | 'ROLE_TAKEN' | 'TREND_REMOVED' | 'TREND_RESTORED';
 

@@ -82,7 +82,7 @@ function Reported({ person, post, above, quoted, profiles, reports }: Case) {
       {profiles.map((profile, index) => (
         <blockquote key={index} class="mod-quote">
           <p class="mod-meta">{t('moderation.reportedProfile')}</p>
-          <PlainText text={`${profile.name}\n${profile.bio}`} />
+          <PlainText text={[profile.name, profile.bio, ...profile.fields.map(({ name, value }) => `${name}: ${value}`)].join('\n')} />
           <ProfileImages {...profile} />
         </blockquote>
       ))}

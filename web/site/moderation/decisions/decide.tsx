@@ -20,6 +20,7 @@ const verbs = {
   DELETE: 'decisions.deletePost',
   REMOVE_AVATAR: 'profile.removeAvatar',
   REMOVE_HEADER: 'profile.removeHeader',
+  CLEAR_PROFILE: 'profileFields.clear',
   LIMIT: 'decisions.limit',
   SUSPEND: 'decisions.suspend',
   UNLIMIT: 'decisions.liftLimit',
@@ -128,6 +129,7 @@ function availableActions({ person, post }: Case): Measure[] {
   if (post && !post.deleted) available.push('DELETE');
   if (person.avatar) available.push('REMOVE_AVATAR');
   if (person.header) available.push('REMOVE_HEADER');
+  if (!post) available.push('CLEAR_PROFILE');
   available.push(person.limited ? 'UNLIMIT' : 'LIMIT');
   if (person.viewerMayChangeSuspension) available.push(person.suspended ? 'RESTORE' : 'SUSPEND');
   return available;

@@ -23,7 +23,7 @@ export type DecideInput = {
   readonly words?: string | null;
 };
 
-export type Measure = 'DELETE' | 'LIMIT' | 'MESSAGE' | 'REMOVE_AVATAR' | 'REMOVE_HEADER' | 'RESTORE' | 'SUSPEND' | 'UNLIMIT' | 'WARN';
+export type Measure = 'CLEAR_PROFILE' | 'DELETE' | 'LIMIT' | 'MESSAGE' | 'REMOVE_AVATAR' | 'REMOVE_HEADER' | 'RESTORE' | 'SUSPEND' | 'UNLIMIT' | 'WARN';
 
 export type Appeal = {
   readonly at: string;

@@ -9,15 +9,17 @@ import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
-import type { UserRow } from '../../../model/user-row.ts';
+import type { ProfileField, UserRow } from '../../../model/user-row.ts';
 import { loadViewer } from '../../../model/viewer.ts';
 import { profileImageKinds, profileImagesOf } from '../events.ts';
 import type { ProfileImages } from '../events.ts';
-import { parseBio, parseName } from '../names.ts';
+import { parseBio, parseName, parseProfileFields } from '../names.ts';
 
 interface UpdateProfileInput {
   readonly name?: string | null;
   readonly bio?: string | null;
+  readonly fields?: readonly ProfileField[] | null;
+  readonly bot?: boolean | null;
   readonly avatar?: string | null;
   readonly header?: string | null;
   readonly commandId?: string | null;
@@ -46,6 +48,7 @@ export async function updateProfile(context: Context, input: UpdateProfileInput)
   // An empty name falls back to the handle.
   const name = input.name == null ? undefined : (enteredName ?? (await context.loaders.users.load(viewerId))?.handle);
   const bio = input.bio == null ? undefined : parseBio(input.bio);
+  const details = { ...(input.fields && { fields: parseProfileFields(input.fields) }), ...(input.bot != null && { bot: input.bot }) };
   const changed: ProfileImages = {};
   for (const kind of profileImageKinds) {
     const id = input[kind];
@@ -53,7 +56,7 @@ export async function updateProfile(context: Context, input: UpdateProfileInput)
     changed[kind] = id === null ? null : await claimImage(context, kind, { id });
     if (changed[kind] === undefined) return fail('media-not-found', kind);
   }
-  const texts = { ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) };
+  const texts = { ...(name !== undefined && { name }), ...(bio !== undefined && { bio }), ...details };
   const command = profileImagesOf(changed)
     ? ({ type: 'ChangeFaces', faces: changed, ...texts } as const)
     : ({ type: 'UpdateProfile', ...texts } as const);

@@ -2,6 +2,7 @@ import type { RecordedCommit } from '../../../../events/event-log.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import { isPublicOrUnlisted } from '../../../content/posts/details.ts';
 import type { PostDetails } from '../../../content/posts/details.ts';
+import { profileParts } from '../../../identity/accounts/events.ts';
 import type { VersionRange } from '../../reports/events.ts';
 import type { Hold } from './hold.ts';
 
@@ -42,8 +43,6 @@ interface Post {
 
 type ProfileChange = Location & { readonly field: string };
 
-const profileFields = ['name', 'bio', 'avatar', 'header'] as const;
-
 /** Finds the evidence for the claims against one user, in that user's stream. */
 export async function findHeldEvents(
   stream: AsyncIterable<readonly RecordedCommit[]>,
@@ -61,7 +60,7 @@ export async function findHeldEvents(
     const deleted = event.type === 'PostDeleted' && posts.get(event.postId);
     if (deleted) deleted.deletedIn = at.commit;
     if (event.type === 'UserRegistered') profile.push({ ...at, field: 'name' });
-    if (event.type === 'ProfileChanged') for (const field of profileFields) if (event[field] !== undefined) profile.push({ ...at, field });
+    if (event.type === 'ProfileChanged') for (const field of profileParts) if (event[field] !== undefined) profile.push({ ...at, field });
   }
 
   for await (const batch of stream) {
@@ -74,7 +73,7 @@ export async function findHeldEvents(
 }
 
 function heldProfile(changes: readonly ProfileChange[], { hold, commit }: Claim): HeldEvent[] {
-  return profileFields.flatMap((field) => {
+  return profileParts.flatMap((field) => {
     const last = changes.findLast((change) => change.field === field && change.commit < commit);
     return last ? { ...last, hold } : [];
   });

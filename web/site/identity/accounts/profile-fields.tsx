@@ -1,0 +1,24 @@
+import { RichText } from '../../components/rich-text.tsx';
+import type { Profile } from '../../model/fragments.generated.ts';
+import './profile-fields.css';
+
+/** A profile that an earlier version stored in the browser has no fields. */
+export function ProfileFields({ fields = [] }: Partial<Pick<Profile, 'fields'>>) {
+  if (fields.length === 0) return null;
+  return (
+    <dl class="profile-fields">
+      {fields.map(({ name, value }, index) => (
+        <div key={index}>
+          <dt>
+            <bdi>{name}</bdi>
+          </dt>
+          <dd>
+            <bdi>
+              <RichText text={value} />
+            </bdi>
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
