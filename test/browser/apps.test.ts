@@ -84,8 +84,13 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     return running;
   }
 
-  test('authorizes two Mastodon clients, sends an image from one to the other, and revokes one', async ({ skip }) => {
+  test('authorizes two Mastodon clients, sends an image from one to the other on a members-only site, and revokes one', async ({
+    skip,
+  }) => {
     if (!existsSync(tootProgram)) skip('toot is not installed');
+    const setMembersOnly = (state: string) => runStarling(['members-only', state, '--data', join(directory.path, 'data')]);
+    onTestFinished(async () => void (await setMembersOnly('off')));
+    expect((await setMembersOnly('on')).stdout).toContain('Only members can read the site.\nRegistration is open');
     const site = await open(`${url}/join`);
     await submit(site, { Username: 'ada', Password: password });
     await press(site, 'I have saved my code');

@@ -23,9 +23,12 @@ const schema = buildSchema(readSchemaText());
 const pageSize = 7;
 
 const routes = new Set<string>();
+/** The method and path of every declared route. */
+export const declaredRoutes = new Set<string>();
 subscribe('fastify.initialization', (message) => {
   (message as { fastify: FastifyInstance }).fastify.addHook('onRoute', ({ method, url }) => {
     if (method.includes('GET')) routes.add(url);
+    for (const each of [method].flat()) declaredRoutes.add(`${each} ${url}`);
   });
 });
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { pino } from 'pino';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { openCopyTarget } from '../../src/operations/log-copy/log-address.ts';
 import { readCommits } from '../../src/operations/log-copy/read-commits.ts';
@@ -10,15 +10,20 @@ import { hashPassword } from '../../src/gateway/sessions/passwords.ts';
 import { live } from '../../src/network/model/live-schema.ts';
 import { streamKinds } from '../../src/api/mastodon/streaming/streams.ts';
 import { freshData } from '../support/fresh-data.ts';
+import { operations } from '../../scripts/reference/schema.ts';
+import { anonymousFields, anonymousRoutes, anonymousSiteFields } from '../../src/api/access/allowlist.ts';
+import { documentFor } from '../api/graphql/minimal-operation.ts';
+import { gqlResponse } from '../support/graphql-client.ts';
+import { subscribeLive } from '../support/live-entries.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password } from '../support/lived-in/people.ts';
 import { userClient, signUp } from '../support/user-client.ts';
 import type { UserClient, CreatedPost } from '../support/user-client.ts';
-import { upload } from '../support/images.ts';
+import { formOf, sample, upload } from '../support/images.ts';
 import { eventually } from '../support/wait-for.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
-import { fieldsOf, pathsOf, walk } from './canary-walk.ts';
+import { declaredRoutes, fieldsOf, pathsOf, walk } from './canary-walk.ts';
 import type { Values } from './canary-walk.ts';
 
 // Ada writes private content, each item with a unique canary word. Every reader then crawls every API, and may find only the canaries meant
@@ -254,6 +259,75 @@ test('an outsider gets identical responses from a copy of the site that has diff
     [...original.keys()].filter((request) => !processSpecific.test(request)),
   );
   for (const [request, text] of copied) expect.soft(comparable(text), request).toBe(comparable(original.get(request)!));
+});
+
+describe('on a members-only site', () => {
+  const setMembersOnly = (enabled: boolean) => readers[3]!.ask(`mutation { setMembersOnly(enabled: ${enabled}) { __typename } }`);
+  const refusal = [{ extensions: { code: 'UNAUTHENTICATED', messageId: 'error.membersOnly' } }];
+  let avatarId: string;
+
+  beforeAll(async () => {
+    avatarId = (await upload(system.urls[0], ada.token!, formOf(sample('location.jpg'), { purpose: 'avatar' }))).id;
+    await ada.act('updateProfile', `avatar: "${avatarId}"`);
+    for (const user of [ada, readers[3]!])
+      await user.act('updateProfile', 'name: "canaryname", bio: "canarybio", fields: [{ name: "a", value: "canaryfield" }]');
+    await system.caughtUp();
+    await setMembersOnly(true);
+  });
+  afterAll(() => setMembersOnly(false));
+
+  test('a visitor finds no post, profile or image', async () => {
+    const content = new RegExp(`canary|An open|moth\\b|@ada|@stranger|"stranger"|WEBP|JFIF|${avatarId}|${adaIds.id}|${root.id}`);
+    const known = [
+      `/media/${avatarId}/small`,
+      '/.well-known/webfinger?resource=acct:ada@localhost',
+      '/@ada',
+      '/api/v1/accounts/lookup?acct=ada',
+    ];
+    async function findLeaks(requests: readonly string[]): Promise<string[]> {
+      // The API documentation has example users.
+      const responses = await walk(
+        system.urls[0],
+        undefined,
+        requests.filter((request) => !/^\/(rest\/(docs|openapi)|graphql\/schema)/.test(request)),
+      );
+      return [...responses].flatMap(([request, text]) => (content.test(text) ? request : []));
+    }
+    expect(await findLeaks([...known, ...requestsOf(readers.at(-1)!)])).toEqual([]);
+    await setMembersOnly(false);
+    expect.soft((await findLeaks(known)).toSorted()).toEqual(known.toSorted());
+    await setMembersOnly(true);
+  });
+
+  test('every operation outside the allowlist refuses a visitor', async () => {
+    const [url] = system.urls;
+    for (const operation of operations) {
+      const name = `${operation.root.name}.${operation.field.name}`;
+      if (name === 'Query.viewer' || anonymousFields.has(name) || anonymousSiteFields.has(name)) continue;
+      const query = documentFor(operation, root.id);
+      const stream = name.startsWith('Subscription') && subscribeLive(`${url.replace('http', 'ws')}/graphql`, 'result', { query });
+      expect
+        .soft(stream ? await eventually(() => stream.failure, name) : (await gqlResponse(url, query)).errors, name)
+        .toMatchObject(refusal);
+    }
+  });
+
+  test('every route outside the allowlist refuses a visitor, or serves only the web client', async () => {
+    const [url] = system.urls;
+    const withoutBase = (page: string) => page.replace(/<base[^>]*>/, '');
+    const webClient = withoutBase(await (await fetch(url)).text());
+    for (const route of declaredRoutes) {
+      if (
+        anonymousRoutes.has(route.replace(/(?<! )\/$/, '')) ||
+        /^(HEAD|OPTIONS)|\.(js|css|woff2|png|svg|md)$|\/(graphiql|machine-room)$/.test(route)
+      )
+        continue;
+      const [method, path] = route.split(' ') as [string, string];
+      const response = await fetch(url + path.replaceAll(/:\w+|\*/g, '1'), { method });
+      const text = await response.text();
+      if (withoutBase(text) !== webClient) expect.soft(`${response.status} ${text}`, route).toMatch(/^401 .*members only/);
+    }
+  });
 });
 
 test('the crawl detects a deliberate leak', async () => {

@@ -11,6 +11,8 @@ import { eventTypes } from '../../../src/network/events.ts';
 import { stateTables } from '../../../src/network/state-tables.ts';
 import { copyLog } from '../../../src/operations/log-copy/copy-log.ts';
 import { redactDeleted } from '../../../src/operations/log-copy/forget.ts';
+import { membersOnlyStream } from '../../../src/network/instance/members-only/events.ts';
+import { readMembersOnly } from '../../../src/network/instance/members-only/setting.ts';
 import { markRecovered, refuseSharedServices } from '../../../src/operations/recover/isolation.ts';
 import { parseUntil } from '../../../src/operations/recover/point.ts';
 import { repairs } from '../../../src/operations/recover/repairs.ts';
@@ -47,6 +49,20 @@ async function createLog(...times: number[]) {
   }
   return { log, idOf, append, erase };
 }
+
+test.for([
+  ['Disabled', 'Enabled', true],
+  ['Enabled', 'Disabled', true],
+  ['Disabled', 'Disabled', false],
+] as const)('members-only: %s at the recovery point and %s later results in %s', async ([before, after, isOn]) => {
+  const { log } = await createLog(10);
+  const head = await log.append(membersOnlyStream, 'no-stream', { time: 20, events: [{ type: `MembersOnly${before}` }] });
+  await log.append(membersOnlyStream, head, { time: 40, events: [{ type: `MembersOnly${after}` }] });
+  const survey = await surveyLog(log, { commit: Infinity, time: 30 }, job);
+  const recovered = await writeLog(log, survey, await tempDir('recovered'), { ports, job });
+  onTestFinished(() => recovered.close());
+  expect(await readMembersOnly(recovered)).toMatchObject({ isOn });
+});
 
 describe('the recovery point', () => {
   const now = Date.parse('2026-12-25T00:00Z');

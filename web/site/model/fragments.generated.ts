@@ -32,6 +32,8 @@ export const listedUserFragment = "fragment ListedUser on User{...User bio follo
 
 export type Profile = User & {
   readonly bio: string;
+  readonly bot: boolean;
+  readonly fields: ReadonlyArray<{ readonly name: string; readonly value: string }>;
   readonly header: { readonly url: string; readonly description: string | null } | null;
   readonly createdAt: string;
   readonly postCount: number;
@@ -41,7 +43,7 @@ export type Profile = User & {
   readonly staffRole: Role | null;
   readonly pinnedPosts: ReadonlyArray<{ readonly id: string }>;
 };
-export const profileFragment = "fragment Profile on User{...User bio header{url description}createdAt postCount followerCount followingCount followsViewer staffRole pinnedPosts{id}}";
+export const profileFragment = "fragment Profile on User{...User bio bot fields{name value}header{url description}createdAt postCount followerCount followingCount followsViewer staffRole pinnedPosts{id}}";
 
 export type Relationship = {
   readonly handle: string;

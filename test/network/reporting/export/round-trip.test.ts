@@ -90,13 +90,17 @@ test('a public account stays public, with its profile, pins, blocks and mutes', 
   const [[eva], [evaHere, , namesake]] = await onBoth('eva', 'foe', 'loud');
   await eva.post('psst @loud', { visibility: 'FOLLOWERS' });
   await mutate(eva, 'pin', `id: "${(await eva.post('pinned')).id}"`);
-  await mutate(eva, 'updateProfile', 'name: "Eva", bio: "Birds & tea"');
+  await mutate(
+    eva,
+    'updateProfile',
+    'name: "Eva", bio: "Birds & tea", bot: true, fields: [{ name: "<Web>", value: "a & <b> https://example.org/a?b=1&c=2" }]',
+  );
   await mutate(eva, 'block', 'handle: "foe"');
   await mutate(eva, 'mute', 'handle: "loud", seconds: 3600');
   await mutate(eva, 'muteWord', 'word: "rain", seconds: 3600');
   await mutate(eva, 'createFilter', 'title: "Sport", action: WARN, contexts: [HOME], keywords: [{ keyword: "golf" }]');
   const zip = await moveAlone('eva');
-  const query = `{ user(handle: "eva") { locked name bio pinnedPosts { text } } mutedWords { word until }
+  const query = `{ user(handle: "eva") { locked name bio bot fields { name value } pinnedPosts { text } } mutedWords { word until }
     filters { title action keywords { keyword } }
     foe: user(handle: "foe") { viewerBlocks } loud: user(handle: "loud") { viewerMutes viewerMutesUntil } }`;
   expect(await evaHere.ask(query)).toEqual(await eva.ask(query));

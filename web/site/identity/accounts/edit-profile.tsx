@@ -94,7 +94,7 @@ export function EditProfile({ profile, onClose }: { readonly profile: Profile; r
           <textarea class="input" name="bio" dir="auto" rows={3} defaultValue={profile.bio} />
         </label>
         <FieldsEditor fields={fields ?? profile.fields ?? []} onChange={setFields} />
-        <label class="bot-choice">
+        <label class="check">
           <input type="checkbox" checked={bot ?? profile.bot} onChange={(event) => setBot(event.currentTarget.checked)} />
           {t('profileFields.isBot')}
         </label>

@@ -37,7 +37,7 @@ export function FieldsEditor({ fields, onChange }: { readonly fields: Fields; re
           {input(index, 'name', t('profileFields.label'))}
           {input(index, 'value', t('profileFields.content'))}
           <button
-            class="icon-button"
+            class="round-button"
             type="button"
             aria-label={t('profileFields.remove')}
             onClick={() => onChange(fields.toSpliced(index, 1))}

@@ -53,11 +53,12 @@ export type Case = {
   readonly profiles: ReadonlyArray<{
     readonly name: string;
     readonly bio: string;
+    readonly fields: ReadonlyArray<{ readonly name: string; readonly value: string }>;
     readonly avatar: { readonly url: string } | null;
     readonly header: { readonly url: string } | null;
   }>;
 };
-export const caseFragment = "fragment Case on Case{person{...ModeratedUser header{url}viewerMayChangeSuspension lastDecision history{...Entry}}post{...Evidence}reports{id at by reason}otherReports{id at by reason}appeals{...Appeal}above{...Evidence}quoted{...Evidence}profiles{name bio avatar{url}header{url}}}";
+export const caseFragment = "fragment Case on Case{person{...ModeratedUser header{url}viewerMayChangeSuspension lastDecision history{...Entry}}post{...Evidence}reports{id at by reason}otherReports{id at by reason}appeals{...Appeal}above{...Evidence}quoted{...Evidence}profiles{name bio fields{name value}avatar{url}header{url}}}";
 
 export type QueueQuery = {
   readonly moderation: {
