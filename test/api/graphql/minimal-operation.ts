@@ -16,7 +16,7 @@ function literalOf(type: GraphQLInputType, id: string): string {
   if (isListType(type)) return '[]';
   if (isEnumType(type)) return type.getValues()[0]!.name;
   if (isInputObjectType(type)) return `{ ${argumentsOf(Object.values(type.getFields()), id)} }`;
-  return { Int: '1', Float: '0', Boolean: 'false', ID: `"${id}"` }[type.name] ?? '"other"';
+  return { Int: '1', Float: '0', Boolean: 'false', DateTime: '"2030-01-01T00:00:00.000Z"', ID: `"${id}"` }[type.name] ?? '"other"';
 }
 
 export function documentFor({ root, field }: Operation, id: string): string {
