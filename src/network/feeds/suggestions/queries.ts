@@ -77,18 +77,19 @@ const isIgnored = `((${hasNotified('candidate.id', '$1', "'REPLY'")} or candidat
     where handle = (select handle from ${live}.users where id = $1) order by place desc limit ${postsMax}))
   and not ${hasNotified('$1', 'candidate.id', "'REPLY', 'LIKE', 'REPOST'")})`;
 
-/** Moderation actions after the time `$2` exclude a candidate. */
-const exclusions = [
-  'candidate.id = $1',
-  doesFollow('$1', 'candidate.id'),
-  hasRequested('$1', 'candidate.id'),
-  isHidden('$1', 'candidate.id'),
-  `candidate.id in (select user_id from ${live}.reports where reporter_id = $1)`,
-  isLimited('candidate.id'),
-  `exists (select from ${live}.${moderationRecord.name} where user_id = candidate.id and at > $2 and measures && '{WARN,DELETE,LIMIT,SUSPEND}')`,
-  hasChosen('candidate.id', 'notSuggested'),
-  isIgnored,
-].join(' or ');
+/** Moderation actions after the time `$2` exclude a candidate. An inviter's unanswered welcome does not. */
+const exclusionsFor = (source: Suggestion['source']) =>
+  [
+    'candidate.id = $1',
+    doesFollow('$1', 'candidate.id'),
+    hasRequested('$1', 'candidate.id'),
+    isHidden('$1', 'candidate.id'),
+    `candidate.id in (select user_id from ${live}.reports where reporter_id = $1)`,
+    isLimited('candidate.id'),
+    `exists (select from ${live}.${moderationRecord.name} where user_id = candidate.id and at > $2 and measures && '{WARN,DELETE,LIMIT,SUSPEND}')`,
+    hasChosen('candidate.id', 'notSuggested'),
+    ...(source === 'INVITER' ? [] : [isIgnored]),
+  ].join(' or ');
 
 interface SuggestionOptions {
   readonly count: number;
@@ -110,7 +111,7 @@ export async function findSuggestions(
     const rows = await db.query<UserColumns & { through: UserId[] }>({
       name: `suggestions ${source}`,
       text: `select through, ${userColumns} from (
-          select * from (${sources[source]} order by score desc, id offset 0) candidate where (${exclusions}) is not true limit $3
+          select * from (${sources[source]} order by score desc, id offset 0) candidate where (${exclusionsFor(source)}) is not true limit $3
         ) best join ${live}.users using (id) order by score desc, id`,
       values: [viewer, Math.round(now - moderationWindowMs), count, ...(source === 'CHOSEN' ? [textArray(chosen)] : [])],
     });

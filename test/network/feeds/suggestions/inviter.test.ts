@@ -43,6 +43,7 @@ test('a site without posts or follows suggests its members, but not to visitors'
 test('the inviter comes first, also after the invitation has ended and after a replay', async () => {
   const guest = await invite(site.mod, 'guest');
   expect(await site.root.ask('{ invitations { usedBy } }')).toEqual({ invitations: [{ usedBy: ['guest'] }] });
+  await site.mod.post('Welcome, @guest');
   await guest.revoke();
   await site.system.runJob({ job: 'replay', arguments: {} }, quietJob);
   expect(await suggestedTo(guest)).toEqual(['INVITER mod', 'NEW_MEMBERS mod2', 'NEW_MEMBERS root']);

@@ -25,8 +25,13 @@ let lastRequest: { readonly of: string | undefined; readonly at: number; readonl
  * appear beside a suggestion to follow them.
  */
 const excluded = computed(() => {
+  const inviter = suggested.value.find(({ source }) => source === 'INVITER')?.user.handle;
   const senders = liveNotifications.value.flatMap(({ node }) => (isPostNotification(node) ? node.actor.handle : []));
-  return new Set([...senders, ...reported.value, ...postsInView.value.map((id) => cachedPost(id).value?.author.handle)]);
+  return new Set([
+    ...senders.filter((handle) => handle !== inviter),
+    ...reported.value,
+    ...postsInView.value.map((id) => cachedPost(id).value?.author.handle),
+  ]);
 });
 
 export const hasFollowedSuggestion = computed(() => suggested.value.some(({ user }) => cachedUser(user.handle).value?.viewerFollows));
@@ -34,10 +39,10 @@ export const hasFollowedSuggestion = computed(() => suggested.value.some(({ user
 /** Suggestions refresh only on navigation, so that buttons do not move under the pointer. */
 export function useSuggestions(): readonly Suggestion[] {
   const me = viewer.value?.handle;
-  const { key } = route.value;
+  const { key, path } = route.value;
   useEffect(() => {
     // On a new site, people join by the minute.
-    const mayBeStale = hasFollowedSuggestion.peek() || followsNobody.peek() || suggested.peek().length < shownMax;
+    const mayBeStale = hasFollowedSuggestion.peek() || (path === '/' && (followsNobody.peek() || suggested.peek().length < shownMax));
     if (!lastRequest || lastRequest.of !== me) suggested.value = [];
     else if (lastRequest.route === key || (Date.now() - lastRequest.at < cacheMs && !mayBeStale)) return;
     const request = (lastRequest = { of: me, at: Date.now(), route: key });

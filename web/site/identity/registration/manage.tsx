@@ -145,8 +145,8 @@ function InvitationCard({ code, url, note, uses, used, usedBy, expiresAt, create
       )}
       <code dir="ltr">{url}</code>
       <small>{t('invitations.usage', { used, uses, time: fullTime(expiresAt) })}</small>
-      {usedBy.length > 0 && <InvitedMembers handles={usedBy} />}
       {createdBy && <small>{rich('common.by', { name: <bdi dir="ltr">@{createdBy}</bdi> })}</small>}
+      {usedBy.length > 0 && <InvitedMembers handles={usedBy} />}
       <div class="about-row">
         <ShareButtons url={url} />
         <button
