@@ -55,6 +55,15 @@ export function userIdOf(handle: Handle, namespace: string): UserId {
   return uuidV5(handle, namespace) as UserId;
 }
 
+/** Derives the id of something that a command creates, so that a retry arrives at the same id. */
+export function idFromCommand(sender: UserId, commandId: CommandId): string {
+  return uuidV5(commandId, sender);
+}
+
+export function isUuid(text: string): boolean {
+  return uuid.test(text);
+}
+
 export function userStreamOf(userId: UserId): StreamName {
   return `user-${userId}` as StreamName;
 }

@@ -5,7 +5,7 @@ import { operations } from '../../scripts/reference/schema.ts';
 import { endpoints } from '../../src/api/rest/endpoints/all.ts';
 import { gql, gqlResponse } from '../support/graphql-client.ts';
 import { subscribeLive } from '../support/live-entries.ts';
-import { createUserToken, ensureUser, serverKey } from '../support/server-api.ts';
+import { createUserToken, ensureUser, gqlAs, serverKey } from '../support/server-api.ts';
 import { userClient } from '../support/user-client.ts';
 import type { CreatedPost } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
@@ -68,7 +68,7 @@ test('only a server key can list the members', async () => {
   await ensureUser(url, 'quiet', { handle: 'quiet' });
   await system.caughtUp();
   const query = '{ directory { edges { node { handle } } } }';
-  expect(JSON.stringify(await gql(url, query, {}, serverKey))).toContain('quiet');
+  expect(JSON.stringify(await gqlAs(url, '1', query))).toContain('quiet');
   expect(codesIn(await gqlResponse(url, query, {}, token))).toEqual(['FORBIDDEN']);
   expect(await gql(url, '{ suggestions { user { handle } } }', {}, token)).toEqual({ suggestions: [] });
 });

@@ -36,11 +36,25 @@ const logIn = async (handle: string): Promise<string> =>
   (await gql(system.urls[0], `mutation { login(input: { handle: "${handle}", password: "correct horse battery" }) { token } }`)).login
     .token;
 
+async function inviteGuestAndAnnounce(url: string): Promise<void> {
+  const password = 'correct horse battery';
+  await system.runJob({ job: 'create-user', arguments: { handle: 'host', password } }, quiet);
+  const { invite, announce } = await gql(
+    url,
+    'mutation { invite: createInvitation(input: {}) { invitation { code } } announce: publishAnnouncement(input: { text: "Hi" }) { id } }',
+    {},
+    await logIn('host'),
+  );
+  await userClient(url, 'guest').act('register', `handle: "guest" password: "${password}" invitation: "${invite.invitation.code}"`);
+  await userClient(url, 'guest', await logIn('guest')).act('dismissAnnouncement', `id: "${announce.id}"`);
+}
+
 beforeAll(async () => {
   folder = await createTempDir('loss');
   const data = await createFreshData(join(folder.path, 'data'));
-  system = await startWholeSystem({ data });
+  system = await startWholeSystem({ data, operators: 'host' });
   const [url] = system.urls;
+  await inviteGuestAndAnnounce(url);
   const { token } = await register(url, 'ada');
   for (const privacy of ['private', 'unlisted']) await appAt(url, token).patch('accounts/update_credentials', { source: { privacy } });
   postedId = (await upload(url, token)).id;
@@ -110,4 +124,12 @@ test('the loss is logged, and status shows it for a week', async () => {
   expect((await status()).warnings).toContainEqual(warning);
   await sql(`update starling.state_origin set lost_at = lost_at - interval '7 days'`);
   expect((await status()).warnings).not.toContainEqual(warning);
+});
+
+test('a member keeps their inviter and their dismissed announcements', async () => {
+  const query = '{ suggestions(first: 1) { source user { handle } } announcements { text viewerDismissed } }';
+  expect(await gql(system.urls[0], query, {}, await logIn('guest'))).toEqual({
+    suggestions: [{ source: 'INVITER', user: { handle: 'host' } }],
+    announcements: [{ text: 'Hi', viewerDismissed: true }],
+  });
 });

@@ -7,6 +7,7 @@ import { appStreamOf } from '../../network/identity/oauth/events.ts';
 import { invitationStreamOf } from '../../network/identity/registration/invitations/events.ts';
 import { registrationStream } from '../../network/identity/registration/events.ts';
 import { operatorsStream } from '../../network/identity/roles/events.ts';
+import { announcementStream } from '../../network/moderation/announcements/events.ts';
 import { webhookStream } from '../../network/reporting/webhooks/events.ts';
 import type { Handle } from '../../platform/handle.ts';
 import { membersOnlyStream } from '../../network/instance/members-only/events.ts';
@@ -61,6 +62,8 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
     if (event.type === 'RegistrationModeChanged') return stream !== registrationStream && 'is outside the registration stream';
     if (event.type === 'MembersOnlyEnabled' || event.type === 'MembersOnlyDisabled')
       return stream !== membersOnlyStream && 'is outside the members-only stream';
+    if (event.type === 'AnnouncementSaved' || event.type === 'AnnouncementRemoved')
+      return stream !== announcementStream && 'is outside the announcements stream';
     if (event.type === 'AppAuthorized') return stream !== appStreamOf(event.appId) && "is outside its app's stream";
     if ('invitationId' in event) return stream !== invitationStreamOf(event.invitationId) && "is outside its invitation's stream";
     if (event.type === 'RequiredExtensionChanged') return stream !== extensionStream && 'is outside the extension stream';

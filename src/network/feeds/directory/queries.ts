@@ -64,7 +64,7 @@ const rows: Rows<UserColumns, DirectoryRow> = {
 export function readDirectory(
   db: Queryable,
   logId: LogId,
-  viewer: UserId | null,
+  viewer: UserId,
   order: DirectoryOrder,
   range: PageRange,
   offset: number,

@@ -1,12 +1,11 @@
-import { validate } from 'uuid';
 import { defineEvent, defineIdEvent, isId, isText } from '../../../events/event-types.ts';
+import { isUuid } from '../../../events/ids.ts';
 import type { StreamName, UserId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
 
 export type AnnouncementId = Branded<string, 'AnnouncementId'>;
 
-export const parseAnnouncementId = (text: string): AnnouncementId | undefined =>
-  validate(text) ? (text.toLowerCase() as AnnouncementId) : undefined;
+export const parseAnnouncementId = (text: string): AnnouncementId | undefined => (isUuid(text) ? (text as AnnouncementId) : undefined);
 
 /** Announcements belong to the site, so they outlast their author's role and account. */
 export const announcementStream = 'announcements' as StreamName;

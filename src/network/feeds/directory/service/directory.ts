@@ -1,5 +1,6 @@
 import { Edge, pageRange, toConnection } from '../../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
@@ -22,11 +23,12 @@ export interface DirectoryInput extends PageArguments, AtLeast {
  */
 export async function listDirectory(context: Context, input: DirectoryInput): Promise<Connection<UserRow>> {
   const { database, logId } = context.services;
-  if (context.viewerId === null && !context.hasServerKey) throw apiError('UNAUTHENTICATED');
-  if (!revealsMembers(context)) throw apiError('FORBIDDEN', 'With --backend-only, the member directory requires a server key.');
+  const viewerId = viewerOf(context);
+  if (!revealsMembers(context))
+    throw apiError('FORBIDDEN', 'With --backend-only, the member directory requires a server key that acts for a user.');
   const kind = `directory/${input.order}`;
   const range = pageRange(input, kind, logId);
   await waitForAtLeast(context, ['network'], input.atLeast);
-  const page = await readDirectory(database, logId, context.viewerId, input.order, range, input.offset ?? 0);
+  const page = await readDirectory(database, logId, viewerId, input.order, range, input.offset ?? 0);
   return toConnection(page, logId, ({ user, position }) => new Edge(kind, position, user.id, user));
 }

@@ -1,6 +1,5 @@
-import { v5 as uuidV5 } from 'uuid';
 import { limits } from '../../../../config/limits.ts';
-import { newCommandId } from '../../../../events/ids.ts';
+import { idFromCommand, newCommandId } from '../../../../events/ids.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError, retryAfterMs } from '../../../../gateway/errors.ts';
 import { parseClientCommandId } from '../../../../gateway/send-command.ts';
@@ -43,8 +42,7 @@ export async function publishAnnouncement(context: Context, input: ContentInput 
   const by = await requireCurrentModerator(context);
   const content = parseContent(input);
   const { commandId = newCommandId(context.services.random) } = parseClientCommandId(input.commandId);
-  // A retry derives the same id, and so finds the announcement.
-  const announcementId = uuidV5(commandId, by) as AnnouncementId;
+  const announcementId = idFromCommand(by, commandId) as AnnouncementId;
   const result = await change(context, announcementId, async (found) => {
     if (found === undefined) return validate(context, { type: 'AnnouncementSaved', announcementId, by, revision: 1, ...content });
     return found.removed || found.revision > 1 || hasContent(found, content) ? 'unchanged' : fail('command-id-reused', 'commandId');
