@@ -8,6 +8,7 @@ import { dashboardTexts } from './catalogue/dashboard.ts';
 import { decisionsTexts } from './catalogue/decisions.ts';
 import { directMessagesTexts } from './catalogue/direct-messages.ts';
 import { directoryTexts } from './catalogue/directory.ts';
+import { groupsTexts } from './catalogue/groups.ts';
 import { editsTexts } from './catalogue/edits.ts';
 import { emailTexts } from './catalogue/email.ts';
 import { exportTexts } from './catalogue/export.ts';
@@ -60,6 +61,7 @@ export const catalogue = {
   ...decisionsTexts,
   ...directMessagesTexts,
   ...directoryTexts,
+  ...groupsTexts,
   ...editsTexts,
   ...emailTexts,
   ...exportTexts,

@@ -2,6 +2,7 @@ import { accountErrorTexts } from './catalogue/server/account-errors.ts';
 import { announcementErrorTexts } from './catalogue/server/announcement-errors.ts';
 import { clipErrorTexts } from './catalogue/server/clip-errors.ts';
 import { directMessageErrorTexts } from './catalogue/server/direct-message-errors.ts';
+import { groupErrorTexts } from './catalogue/server/group-errors.ts';
 import { generalErrorTexts } from './catalogue/server/general-errors.ts';
 import { loginErrorTexts } from './catalogue/server/login-errors.ts';
 import { mediaErrorTexts } from './catalogue/server/media-errors.ts';
@@ -20,6 +21,7 @@ export const serverTexts = {
   ...announcementErrorTexts,
   ...clipErrorTexts,
   ...directMessageErrorTexts,
+  ...groupErrorTexts,
   ...generalErrorTexts,
   ...loginErrorTexts,
   ...mediaErrorTexts,

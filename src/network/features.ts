@@ -45,6 +45,7 @@ export { threadsFeature } from './content/threads/feature.ts';
 
 export { conversationSettingsFeature } from './messaging/conversation-settings/feature.ts';
 export { directMessagesFeature } from './messaging/direct-messages/feature.ts';
+export { groupsFeature } from './messaging/groups/feature.ts';
 export { inboxFeature } from './messaging/inbox/feature.ts';
 
 export { accountStatusFeature } from './moderation/account-status/feature.ts';

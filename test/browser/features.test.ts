@@ -5,6 +5,7 @@ import { openWindows } from '../support/windows.ts';
 import { edits } from './features/edits.ts';
 import { filters } from './features/filters.ts';
 import { followOptionsAndQuotes } from './features/follow-options-quotes.ts';
+import { groups } from './features/groups.ts';
 import { lists } from './features/lists.ts';
 import { messages } from './features/direct-messages.ts';
 import { moderation } from './features/moderation.ts';
@@ -23,6 +24,7 @@ const suites = {
   'edits, quotes and polls, in two browsers': edits,
   'lists and followed hashtags, by keyboard': lists,
   'direct messages, in two browsers': messages,
+  'group conversations, in two browsers': groups,
   'mutes and notification filters': mutes,
   'filters on the site': filters,
   'private accounts': privateAccounts,

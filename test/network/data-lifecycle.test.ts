@@ -227,6 +227,8 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
   for (const type of ['LikeMessage', 'UnlikeMessage', 'LikeMessage'] as const)
     await execute(type, { messageId: messageIds[1], senderId: me });
   const conversationId = conversationIdOf([me, other]);
+  await execute('AcceptConversation', { conversationId });
+  for (const allowed of [false, true]) await execute('AllowGroupRejoin', { conversationId, allowed });
   await execute('ArchiveConversation', { conversationId, messageId: messageIds[0] });
   for (const muted of [false, true]) await execute('MuteConversation', { conversationId, muted, unarchive: messageIds[0] });
   await execute('DeleteMessage', { messageId: messageIds[0] });

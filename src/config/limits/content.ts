@@ -50,6 +50,12 @@ export const contentLimits = {
   messageGraphemesMax: 2_000,
   /** Participants in a conversation, including the user who started it. */
   conversationPeopleMax: 8,
+  /** People who can be added to a group conversation over its lifetime. Each former member adds work to every later message. */
+  groupAdditionsMax: 50,
+  /** Graphemes in the name of a group conversation, which has to fit in a heading. */
+  groupNameGraphemesMax: 60,
+  /** Bytes in the name of a group conversation, because a grapheme can have any length. */
+  groupNameBytesMax: 600,
   /** Unread conversations, and the unread messages in each, are counted up to this number. */
   unreadMessagesMax: 100,
   /** Pinned posts per user. */

@@ -1,6 +1,7 @@
 import type { DomainEvent, EventType } from '../../events/event-types.ts';
 import type { FieldOf } from '../../events/redaction-rules.ts';
 import { isErasedPost } from '../../network/content/posts/redaction.ts';
+import { changesMembers } from '../../network/messaging/groups/change.ts';
 import { isErasedImage } from '../../network/model/image.ts';
 
 /** An event that removes the remains of erased content. An erased password needs none, because an empty hash matches no password. */
@@ -21,7 +22,8 @@ export const repairs: { readonly [Type in EventType]?: Repairs<Extract<DomainEve
   // The read model ignores an erased preview.
   LinkPreviewAttached: { preview: () => false },
   MessageSent: {
-    text: ({ messageId, text, media = [] }) => text === '' && media.every(isErasedImage) && { type: 'MessageDeleted', messageId },
+    text: ({ messageId, text, media = [], change }) =>
+      !changesMembers(change) && text === '' && media.every(isErasedImage) && { type: 'MessageDeleted', messageId },
   },
   RecordCreated: { key: ({ data, ...record }) => record.key === '' && data === undefined && { ...record, type: 'RecordDeleted' } },
 

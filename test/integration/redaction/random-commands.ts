@@ -2,7 +2,7 @@ import type { Command } from '../../../src/actors/decider.ts';
 import { allMeasures } from '../../../src/network/moderation/decisions/events.ts';
 import type { Turn } from './choices.ts';
 import { anyPost, newEdit, newPost, newPreview } from './random-posts.ts';
-import { conversationIdOf } from '../../../src/network/messaging/direct-messages/events.ts';
+import { conversationOf } from '../../../src/network/messaging/direct-messages/events.ts';
 
 /** Returns the fields of a command. The command's own parser drops extra fields, and an invalid or rejected command is skipped. */
 type Generator = (turn: Turn) => object | undefined;
@@ -40,8 +40,24 @@ const newTracker: Generator = ({ id, marker, time, pick }) => ({
 const conversationSettings: Generator = ({ all, pick, state, oneIn }) => {
   const message = pick(all('MessageSent').filter(({ to }) => to.includes(state.userId)));
   if (message === undefined) return undefined;
-  const { owner, to, messageId } = message;
-  return { conversationId: conversationIdOf([owner!, ...to]), messageId, muted: oneIn(2), unarchive: messageId, archivedUpTo: messageId };
+  const { owner, messageId } = message;
+  return {
+    conversationId: conversationOf(message, owner!),
+    messageId,
+    allowed: oneIn(2),
+    muted: oneIn(2),
+    unarchive: messageId,
+    archivedUpTo: messageId,
+  };
+};
+
+const groupChange: Generator = ({ any, pick, id, marker, below, otherId, state }) => {
+  const message = any('MessageSent');
+  if (message === undefined) return undefined;
+  const to = [...new Set([otherId, message.owner!, ...message.to])].filter((user) => user !== state.userId);
+  const change = pick([{ kind: 'rename' }, { kind: 'leave' }, { kind: 'add', userIds: [otherId], revision: 1 + below(2) }])!;
+  const text = change.kind === 'rename' ? marker() : '';
+  return { messageId: id(), conversationId: conversationOf(message, message.owner!), to, text, change, standing: 'answered' };
 };
 
 /** Every command needs a generator. Put a `marker()` in each personal field. */
@@ -189,6 +205,10 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   },
   UnlikeMessage: ({ own }) => own('MessageLiked'),
   ArchiveConversation: conversationSettings,
+  UnarchiveConversation: conversationSettings,
+  AcceptConversation: conversationSettings,
+  AllowGroupRejoin: conversationSettings,
+  ChangeGroup: groupChange,
   MuteConversation: conversationSettings,
   MigrateConversation: conversationSettings,
 

@@ -17,6 +17,8 @@ const accounts = [
   'friend',
   // Has a follow request and a message request from every fan.
   'private',
+  // Has left a group with every fan.
+  'leaver',
   // Blocks every fan.
   'hermit',
   // Mutes every fan.
@@ -97,6 +99,15 @@ export async function growCollections(site: Site, size: number): Promise<void> {
 
   await step((fan) => site.mutate(fan, 'sendMessage', { to: ['friend'], text: 'Hello' }));
   await step((fan) => site.mutate(fan, 'sendMessage', { to: ['private'], text: 'Hello' }));
+  await step(async (fan) => {
+    const { message } = await site.mutate(
+      fan,
+      'sendMessage',
+      { to: ['leaver', 'replier'], text: 'Hello' },
+      'message { conversation { id } }',
+    );
+    await site.mutate('leaver', 'leaveGroup', message.conversation);
+  });
   await step(() => site.mutate('star', 'sendMessage', { conversationId: '<conversation>', text: 'Hello' }));
 
   await step((fan) => site.mutate(fan, 'report', { postId: posts.get(fan), reason: 'Spam' }));

@@ -91,6 +91,8 @@ export const graphqlProbes: readonly Probe[] = [
 
   fieldPages('Query.conversations', 'friend', `conversations($page) ${conversations}`),
   fieldPages('Query.conversations, requests', 'private', `conversations(requests: true, $page) ${conversations}`),
+  fieldPages('Query.conversations, archived groups', 'leaver', `conversations(archived: true, $page) ${conversations}`),
+  field('Query.conversations, none archived', 'friend', `conversations(archived: true) ${conversations}`, { isZero: true }),
   field('Query.conversations, only requests', 'private', `conversations ${conversations}`, { isZero: true }),
   fieldPages('Conversation.messages', 'reader', `conversation(id: "<conversation>") { messages($page) ${edges('text likeCount')} }`),
   field('Conversation.unread', 'reader', 'conversation(id: "<conversation>") { unread }'),

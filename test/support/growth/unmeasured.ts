@@ -7,7 +7,13 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
   ...because('limits.mediaPerPostMax', 'PostVersion.removedMediaCount'),
   ...because('limits.announcementsMax', ...v1('announcements')),
   ...because('limits.pinsMax', 'User.pinnedPosts'),
-  ...because('limits.conversationPeopleMax', 'Conversation.others', 'Conversation.unavailableCount', 'Message.likeCount'),
+  ...because(
+    'limits.conversationPeopleMax',
+    'Conversation.others',
+    'Conversation.unavailableCount',
+    'GroupChange.unavailableCount',
+    'Message.likeCount',
+  ),
   ...because('limits.trackersPerUserMax', 'Query.trackers'),
   ...because('limits.scheduledPostsMax', ...v1('scheduled_statuses')),
   ...because(

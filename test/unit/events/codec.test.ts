@@ -116,6 +116,18 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["DefaultLanguageChosen",1,"de"]]]`,
     recordedOf({ type: 'DefaultLanguageChosen', language: 'de' }),
   ],
+  ConversationAccepted: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ConversationAccepted",1,"9b2f6c1e-40d7-83a5-1c6e-7f0a2b3c4d5e"]]]`,
+    recordedOf({ type: 'ConversationAccepted', conversationId: '9b2f6c1e-40d7-83a5-1c6e-7f0a2b3c4d5e' as ConversationId }),
+  ],
+  GroupRejoinAllowed: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["GroupRejoinAllowed",1,"9b2f6c1e-40d7-83a5-1c6e-7f0a2b3c4d5e"]]]`,
+    recordedOf({ type: 'GroupRejoinAllowed', conversationId: '9b2f6c1e-40d7-83a5-1c6e-7f0a2b3c4d5e' as ConversationId }),
+  ],
+  GroupRejoinForbidden: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["GroupRejoinForbidden",1,"9b2f6c1e-40d7-83a5-1c6e-7f0a2b3c4d5e"]]]`,
+    recordedOf({ type: 'GroupRejoinForbidden', conversationId: '9b2f6c1e-40d7-83a5-1c6e-7f0a2b3c4d5e' as ConversationId }),
+  ],
   ConversationMuted: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ConversationMuted",1,"9b2f6c1e-40d7-83a5-1c6e-7f0a2b3c4d5e"]]]`,
     recordedOf({ type: 'ConversationMuted', conversationId: '9b2f6c1e-40d7-83a5-1c6e-7f0a2b3c4d5e' as ConversationId }),
@@ -822,6 +834,9 @@ describe('the codec', () => {
       FilterKeywordSaved: ['keyword'],
       DefaultSensitivityChosen: [],
       DefaultLanguageChosen: ['language'],
+      ConversationAccepted: [],
+      GroupRejoinAllowed: [],
+      GroupRejoinForbidden: [],
       ConversationMuted: [],
       ConversationUnmuted: [],
       ConversationArchived: [],

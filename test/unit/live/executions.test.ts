@@ -137,6 +137,8 @@ test('every field that depends on the viewer is marked by its name or by @perVie
     'Appeal.viewerMayDecide',
     'BlockPayload.viewer',
     'Conversation.viewerMayWrite',
+    'ConversationGroup.viewerAllowsRejoin',
+    'ConversationGroup.viewerHasLeft',
     'FollowPayload.viewer',
     'LikePayload.viewer',
     'LockPayload.viewer',

@@ -87,7 +87,7 @@ const canRead = ({ session }: Context) => hasScope(session!, 'read:statuses');
 /** Includes message requests, because apps have no other place for them. */
 function list(call: Call) {
   const { context } = call;
-  const readers = [false, true].map((requests) => fromPages((range) => pageConversations(context, requests, range)));
+  const readers = (['inbox', 'requests'] as const).map((folder) => fromPages((range) => pageConversations(context, folder, range)));
   return respondWithPage<ListedConversation>(call, {
     read: mergeReaders(readers),
     size: 20,

@@ -1,3 +1,4 @@
+import { positionParameter } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { normalizeText } from '../../../network/content/posts/input.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
@@ -50,12 +51,16 @@ async function resolveMentionedRecipients(handles: readonly string[], context: C
 
 /** A mention in a reply adds no recipient, but removing a member's mention leaves that member out. */
 async function resolveReplyRecipients(handles: readonly string[], parent: MessageRow, context: Context) {
-  const { id, otherIds } = orNotFound(await loadMessageConversation(context, parent));
+  const { id, otherIds, group } = orNotFound(await loadMessageConversation(context, parent));
+  // The use case explains why this is refused.
+  if (group?.hasLeft) return { conversationId: id };
+  if (handles.length === 0 && BigInt(group?.extendedAt ?? 0) > BigInt(positionParameter(parent.position)))
+    throw invalid('Someone has joined this group since that message. Mention the recipients, or reply to a newer message.');
   const others = await awaitNonNull(otherIds.map((user) => context.loaders.users.load(user)));
   const to = others.map(({ handle }) => handle).filter((handle) => handles.includes(handle));
   if (handles.length > 0 && to.length === 0)
     throw invalid('Mention at least one member of this conversation. To write to someone else, start a new direct message.');
-  return to.length > 0 && to.length < others.length ? { to } : { conversationId: id };
+  return to.length > 0 && to.length < others.length ? { to } : { conversationId: id, shownMembers: others.map(({ handle }) => handle) };
 }
 
 async function loadStatusFromLog(position: Position, context: Context) {

@@ -16,7 +16,7 @@ import { toMentions } from './status.ts';
 import { formatTime } from './time.ts';
 import { toQuoteApproval } from '../quote-policy.ts';
 
-/** A message as a status. It mentions exactly its recipients, because apps address a reply to the mentioned users. */
+/** A message as a status. It mentions the conversation's current members, because apps address a reply to the mentioned users. */
 export async function toDirectStatus(message: MessageRow, context: Context, conversation?: ConversationRow) {
   const root = context.clientInfo.publicUrl;
   const [account, { otherIds, muted }, parent] = await Promise.all([
@@ -78,7 +78,7 @@ export async function toConversation(conversation: ConversationRow, context: Con
   // Apps assume that `accounts` is not empty, so fall back to the viewer if all other members are inactive.
   const members = others.length > 0 ? others : await awaitNonNull([context.loaders.users.load(viewerOf(context))]);
   // Without placeholders, a group could look like a conversation of two.
-  const placeholders = conversation.otherIds.length > 1 ? unavailableIds.map((id) => toUnavailableAccount(id, context)) : [];
+  const placeholders = conversation.group ? unavailableIds.map((id) => toUnavailableAccount(id, context)) : [];
   return {
     id: hexToNumericId(conversation.id),
     unread: conversation.unread > 0 && !conversation.muted,

@@ -15,6 +15,8 @@ interface ConversationsState {
 type OfConversation = { readonly conversationId: ConversationId };
 
 type ArchiveConversation = { readonly type: 'ArchiveConversation'; readonly messageId: MessageId } & OfConversation;
+type UnarchiveConversation = { readonly type: 'UnarchiveConversation'; readonly messageId: MessageId } & OfConversation;
+type AcceptConversation = { readonly type: 'AcceptConversation' } & OfConversation;
 
 type MuteConversation = OfConversation & {
   readonly type: 'MuteConversation';
@@ -40,6 +42,31 @@ const archiveConversation: CommandDefinition<ArchiveConversation, ConversationsS
   fingerprintFields: ({ conversationId, messageId }) => [conversationId, messageId],
   conflictKey: ({ conversationId }) => conversationId,
   decide: ({ conversationId, messageId }) => accept({ type: 'ConversationArchived', conversationId, messageId }),
+};
+
+const unarchiveConversation: CommandDefinition<UnarchiveConversation, ConversationsState, never> = {
+  type: 'UnarchiveConversation',
+  format: 7,
+  parse(body) {
+    const conversationId = parseString(body['conversationId'], parseConversationId);
+    const messageId = parseString(body['messageId'], parseMessageId);
+    return conversationId && messageId && { type: 'UnarchiveConversation', conversationId, messageId };
+  },
+  fingerprintFields: ({ conversationId, messageId }) => [conversationId, messageId],
+  conflictKey: ({ conversationId }) => conversationId,
+  decide: ({ conversationId, messageId }) => accept({ type: 'ConversationUnarchived', conversationId, messageId }),
+};
+
+const acceptConversation: CommandDefinition<AcceptConversation, ConversationsState, never> = {
+  type: 'AcceptConversation',
+  format: 7,
+  parse(body) {
+    const conversationId = parseString(body['conversationId'], parseConversationId);
+    return conversationId && { type: 'AcceptConversation', conversationId };
+  },
+  fingerprintFields: ({ conversationId }) => [conversationId],
+  conflictKey: ({ conversationId }) => conversationId,
+  decide: ({ conversationId }) => accept({ type: 'ConversationAccepted', conversationId }),
 };
 
 const muteConversation: CommandDefinition<MuteConversation, ConversationsState, never> = {
@@ -95,6 +122,6 @@ const handlers: EventHandlers<ConversationsState> = {
 export const conversationCommands = {
   initial: { configuredConversations: undefined } as ConversationsState,
   rejections: [],
-  commands: [archiveConversation, muteConversation, migrateConversation],
+  commands: [archiveConversation, unarchiveConversation, acceptConversation, muteConversation, migrateConversation],
   handlers,
 } as const;

@@ -1,14 +1,19 @@
 import { defineEvent, defineIdEvent, isId } from '../../../events/event-types.ts';
 import type { ConversationId, MessageId } from '../direct-messages/events.ts';
 
-type MuteEvent<Type> = { readonly type: Type; readonly conversationId: ConversationId };
+type SettingEvent<Type> = { readonly type: Type; readonly conversationId: ConversationId };
 
 /** `messageId` is the last archived message. Unlike a position, it stays valid when the log is copied to another kind of store. */
-type ArchiveEvent<Type> = MuteEvent<Type> & { readonly messageId: MessageId };
+type ArchiveEvent<Type> = SettingEvent<Type> & { readonly messageId: MessageId };
 
 export const conversationEvents = {
-  ConversationMuted: defineIdEvent<MuteEvent<'ConversationMuted'>>('ConversationMuted', 'conversationId', 5, { placeholder: true }),
-  ConversationUnmuted: defineIdEvent<MuteEvent<'ConversationUnmuted'>>('ConversationUnmuted', 'conversationId', 5, { placeholder: true }),
+  ConversationMuted: defineIdEvent<SettingEvent<'ConversationMuted'>>('ConversationMuted', 'conversationId', 5, { placeholder: true }),
+  ConversationUnmuted: defineIdEvent<SettingEvent<'ConversationUnmuted'>>('ConversationUnmuted', 'conversationId', 5, {
+    placeholder: true,
+  }),
+  ConversationAccepted: defineIdEvent<SettingEvent<'ConversationAccepted'>>('ConversationAccepted', 'conversationId', 5, {
+    placeholder: true,
+  }),
   ConversationArchived: defineArchiveEvent('ConversationArchived'),
   /** Has no effect if the conversation has since been archived up to another message. */
   ConversationUnarchived: defineArchiveEvent('ConversationUnarchived'),

@@ -2,13 +2,13 @@ import type { Feature } from '../../model/feature.ts';
 import { conversationCommands } from './commands.ts';
 import { conversationEvents } from './events.ts';
 import { conversationsMigration } from './legacy-rows.ts';
-import { archivedConversations, mutedConversations } from './tables.ts';
+import { acceptedConversations, archivedConversations, mutedConversations } from './tables.ts';
 
-/** Muted and archived conversations. Their GraphQL operations are in `direct-messages`. */
+/** Muted, archived and accepted conversations. Their GraphQL operations are in `direct-messages`. */
 export const conversationSettingsFeature: Feature<'conversationSettings'> = {
   events: conversationEvents,
   commands: [conversationCommands],
-  tables: [mutedConversations, archivedConversations],
+  tables: [mutedConversations, archivedConversations, acceptedConversations],
   rowMigrations: [conversationsMigration],
   export: { noneBecause: 'other networks cannot import these settings' },
 };

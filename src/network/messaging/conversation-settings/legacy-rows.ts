@@ -36,6 +36,13 @@ export async function archiveInRow(database: Queryable, user: UserId, id: Conver
   });
 }
 
+export async function unarchiveInRow(database: Queryable, user: UserId, id: ConversationId): Promise<void> {
+  await database.query({
+    text: 'update starling.conversation_marks set archived = null where (user_id, conversation) = ($1, $2)',
+    values: [user, id],
+  });
+}
+
 /** Also clears an outdated archive marker, so that muting does not hide a conversation that has had new messages since it was archived. */
 export async function muteInRow(database: Queryable, user: UserId, { id, place }: ConversationRow, muted: boolean): Promise<void> {
   await database.query({

@@ -11,6 +11,11 @@ const selectArchiveMarker = (key: string): string => `select sent.place, sent.id
 const isMuted = (key: string): string =>
   `exists (select from ${live}.muted_conversations mute where (mute.user_id, mute.conversation) = (${key}))`;
 
+export async function findArchiveMarker(db: Queryable, user: UserId, id: ConversationId): Promise<MessageId | undefined> {
+  const [found] = await db.query<{ id: MessageId }>({ text: selectArchiveMarker('$1, $2'), values: [user, id] });
+  return found?.id;
+}
+
 /** The last message that was delivered up to the position `upTo`, unless it is archived already. */
 export async function findMessageToArchive(
   db: Queryable,

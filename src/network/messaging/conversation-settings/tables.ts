@@ -31,3 +31,12 @@ export const archivedConversations = readModelTable({
   },
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
+
+/** Message requests that the user has accepted without replying. */
+export const acceptedConversations = readModelTable({
+  name: 'accepted_conversations',
+  columns: { user_id: 'uuid not null', conversation: 'uuid not null', place: 'bigint not null' },
+  key: ['user_id', 'conversation'],
+  addedBy: { ConversationAccepted: ({ conversationId }, { user }) => ({ user_id: user, conversation: conversationId }) },
+  onAccountDeletion: { deleteBy: ['user_id'] },
+});

@@ -2,6 +2,7 @@ import { accept, isStorable, parseString, reject, storableText } from '../../../
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
+import type { DomainEvent } from '../../../events/event-types.ts';
 import { isTimedId, parseUserId } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { isLongerThan } from '../../../text/text-length.ts';
@@ -9,7 +10,8 @@ import { isVisible } from '../../../text/visible-text.ts';
 import { createCharge, directCharge } from '../../instance/rate-limits/charges.ts';
 import type { Charge } from '../../instance/rate-limits/charges.ts';
 import { isWithinMediaLimits, isImage, hasClips } from '../../model/image.ts';
-import { areMessageDetails, pickMessageDetails, parseMessageId } from './events.ts';
+import { changesMembers } from '../groups/change.ts';
+import { areMessageDetails, pickMessageDetails, parseConversationId, parseMessageId } from './events.ts';
 import type { MessageDetails, MessageId, MessageSent } from './events.ts';
 
 export interface MessagesState {
@@ -24,11 +26,13 @@ export interface MessagesState {
  */
 const conversationStatuses = ['answered', 'unanswered', 'closed'] as const;
 
-export type SendMessage = Omit<MessageSent, 'type'> & {
+export type SendMessage = Omit<MessageSent, 'type' | 'change'> & {
   readonly type: 'SendMessage';
   readonly standing: (typeof conversationStatuses)[number];
   /** The recipients who have not written in the conversation. Only the gateway's rate limits use this. */
   readonly silentRecipients?: readonly UserId[];
+  /** The group's other founders. They replace `to` in the fingerprint, so that a retry is recognized after the members have changed. */
+  readonly founders?: readonly UserId[];
 };
 type DeleteMessage = { readonly type: 'DeleteMessage'; readonly messageId: MessageId };
 type LikeMessage = { readonly type: 'LikeMessage'; readonly messageId: MessageId; readonly senderId: UserId };
@@ -42,19 +46,29 @@ const sendMessage: CommandDefinition<SendMessage, MessagesState, Rejection> = {
   rateLimit: { charges: messageCharges },
   format: 6,
   requiredFormat: (command) => (pickMessageDetails(command) || hasClips(command.media) ? 7 : undefined),
-  parse({ to, media = [], contentWarning, sensitive, inReplyTo, ...body }) {
+  parse({ to, media = [], contentWarning, sensitive, inReplyTo, conversationId, founders, ...body }) {
     const messageId = parseString(body['messageId'], parseMessageId);
     const text = parseString(body['text'], storableText);
-    const standing = conversationStatuses.find((each) => each === body['standing']);
-    if (!messageId || text === undefined || !standing || !areRecipients(to)) return undefined;
+    const standing = parseStanding(body['standing']);
+    if (!messageId || text === undefined || !standing || !areOtherMembers(to)) return undefined;
+    if ((to.length === 0 && standing !== 'closed') || (founders !== undefined && !areUserIds(founders))) return undefined;
     if (!Array.isArray(media) || !media.every(isImage) || !isWithinMediaLimits(media)) return undefined;
-    const details: unknown = { contentWarning, sensitive, inReplyTo };
+    const details: unknown = { contentWarning, sensitive, inReplyTo, conversationId };
     if (!areMessageDetails(details) || !areStorable(details)) return undefined;
-    return { type: 'SendMessage', messageId, to, text, standing, ...(media.length > 0 && { media }), ...pickMessageDetails(details) };
+    return {
+      type: 'SendMessage',
+      messageId,
+      to,
+      text,
+      standing,
+      ...(founders && { founders }),
+      ...(media.length > 0 && { media }),
+      ...pickMessageDetails(details),
+    };
   },
   // `inReplyTo` is left out because gateways omit it during an upgrade, so a retry may differ in it.
-  fingerprintFields: ({ to, text, media = [], contentWarning = '', sensitive = false }) => [
-    to.toSorted(),
+  fingerprintFields: ({ to, founders = to, text, media = [], contentWarning = '', sensitive = false }) => [
+    founders.toSorted(),
     text,
     ...media.map(({ id, description = null }) => [id, description]),
     ...(contentWarning || sensitive ? [contentWarning, sensitive] : []),
@@ -67,7 +81,7 @@ const sendMessage: CommandDefinition<SendMessage, MessagesState, Rejection> = {
     if (hasSent(state, messageId)) return accept();
     return accept({ type: 'MessageSent', messageId, to, text, ...(media && { media }), ...pickMessageDetails(details) });
   },
-  replyFields: ({ messageId }, recorded) => ({ messageId: recorded.find((event) => event.type === 'MessageSent')?.messageId ?? messageId }),
+  replyFields: replyWithMessageId,
 };
 
 const deleteMessage: CommandDefinition<DeleteMessage, MessagesState, Rejection> = {
@@ -116,21 +130,43 @@ export function hasSent(state: MessagesState, id: string): boolean {
   return Boolean(state.messages?.has(id) || state.deletedMessages?.has(id));
 }
 
-function messageCharges({ to, standing, silentRecipients = to }: SendMessage, sender: UserId): Charge[] {
+export function replyWithMessageId(
+  { messageId }: Pick<SendMessage, 'messageId'>,
+  recorded: readonly DomainEvent[],
+): { messageId: MessageId } {
+  return { messageId: recorded.find((event) => event.type === 'MessageSent')?.messageId ?? messageId };
+}
+
+export function parseStanding(value: unknown): SendMessage['standing'] | undefined {
+  return conversationStatuses.find((each) => each === value);
+}
+
+export function messageCharges(
+  { to, standing, silentRecipients = to }: Pick<SendMessage, 'to' | 'standing' | 'silentRecipients'>,
+  sender: UserId,
+): Charge[] {
   const mentions = standing === 'answered' ? [] : [createCharge('mentions', sender, to.length)];
   return [createCharge('messages', sender), ...mentions, ...silentRecipients.map((recipient) => directCharge(sender, recipient))];
 }
 
-function areStorable({ contentWarning = '', inReplyTo }: MessageDetails): boolean {
+function areStorable({ contentWarning = '', inReplyTo, conversationId }: MessageDetails): boolean {
+  if (conversationId !== undefined && !parseConversationId(conversationId)) return false;
   return contentWarning.length <= limits.postBytesMax && isStorable(contentWarning) && (inReplyTo === undefined || isTimedId(inReplyTo));
 }
 
-function areRecipients(to: unknown): to is UserId[] {
-  return Array.isArray(to) && to.length > 0 && to.length < limits.conversationPeopleMax && to.every((id) => parseString(id, parseUserId));
+export function areOtherMembers(ids: unknown): ids is UserId[] {
+  return areUserIds(ids) && ids.length < limits.conversationPeopleMax;
+}
+
+function areUserIds(ids: unknown): ids is UserId[] {
+  return Array.isArray(ids) && ids.every((id) => parseString(id, parseUserId));
 }
 
 const handlers: EventHandlers<MessagesState> = {
-  MessageSent: (state, { messageId }) => (state.messages ??= new IdSet()).add(messageId),
+  MessageSent(state, { messageId, change }) {
+    // Nobody can delete the line that shows who joined or left.
+    if (!changesMembers(change)) (state.messages ??= new IdSet()).add(messageId);
+  },
   MessageDeleted(state, { messageId }) {
     state.messages?.delete(messageId);
     (state.deletedMessages ??= new IdSet()).add(messageId);

@@ -8,6 +8,8 @@ import { eraseImage, isImage, hasClips } from '../../model/image.ts';
 import type { Image } from '../../model/image.ts';
 import { postTime } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
+import { isGroupChange } from '../groups/change.ts';
+import type { GroupChange } from '../groups/change.ts';
 
 // Messages have events and tables of their own, so that no timeline, search or count can show one by mistake.
 
@@ -17,9 +19,12 @@ export type MessageDetails = {
   readonly sensitive?: true;
   /** The message or post that the sender replied to. */
   readonly inReplyTo?: MessageId | PostId;
+  /** Needed if the id does not follow from the sender and `to`. Read it with `conversationOf`. */
+  readonly conversationId?: ConversationId;
+  readonly change?: GroupChange;
 };
 
-/** `to` lists all other members of the conversation, including those who will not receive the message. */
+/** `to` lists the other members of the conversation as the sender knew them, including those who will not receive the message. */
 export type MessageSent = {
   readonly type: 'MessageSent';
   readonly messageId: MessageId;
@@ -86,14 +91,27 @@ export const messageEvents = {
 };
 
 /** Picks the details out of an event or command. Returns undefined if it has none. */
-export function pickMessageDetails({ contentWarning, sensitive, inReplyTo }: MessageDetails): MessageDetails | undefined {
-  if (!contentWarning && !sensitive && !inReplyTo) return undefined;
-  return { ...(contentWarning && { contentWarning }), ...(sensitive && { sensitive }), ...(inReplyTo && { inReplyTo }) };
+export function pickMessageDetails({
+  contentWarning,
+  sensitive,
+  inReplyTo,
+  conversationId,
+  change,
+}: MessageDetails): MessageDetails | undefined {
+  if (!contentWarning && !sensitive && !inReplyTo && !conversationId && !change) return undefined;
+  return {
+    ...(contentWarning && { contentWarning }),
+    ...(sensitive && { sensitive }),
+    ...(inReplyTo && { inReplyTo }),
+    ...(conversationId && { conversationId }),
+    ...(change && { change }),
+  };
 }
 
 export function areMessageDetails(value: unknown): value is MessageDetails {
   if (!isRecord(value)) return false;
-  const { contentWarning = '', sensitive = true, inReplyTo, ...unknown } = value;
+  const { contentWarning = '', sensitive = true, inReplyTo, conversationId, change, ...unknown } = value;
+  if ((conversationId !== undefined && !isId(conversationId)) || (change !== undefined && !isGroupChange(change))) return false;
   return isText(contentWarning) && sensitive === true && (inReplyTo === undefined || isId(inReplyTo)) && Object.keys(unknown).length === 0;
 }
 
@@ -113,11 +131,22 @@ export const asReported = (id: MessageId) => id as string as PostId;
 export type ConversationId = Branded<string, 'ConversationId'>;
 
 /**
- * The id is derived from the members, so users who start a conversation concurrently get the same one. Read markers are stored under it, so
+ * The id is derived from the first members, so users who start a conversation concurrently get the same one. Read markers are stored under it, so
  * the derivation must never change.
  */
 export function conversationIdOf(members: readonly UserId[]): ConversationId {
-  return hash('sha256', members.toSorted().join(' ')).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5') as ConversationId;
+  return hashToId(members.toSorted().join(' '));
+}
+
+/** The id of the next conversation between a group's founders, after its membership has changed. */
+export const successorIdOf = (id: ConversationId): ConversationId => hashToId(`after ${id}`);
+
+export function conversationOf({ conversationId, to }: MessageSent, sender: UserId): ConversationId {
+  return conversationId ?? conversationIdOf([sender, ...to]);
+}
+
+function hashToId(text: string): ConversationId {
+  return hash('sha256', text).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5') as ConversationId;
 }
 
 export function parseConversationId(text: string): ConversationId | undefined {

@@ -1,6 +1,10 @@
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Image } from '../../model/image.ts';
+import { describeChange } from '../groups/change.ts';
+import type { ChangeRow } from '../groups/change.ts';
+import { changeColumn } from '../groups/group-sql.ts';
+import { hadLeft } from '../groups/tables.ts';
 import { messageTime } from './events.ts';
 import type { MessageId } from './events.ts';
 import { isReadable } from './queries/rules.ts';
@@ -23,15 +27,19 @@ interface Message {
   readonly contentWarning: string | null;
   readonly sensitive: boolean;
   readonly liked: boolean;
+  readonly change: ChangeRow | null;
 }
 
-/** `to` omits the members who were suspended when the message was sent, because an import delivers it to everyone listed there. */
+/** `to` omits the members who were suspended or had left when the message was sent, because an import delivers it to everyone listed there. */
 const select = `
   select delivery.place, messages.id, delivery.conversation, sent_at::float8 as at, text, media::json, content_warning as "contentWarning", sensitive,
     exists (select from ${live}.message_likes liked where (liked.message_id, liked.user_id) = (messages.id, $1)) as liked,
+    ${changeColumn} as change,
     (select handle from ${live}.users where users.id = delivery.sender) as "from",
     array(select handle from ${live}.users
-      where users.id = any(mine.people::uuid[]) and users.id <> delivery.sender and not ${isInactive('users.id')}
+      where users.id = any(coalesce((select people from ${live}.sent_messages where id = messages.id), mine.people)::uuid[])
+        and users.id <> delivery.sender and not ${isInactive('users.id')}
+        and not ${hadLeft(live, 'mine.id', 'users.id', 'delivery.place')}
         and not ${wasSuspended(live, 'users.id', 'delivery.place')} order by handle) as "to"
   from ${live}.deliveries delivery join ${live}.messages on messages.id = delivery.message_id
     join ${live}.conversations mine on (mine.user_id, mine.id) = (delivery.user_id, delivery.conversation)
@@ -42,15 +50,16 @@ const select = `
  * them.
  */
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
-  async function* all(): AsyncGenerator<Message[]> {
-    for await (const rows of readBatches<Message>(source, select)) yield rows.map((row) => ({ ...row, at: messageTime(row.id, row.at) }));
+  async function* all(condition = 'true'): AsyncGenerator<Message[]> {
+    for await (const rows of readBatches<Message>(source, `${select} and ${condition}`))
+      yield rows.map((row) => ({ ...row, at: messageTime(row.id, row.at) }));
   }
   if ((await all().next()).done) return;
   const dateFormat = createDateFormat(source);
-  const render = ({ from, to, at, text, media, contentWarning }: Message) =>
+  const render = ({ from, to, at, text, media, contentWarning, change }: Message) =>
     html`<p><bdi dir="ltr">@${from} → ${to.map((handle) => `@${handle}`).join(', ')}</bdi> · ${dateFormat.format(at)}</p>
       ${contentWarning ? html`<p dir="auto"><b>${contentWarning}</b></p>` : []}
-      <p dir="auto">${linkedText(text, source.publicUrl)}</p>
+      <p dir="auto">${linkedText(change ? describeChange(change) : text, source.publicUrl)}</p>
       ${media.map((image) => renderImage(source, image))}`;
   yield* renderPages(source, 'messages', source.t('messages.title'), all(), render);
   const toLine = ({ conversation, at, from, to, text, media, contentWarning, sensitive, liked }: Message) =>
@@ -65,7 +74,16 @@ export async function* files(source: ExportSource): AsyncGenerator<ExportedFile>
       ...(liked && { liked }),
       pictures: media.flatMap((image) => toImageObject(source, image) ?? []),
     });
-  yield { name: 'messages.ndjson', content: toLines(all(), toLine) };
+  yield { name: 'messages.ndjson', content: toLines(all('messages.change is null'), toLine) };
+  // These have their own file, because an import would send them as ordinary messages.
+  const changes = () => all('messages.change is not null');
+  if (!(await changes().next()).done) yield { name: 'group-changes.ndjson', content: toLines(changes(), toChangeLine) };
+}
+
+function toChangeLine({ conversation, at, from, change }: Message): string {
+  const { kind, name, added } = change!;
+  const details = { add: { added: added.flatMap(({ handle }) => handle ?? []) }, rename: { name }, leave: {} };
+  return JSON.stringify({ conversation, at: new Date(at), by: from, kind, ...details[kind] });
 }
 
 export async function* images(source: ExportSource): AsyncGenerator<Image> {

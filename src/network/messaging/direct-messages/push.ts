@@ -16,7 +16,12 @@ export async function buildDirectMessagePush(
 ): Promise<PushMessage | undefined> {
   const message = await findMessage({ database, logId: position.logId }, recipient, position);
   const conversation = message && (await findConversation(database, recipient, message.conversationId));
-  if (!message || !conversation?.unread || !shouldNotify(conversation, message.sender.id)) return undefined;
+  if (!message || !conversation?.unread || !shouldNotify(conversation, message)) return undefined;
   // The text is omitted, because anyone can read a lock screen and a notification cannot be recalled.
-  return { title: message.sender.name, body: t('messages.new'), path: `messages/${conversation.id}`, tag: conversation.id };
+  return {
+    title: message.sender.name,
+    body: message.change ? t('groups.updated') : t('messages.new'),
+    path: `messages/${conversation.id}`,
+    tag: conversation.id,
+  };
 }

@@ -17,9 +17,10 @@ import {
   loadMessageConversation,
   loadMembers,
 } from './service/conversations.ts';
-import { archiveConversation, muteConversation } from '../conversation-settings/service.ts';
+import { acceptMessageRequest, declineMessageRequest } from '../conversation-settings/requests.ts';
+import { archiveConversation, muteConversation, unarchiveConversation } from '../conversation-settings/service.ts';
 import { markConversationRead } from './service/markers.ts';
-import { getMessage, listMessages, loadLastMessage, loadMessage, watchMessages } from './service/read.ts';
+import { getMessage, listDeletedAccountMessages, listMessages, loadLastMessage, loadMessage, watchMessages } from './service/read.ts';
 import { deleteMessage, likeMessage, sendMessage, unlikeMessage } from './service/write.ts';
 import type { MessageChange } from './watchers.ts';
 
@@ -48,6 +49,9 @@ export const resolvers = {
     unlikeMessage: (_, { input }, context) => toPayload(unlikeMessage(context, input)),
     markConversationRead: (_, { input }, context) => toPayload(markConversationRead(context, input)),
     archiveConversation: (_, { input }, context) => toPayload(archiveConversation(context, input)),
+    unarchiveConversation: (_, args, context) => toPayload(unarchiveConversation(context, args), []),
+    acceptMessageRequest: (_, args, context) => toPayload(acceptMessageRequest(context, args), []),
+    declineMessageRequest: (_, args, context) => toPayload(declineMessageRequest(context, args), []),
     muteConversation: (_, args, context) => toPayload(muteConversation(context, args), []),
   },
 
@@ -64,6 +68,7 @@ export const resolvers = {
     unavailableCount: async ({ otherIds }, _, context) => (await loadMembers(context, otherIds)).unavailableIds.length,
     messages: ({ id }, args, context) => listMessages(context, id, args),
     lastMessage: ({ id }, _, context) => loadLastMessage(context, id),
+    deletedAccountMessages: ({ id }, _, context) => listDeletedAccountMessages(context, id),
     viewerMayWrite: canWrite,
     readMarks: (conversation, _, context) => listReadReceipts(context, conversation),
   },

@@ -1,8 +1,9 @@
 import type { UserId } from '../../../events/ids.ts';
 import { readModelTable } from '../../model/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
-import { conversationIdOf } from './events.ts';
-import type { ConversationId } from './events.ts';
+import { hadLeft, isVoid } from '../groups/tables.ts';
+import { conversationOf } from './events.ts';
+import type { ConversationId, MessageSent } from './events.ts';
 
 /** The log positions at which each block started and ended. This makes message delivery independent of how the log is batched. */
 const blockSpans = readModelTable({
@@ -35,13 +36,24 @@ const suspensionSpans = readModelTable({
 export const wasSuspended = (schema: string, user: string, place: string): string => `exists (select from ${schema}.suspension_spans span
   where span.user_id = ${user} and span.place < ${place} and (span.ended is null or span.ended > ${place}))`;
 
-/** One row for each member of each conversation. */
+/** SQL conditions, each of which keeps a message from a user whom it addresses. `row` has its `conversation`, `sender` and `place`. */
+export const deliveryObstacles = (schema: string, user: string, row: string, messageId: string): string[] => [
+  wasSuspended(schema, user, `${row}.place`),
+  ...[`${user}, ${row}.sender`, `${row}.sender, ${user}`].map(
+    (pair) => `exists (select from ${schema}.block_spans span
+      where (blocker, blocked) = (${pair}) and span.place < ${row}.place and (ended is null or ended > ${row}.place))`,
+  ),
+  `(${user} <> ${row}.sender and ${hadLeft(schema, `${row}.conversation`, user, `${row}.place`)})`,
+  isVoid(schema, messageId),
+];
+
+/** One row for each user whom a conversation has ever addressed. `people` are its members at that time. `joinMembership` has the current ones. */
 const conversations = readModelTable({
   name: 'conversations',
   columns: { user_id: 'uuid not null', id: 'uuid not null', place: 'bigint not null', people: 'text[] not null' },
   key: ['user_id', 'id'],
   indexes: { conversations_by_id: '(id)' },
-  addedBy: { MessageSent: ({ to }, { user }) => rowPerMember([user, ...to], (id) => ({ id, people: [user, ...to].join(' ') })) },
+  addedBy: { MessageSent: (message, { user }) => rowPerMember(message, user, (id) => ({ id, people: [user, ...message.to].join(' ') })) },
   unless: wasDeleted('new.user_id'),
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
@@ -62,12 +74,18 @@ const messages = readModelTable({
     sensitive: 'boolean not null',
     // A message or a post.
     in_reply_to: 'uuid',
+    // The kind of a `GroupChange`, and the users it added.
+    change: 'text',
+    added: 'text[]',
   },
   key: ['id'],
   uniqueIndexes: { messages_by_place: '(place)' },
   indexes: { messages_by_sender: '(sender, place)' },
   addedBy: {
-    MessageSent: ({ messageId: id, text, media = [], contentWarning = null, sensitive = false, inReplyTo = null }, { user, time }) => ({
+    MessageSent: (
+      { messageId: id, text, media = [], contentWarning = null, sensitive = false, inReplyTo = null, change },
+      { user, time },
+    ) => ({
       id,
       sender: user,
       sent_at: time,
@@ -76,6 +94,8 @@ const messages = readModelTable({
       content_warning: contentWarning,
       sensitive,
       in_reply_to: inReplyTo,
+      change: change?.kind ?? null,
+      added: change?.kind === 'add' ? change.userIds.join(' ') : null,
     }),
   },
   removedBy: {
@@ -85,7 +105,7 @@ const messages = readModelTable({
   onAccountDeletion: { deleteBy: ['sender'] },
 });
 
-/** The readers of each message: its sender, and the members who were neither suspended nor separated from the sender by a block when it was sent. */
+/** The readers of each message: its sender, and the users it addresses, unless one of the `deliveryObstacles` applies. */
 const deliveries = readModelTable({
   name: 'deliveries',
   columns: {
@@ -94,6 +114,8 @@ const deliveries = readModelTable({
     place: 'bigint not null',
     conversation: 'uuid not null',
     sender: 'uuid not null',
+    // The inbox ignores that someone left. Otherwise, a friend who leaves a spammer's group would turn it from a request into a conversation.
+    is_quiet: 'boolean not null',
   },
   key: ['message_id', 'user_id'],
   indexes: {
@@ -103,17 +125,15 @@ const deliveries = readModelTable({
     deliveries_by_place: '(user_id, place) where place > 0',
   },
   addedBy: {
-    MessageSent: ({ messageId, to }, { user }) =>
-      rowPerMember([user, ...to], (conversation) => ({ message_id: messageId, conversation, sender: user })),
+    MessageSent: (message, { user }) =>
+      rowPerMember(message, user, (conversation) => ({
+        message_id: message.messageId,
+        conversation,
+        sender: user,
+        is_quiet: message.change?.kind === 'leave',
+      })),
   },
-  unless: [
-    wasDeleted('new.user_id'),
-    wasSuspended('schema', 'new.user_id', 'new.place'),
-    ...['new.user_id, new.sender', 'new.sender, new.user_id'].map(
-      (pair) => `exists (select from schema.block_spans span
-        where (blocker, blocked) = (${pair}) and span.place < new.place and (ended is null or ended > new.place))`,
-    ),
-  ],
+  unless: [wasDeleted('new.user_id'), ...deliveryObstacles('schema', 'new.user_id', 'new', 'new.message_id')],
   removedBy: {
     MessageDeleted: ({ messageId }) => ({ message_id: messageId }),
   },
@@ -124,11 +144,25 @@ const deliveries = readModelTable({
 /** The log position of every message, so that deleting one does not destroy evidence. It stores no text. */
 const sentMessages = readModelTable({
   name: 'sent_messages',
-  columns: { id: 'uuid not null', place: 'bigint not null', conversation: 'uuid not null', sender: 'uuid not null', removed: 'bigint' },
+  columns: {
+    id: 'uuid not null',
+    place: 'bigint not null',
+    conversation: 'uuid not null',
+    sender: 'uuid not null',
+    // The sender and the users it addresses. Null in a one-to-one conversation.
+    people: 'text[]',
+    removed: 'bigint',
+  },
   key: ['id'],
-  indexes: { sent_messages_by: '(sender)', sent_messages_removed: '(conversation, removed) where removed is not null' },
+  indexes: { sent_messages_by: '(sender)', sent_messages_removed: '(conversation, removed, place) where removed is not null' },
   addedBy: {
-    MessageSent: ({ messageId: id, to }, { user }) => ({ id, conversation: conversationIdOf([user, ...to]), sender: user, removed: null }),
+    MessageSent: (message, { user }) => ({
+      id: message.messageId,
+      conversation: conversationOf(message, user),
+      sender: user,
+      people: message.conversationId || message.to.length > 1 ? [user, ...message.to].join(' ') : null,
+      removed: null,
+    }),
   },
   removedBy: { MessageDeleted: ({ messageId }) => ({ id: messageId }), AccountDeleted: (_, { user }) => ({ sender: user }) },
   keepsRemovedIn: 'removed',
@@ -152,7 +186,7 @@ const messageLikes = readModelTable({
 
 export const messageTables = [blockSpans, suspensionSpans, conversations, messages, deliveries, sentMessages, messageLikes];
 
-function rowPerMember<Row>(members: readonly UserId[], toRow: (id: ConversationId) => Row) {
-  const row = toRow(conversationIdOf(members));
-  return members.map((member) => ({ ...row, user_id: member }));
+function rowPerMember<Row>(message: MessageSent, sender: UserId, toRow: (id: ConversationId) => Row) {
+  const row = toRow(conversationOf(message, sender));
+  return [sender, ...message.to].map((member) => ({ ...row, user_id: member }));
 }

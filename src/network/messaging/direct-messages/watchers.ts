@@ -90,7 +90,11 @@ export class MessageWatchers {
       if (event.type === 'UserBlocked' || event.type === 'UserUnblocked') stale.add(event.blockedId);
       if (!changesMessage(event)) continue;
       const found = readers.get(event.messageId);
-      if (found) this.#push(found.users, { conversationId: found.conversation, [fieldByEventType[event.type]]: event.messageId });
+      if (found === undefined) continue;
+      const { conversation: conversationId, users, members } = found;
+      this.#push(users, { conversationId, [fieldByEventType[event.type]]: event.messageId });
+      const otherMembers = members.filter((member) => !users.includes(member));
+      this.#push(otherMembers, { conversationId });
     }
     this.#push(stale, {});
   }

@@ -67,7 +67,7 @@ function fromDeliveries(filter: Filter, range: RangeSql): string {
   const examinedMax = limit * deliveriesPerRowMax;
   return `with examined as not materialized (
       select * from ${live}.deliveries where user_id = $3 and place > 0 and place < $1 and place > $2 order by place ${order} limit ${examinedMax}),
-    found as (select * from examined where (select examined.sender = any(${filter.senders}) and ${filter.isWanted}
+    found as (select * from examined where not is_quiet and (select examined.sender = any(${filter.senders}) and ${filter.isWanted}
       from ${inboxWithMarks} where (user_id, id) = ($3, examined.conversation)) and ${condition}),
     is_complete as (select (select count(*) from found) = ${limit} or (select count(*) from examined) < ${examinedMax})
     select * from found where (table is_complete)

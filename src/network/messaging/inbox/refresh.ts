@@ -23,6 +23,12 @@ const membersByMessage = (column: string): string => `select member.* from ${cau
   lateral (select distinct conversation from schema.sent_messages where ${column} = cause.subject) sent,
   lateral (select user_id, id from schema.conversations where id = sent.conversation offset 0) member`;
 
+/** A new message changes nothing for the former members of a group. */
+const addressees = `select member.* from ${causes},
+  lateral (select conversation, people from schema.sent_messages where id = cause.subject offset 0) sent,
+  lateral (select user_id, id from schema.conversations
+    where id = sent.conversation and (sent.people is null or user_id::text = any(sent.people)) offset 0) member`;
+
 /** The user's conversations in which the subject has written. This skips through the index, so it reads one message of each. */
 const sharedConversations = `with recursive shared (user_id, subject, id, is_found) as (
     select user_id, subject, '00000000-0000-0000-0000-000000000000'::uuid, false from ${causes}
@@ -34,7 +40,8 @@ const sharedConversations = `with recursive shared (user_id, subject, id, is_fou
 const ofMessage = ({ messageId }: { readonly messageId: string }, { user }: EventContext) => [{ user_id: user, subject: messageId }];
 
 const scopes: Readonly<Record<string, Scope>> = {
-  messages: { causes: { MessageSent: ofMessage, MessageDeleted: ofMessage }, sql: refreshSql(membersByMessage('id')) },
+  messages: { causes: { MessageSent: ofMessage }, sql: refreshSql(addressees) },
+  deletions: { causes: { MessageDeleted: ofMessage }, sql: refreshSql(membersByMessage('id')) },
   relations: {
     causes: { ...relationChanges, UserFollowed: ({ followeeId }, { user }) => [{ user_id: user, subject: followeeId }] },
     sql: refreshSql(sharedConversations),

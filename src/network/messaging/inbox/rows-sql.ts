@@ -14,11 +14,11 @@ interface Access {
 }
 
 /** Only one index has this order. With an equality condition, the planner may pick another, and scan all the rows of a popular user. */
-const seek = (table: string, key: string, values: string, comparison = '>=', order = key): string => `(select * from (
-  select * from schema.${table} where (${key}) ${comparison} (${values}) order by ${order} limit 1) near where (${key}) = (${values}))`;
+const seek = (table: string, key: string, values: string, comparison = '>=', order = key, filter = 'true'): string => `(select * from (
+  select * from schema.${table} where (${key}) ${comparison} (${values}) and ${filter} order by ${order} limit 1) near where (${key}) = (${values}))`;
 
 const seekDelivery = (comparison: string, order: string): string =>
-  seek('deliveries', 'sender, user_id, conversation', 'person.id, mine.user_id, mine.id', comparison, order);
+  seek('deliveries', 'sender, user_id, conversation', 'person.id, mine.user_id, mine.id', comparison, order, 'not is_quiet');
 
 /** Recomputes the rows whose `user_id` and `id` the query `keys` returns. */
 export function refreshSql(keys: string): string {
@@ -41,13 +41,14 @@ export const loadSql = insertSql({
   conversations: 'schema.conversations',
   find: (table, key, values) => `(select * from schema.${table} where (${key}) = (${values}))`,
   written: `(select * from (
-      select sender, user_id, conversation, min(place) as earliest, max(place) as latest from schema.deliveries group by 1, 2, 3) spans
+      select sender, user_id, conversation, min(place) as earliest, max(place) as latest from schema.deliveries
+      where not is_quiet group by 1, 2, 3) spans
     where (sender, user_id, conversation) = (person.id, mine.user_id, mine.id))`,
   removal: `(select * from (select conversation, max(removed) as place from schema.sent_messages group by 1) removals
     where conversation = mine.id)`,
 });
 
-/** One row for each member of each conversation. `is_accepted` is the rule of `acceptsMessagesFrom`. */
+/** One row for each past or present member of each conversation. `is_accepted` is the rule of `acceptsMessagesFrom`. */
 function selectMembers({ conversations, find, written }: Access): string {
   const pair = 'mine.user_id, person.id';
   return `select mine.user_id, mine.id, person.id as sender, written.earliest, written.latest,
@@ -55,7 +56,8 @@ function selectMembers({ conversations, find, written }: Access): string {
       written.latest is not null and (person.id = mine.user_id
         or coalesce(absence.place, block.place, mute.place) is null and (limitation.place is null or follow.place is not null)) as is_accepted,
       case when written.latest is not null then greatest(written.latest, follow.place, relation.place, account.place) end as changed
-    from ${conversations} mine cross join unnest(mine.people::uuid[]) person (id)
+    from ${conversations} mine cross join unnest(mine.people::uuid[] || array(
+      select distinct user_id from schema.group_members where conversation = mine.id and user_id <> all(mine.people::uuid[]))) person (id)
     left join lateral ${written} written on true
     left join lateral ${find('follows', 'follower, followee', pair)} follow on true
     left join lateral ${find('blocks', 'blocker, blocked', pair)} block on true
@@ -82,14 +84,15 @@ function insertSql(access: Access): string {
         max(latest) filter (where is_accepted and not is_own) as last_received,
         min(earliest) filter (where is_accepted and not is_own) as first_received,
         coalesce(array_agg(sender order by latest desc) filter (where is_accepted), '{}') as accepted_senders,
-        coalesce(not bool_or(is_own or is_followed) filter (where is_accepted), false) as is_request
+        coalesce(not bool_or(is_own or is_followed) filter (where is_accepted), false) as is_from_strangers
       from (${selectMembers(access)}) members group by user_id, id) mine
     left join lateral ${find('muted_conversations', 'user_id, conversation', key)} mute on true
     left join lateral ${find('archived_conversations', 'user_id, conversation', key)} archive on true
+    left join lateral ${find('accepted_conversations', 'user_id, conversation', key)} acceptance on true
     left join lateral ${find('sent_messages', 'id', 'archive.message_id')} marker on true
     left join lateral ${find('inbox_changes', 'user_id, subject', key)} setting on true
     left join lateral ${removal} removal on true
-    cross join lateral (select mute.place is not null as muted,
+    cross join lateral (select mute.place is not null as muted, is_from_strangers and acceptance.place is null as is_request,
       ${isListed('mine.place', 'marker.place', 'mute.place is not null')} as is_listed) flags`;
 }
 

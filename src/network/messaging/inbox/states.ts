@@ -15,6 +15,8 @@ export const isMuted = (row: string): string => `(${row}.muted or marks.muted) i
 
 const staysListed = (row: string): string => isListed(`${row}.place`, `coalesce(${row}.archived, marks.archived)`, isMuted(row));
 
+export const isArchived = `(inbox.place > 0 and not ${staysListed('inbox')}) is true`;
+
 /** Only each sender's newest request is shown, so that one sender cannot flood the list. */
 export const isShown = `case when inbox.is_request then inbox.place = (
     select newest.place from ${live}.inbox newest ${joinMarks('newest')}

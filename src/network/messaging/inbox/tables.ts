@@ -36,6 +36,7 @@ export const inbox = readModelTable({
   // Each index has its own predicate, so that outdated statistics cannot make one list scan the index of another.
   indexes: {
     inbox_listed: '(user_id, is_request, place) where is_listed',
+    inbox_archived: '(user_id, place) where not is_listed and archived is not null',
     inbox_by_requester: '(user_id, requester, place) where requester is not null',
     inbox_accepted: '(user_id, place, first_place) where first_place is not null',
     inbox_notifying: '(user_id, last_notifying, first_notifying) where first_notifying is not null',
@@ -77,6 +78,7 @@ export const accountChanges: ByEvent<Change[]> = {
 };
 
 export const settingChanges: ByEvent<Change[]> = {
+  ConversationAccepted: ofConversation,
   ConversationMuted: ofConversation,
   ConversationUnmuted: ofConversation,
   ConversationArchived: ofConversation,

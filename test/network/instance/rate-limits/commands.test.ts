@@ -88,6 +88,7 @@ test.each([
   [
     'own-counter',
     [
+      'AllowGroupRejoin',
       'ArchiveConversation',
       'ChangeAnswerRule',
       'ChangeLock',

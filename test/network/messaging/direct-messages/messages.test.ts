@@ -281,7 +281,7 @@ test('verify detects a message delivered to the wrong user, and a replay repairs
     (await verifySystem({ log, database: readSide!.database }, options, quiet)).faults.flatMap(({ examples }) => examples);
   await system.caughtUp();
   await sql(
-    `insert into ${live}.deliveries select message_id, '${idOf(warden)}', place, conversation, sender from ${live}.deliveries order by place limit 1`,
+    `insert into ${live}.deliveries select message_id, '${idOf(warden)}', place, conversation, sender, is_quiet from ${live}.deliveries order by place limit 1`,
   );
   expect(await faults()).toEqual([expect.stringContaining('deliveries')]);
   await system.runJob({ job: 'replay', arguments: { force: true } }, quiet);

@@ -86,7 +86,7 @@ async function compare(reads: Reads, model: InboxModel, viewer: UserId, { pick, 
   for (const requests of [false, true]) {
     const listed = requests ? view.requests : view.conversations;
     const page = pageOf(listed, (row) => ({ ...row, place: String(row.place) }));
-    expect(await readConversations(reads, viewer, requests, range)).toMatchObject(page);
+    expect(await readConversations(reads, viewer, requests ? 'requests' : 'inbox', range)).toMatchObject(page);
     // Saving every scan exposes any change that the next one would miss.
     const count = await countUnread({ ...reads, logger: silentLogger }, viewer, requests, 0);
     expect(count).toBe(listed.filter(({ unread, muted }) => unread > 0 && !muted).length);

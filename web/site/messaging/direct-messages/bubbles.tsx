@@ -1,5 +1,5 @@
 import { Fragment } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { siteUrl } from '../../../base/urls.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { locale, t } from '../../../base/texts.ts';
@@ -14,8 +14,9 @@ import { isViewer } from '../../model/viewer.ts';
 import { Gallery } from '../../instance/media/gallery.tsx';
 import { openReportDialog } from '../../model/report-target.ts';
 import { RichText } from '../../components/rich-text.tsx';
+import { ChangeLine } from '../groups/change-line.tsx';
 import type { Chat } from './chat.ts';
-import { isGroup, formatNames } from './members.tsx';
+import { isGroup, formatNames, handlesOf } from './members.tsx';
 import { discardUnsent, sendAgain, unsent } from './unsent.ts';
 import type { Unsent } from './unsent.ts';
 import type { Message, Conversation } from './operations.generated.ts';
@@ -31,11 +32,18 @@ const formatTimestamp = (at: string) =>
 export function Bubbles({ chat, details }: { readonly chat: Chat; readonly details: Conversation }) {
   const [toDelete, setToDelete] = useState<Message>();
   const messages = chat.messages.value;
-  const lastOwn = messages.findLast(({ sender }) => isViewer(sender.handle));
+  const lastOwn = messages.findLast(({ sender, change }) => !change && isViewer(sender.handle));
   const readers = details.readMarks.flatMap(({ user, upTo }) => (lastOwn && upTo >= lastOwn.number ? user : []));
   // The subscription event can arrive before the mutation's response.
   const hasArrived = ({ commandId, after, refusal }: Unsent) =>
     !refusal && lastOwn && lastOwn.number > after && lastOwn.text === draftOf(commandId).text.trim();
+  const placeholderBetween = (before: Message | undefined, after: Message | undefined) =>
+    (before || !chat.older.value) &&
+    chat.missing.value.some((number) => (!before || number > before.number) && (!after || number < after.number)) && (
+      <p class="chat-line">
+        <i>{t('messages.fromDeletedAccount')}</i>
+      </p>
+    );
   const remove = async ({ id }: Message) => {
     await mutate(deleteMessageMutation, { id });
     chat.remove(id);
@@ -48,10 +56,27 @@ export function Bubbles({ chat, details }: { readonly chat: Chat; readonly detai
           const { id, createdAt, sender } = message;
           const before = messages[at - 1];
           const showsTime = !before || Date.parse(createdAt) - Date.parse(before.createdAt) > timestampGapMs;
-          const showsSender = isGroup(details) && !isViewer(sender.handle) && (showsTime || before.sender.handle !== sender.handle);
+          const placeholder = placeholderBetween(before, message);
+          const heading = (
+            <>
+              {placeholder}
+              {showsTime && <time dateTime={createdAt}>{formatTimestamp(createdAt)}</time>}
+            </>
+          );
+          if (message.change)
+            return (
+              <Fragment key={id}>
+                {heading}
+                <ChangeLine message={message} onDelete={() => setToDelete(message)} />
+              </Fragment>
+            );
+          const showsSender =
+            isGroup(details) &&
+            !isViewer(sender.handle) &&
+            (showsTime || placeholder || before.change || before.sender.handle !== sender.handle);
           return (
             <Fragment key={id}>
-              {showsTime && <time dateTime={createdAt}>{formatTimestamp(createdAt)}</time>}
+              {heading}
               {showsSender ? (
                 <a class="bubble-sender" href={siteUrl(`/@${sender.handle}`)}>
                   <bdi>{sender.name}</bdi>
@@ -66,18 +91,27 @@ export function Bubbles({ chat, details }: { readonly chat: Chat; readonly detai
             </Fragment>
           );
         })}
+        {placeholderBetween(messages.at(-1), undefined)}
       </div>
       <div class="bubbles">
         {unsent.value.map(
           (pending) =>
-            pending.conversationId === details.id && !hasArrived(pending) && <PendingBubble key={pending.commandId} pending={pending} />,
+            pending.conversationId === details.id &&
+            !hasArrived(pending) && (
+              <PendingBubble
+                key={pending.commandId}
+                pending={pending}
+                onRefused={chat.reload}
+                onRetry={() => sendAgain(pending, handlesOf(details))}
+              />
+            ),
         )}
       </div>
       {toDelete && (
-        <Dialog title={t('messages.confirmDelete')} onClose={() => setToDelete(undefined)}>
+        <Dialog title={toDelete.change ? t('groups.deleteName') : t('messages.confirmDelete')} onClose={() => setToDelete(undefined)}>
           <Form submit={t('common.delete')} kind="danger" onSubmit={() => remove(toDelete)}>
             <p class="bubble-text" dir="auto">
-              {toDelete.text || t('media.count', { count: toDelete.media.length })}
+              {toDelete.change?.name || toDelete.text || t('media.count', { count: toDelete.media.length })}
             </p>
           </Form>
         </Dialog>
@@ -143,7 +177,17 @@ function Bubble({ message, isRequest, onChange, onDelete }: BubbleProps) {
   );
 }
 
-function PendingBubble({ pending }: { readonly pending: Unsent }) {
+interface PendingBubbleProps {
+  readonly pending: Unsent;
+  /** A refusal can mean that the page has missed a change, such as a new member. */
+  readonly onRefused: () => void;
+  readonly onRetry: () => void;
+}
+
+function PendingBubble({ pending, onRefused, onRetry }: PendingBubbleProps) {
+  useEffect(() => {
+    if (pending.refusal) onRefused();
+  }, [pending.refusal]);
   const { text, pictures = [] } = draftOf(pending.commandId);
   return (
     <>
@@ -159,7 +203,7 @@ function PendingBubble({ pending }: { readonly pending: Unsent }) {
       ) : (
         <p class="bubble-state" role="alert">
           <span>{pending.refusal}</span>
-          <button class="button small" type="button" onClick={() => sendAgain(pending)}>
+          <button class="button small" type="button" onClick={onRetry}>
             {t('common.retry')}
           </button>
           <button class="button small" type="button" onClick={() => discardUnsent(pending)}>

@@ -26,6 +26,8 @@ export function createChat(target: ConversationTarget) {
   const details = signal<Conversation | null | undefined>(undefined);
   /** The oldest first. */
   const messages = signal<readonly Message[]>([]);
+  /** The numbers of the messages that disappeared with their senders' accounts. */
+  const missing = signal<readonly string[]>([]);
   const older = signal<string | null>(null);
   const problem = signal('');
   let queue = Promise.resolve();
@@ -46,12 +48,15 @@ export function createChat(target: ConversationTarget) {
   }
 
   async function load(after: string | null): Promise<void> {
-    const { conversation } = await execute(conversationQuery, { ...target, after });
+    // A group's members can change, so only its id identifies it for good.
+    const known = details.peek();
+    const { conversation } = await execute(conversationQuery, { ...(known?.group ? { id: known.id } : target), after });
     batch(() => {
       [details.value, problem.value] = [conversation, ''];
       if (conversation === null) return;
       const { edges, pageInfo } = conversation.messages;
       conversation.others.forEach(storeUser);
+      missing.value = conversation.deletedAccountMessages;
       add(
         edges.map(({ node }) => node),
         after === null ? [] : undefined,
@@ -63,6 +68,7 @@ export function createChat(target: ConversationTarget) {
   async function apply({ conversation, message, updated, deletedId }: Change): Promise<void> {
     if (conversation === null) return load(null);
     if (conversation.id !== details.peek()?.id) return;
+    conversation.others.forEach(storeUser);
     details.value = conversation;
     if (message) add([message]);
     if (updated) replace(updated);
@@ -74,6 +80,7 @@ export function createChat(target: ConversationTarget) {
     target,
     details,
     messages,
+    missing,
     older,
     problem,
     remove,

@@ -1,6 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { siteUrl } from '../../../base/urls.ts';
-import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { Icon } from '../../../ui/icon.tsx';
@@ -13,14 +12,22 @@ import { UserAvatar } from '../../components/user-avatar.tsx';
 import { relationshipMenuItems } from '../../graph/relationships/menu-items.ts';
 import { navigate } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
+import { GroupDialog, groupMenuItems } from '../groups/actions.tsx';
+import type { GroupAction } from '../groups/actions.tsx';
 import { Bubbles } from './bubbles.tsx';
 import { createChat } from './chat.ts';
 import type { Chat, ConversationTarget } from './chat.ts';
-import { RequestsNote, UnavailableAvatar, PrivacyNote, isGroup, titleOf } from './members.tsx';
+import { UnavailableAvatar, PrivacyNote, handlesOf, isGroup, titleOf } from './members.tsx';
+import { ConversationStatus, showError } from './status.tsx';
 import { sendDraft } from './unsent.ts';
 import { MessageComposer } from './message-composer.tsx';
 import type { Conversation } from './operations.generated.ts';
-import { muteConversationMutation, markConversationReadMutation, archiveConversationMutation } from './operations.generated.ts';
+import {
+  muteConversationMutation,
+  markConversationReadMutation,
+  archiveConversationMutation,
+  unarchiveConversationMutation,
+} from './operations.generated.ts';
 
 /** Within this distance of the bottom, the newest message counts as visible. */
 const nearEndPixels = 80;
@@ -43,17 +50,29 @@ function ConversationView({ chat, details }: { readonly chat: Chat; readonly det
   const scroller = useRef<HTMLDivElement>(null);
   const [isAtEnd, setAtEnd] = useState(true);
   const newest = chat.messages.value.at(-1)?.number;
+  const [action, setAction] = useState<GroupAction>();
+  // Once someone joins or leaves, the handles in the URL name a different conversation.
+  const hasOutdatedUrl =
+    chat.target.with !== undefined && action === undefined && chat.messages.value.some(({ change }) => change && change.kind !== 'RENAME');
+  useEffect(() => {
+    if (hasOutdatedUrl) navigate(`/messages/${details.id}`, { replace: true });
+  }, [hasOutdatedUrl]);
   useReadMarker(details.id, isAtEnd && details.unread > 0 ? newest : undefined);
   // The scroller is reversed, so 0 is the bottom.
   const toEnd = () => scroller.current!.scrollTo(0, 0);
   const onSend = () => {
-    sendDraft({ conversationId: details.id, to: chat.target.with, after: newest ?? '' });
+    sendDraft({
+      conversationId: details.id,
+      to: details.group ? undefined : chat.target.with,
+      shownMembers: handlesOf(details),
+      after: newest ?? '',
+    });
     toEnd();
   };
   return (
     <div class="chat" style={useSpaceAboveKeyboard()}>
       <PageHeader title={titleOf(details)} hasBack>
-        <Menu label={t('common.more')} items={() => conversationMenuItems(details, newest)} />
+        <Menu label={t('common.more')} items={() => [...groupMenuItems(details, setAction), ...conversationMenuItems(details, newest)]} />
       </PageHeader>
       <div class="chat-scroller" ref={scroller} onScroll={({ currentTarget }) => setAtEnd(currentTarget.scrollTop > -nearEndPixels)}>
         <div>
@@ -86,14 +105,10 @@ function ConversationView({ chat, details }: { readonly chat: Chat; readonly det
           </button>
         )}
         {chat.problem.value && <ChatError chat={chat} />}
-        {details.isRequest && <RequestsNote />}
-        {details.viewerMayWrite && details.unavailableCount > 0 && <p class="messages-note">{t('messages.unavailableMembers')}</p>}
-        {details.viewerMayWrite ? (
-          <MessageComposer draftKey={details.id} onSend={onSend} />
-        ) : (
-          <p class="messages-note">{t('messages.cannotSend')}</p>
-        )}
+        <ConversationStatus details={details} onChanged={chat.reload} />
+        {details.viewerMayWrite && <MessageComposer draftKey={details.id} onSend={onSend} />}
       </div>
+      {action && <GroupDialog action={action} details={details} onChanged={chat.reload} onClose={() => setAction(undefined)} />}
     </div>
   );
 }
@@ -109,10 +124,8 @@ function ChatError({ chat }: { readonly chat: Chat }) {
   );
 }
 
-const showError = ({ message }: ApiError) => showToast(message);
-
 function conversationMenuItems(details: Conversation, newest: string | undefined): MenuItem[] {
-  const { id, muted, others } = details;
+  const { id, muted, archived, others } = details;
   const archive = async () => {
     await mutateOnce(archiveConversationMutation, { input: { id, upTo: newest } });
     navigate('/messages', { replace: true });
@@ -124,11 +137,13 @@ function conversationMenuItems(details: Conversation, newest: string | undefined
       text: muted ? t('messages.unmute') : t('messages.mute'),
       run: () => void mutateOnce(muteConversationMutation, { id, muted: !muted }).catch(showError),
     },
-    { icon: 'leave', text: t('messages.archive'), run: () => void archive().catch(showError) },
+    archived
+      ? { icon: 'up', text: t('messages.unarchive'), run: () => void mutateOnce(unarchiveConversationMutation, { id }).catch(showError) }
+      : { icon: 'down', text: t('messages.archive'), run: () => void archive().catch(showError) },
   ];
   return [
-    ...others.map(({ handle }): MenuItem => ({ icon: 'person', text: `\u2066@${handle}\u2069`, run: () => navigate(`/@${handle}`) })),
     ...(newest ? conversationItems : []),
+    ...others.map(({ handle }): MenuItem => ({ icon: 'person', text: `\u2066@${handle}\u2069`, run: () => navigate(`/@${handle}`) })),
     ...(others[0] && !isGroup(details) ? relationshipMenuItems(others[0].handle) : []),
   ];
 }

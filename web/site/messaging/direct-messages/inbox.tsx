@@ -9,20 +9,25 @@ import { isViewer } from '../../model/viewer.ts';
 import { PageHeader } from '../../components/page-header.tsx';
 import { PagedList } from '../../components/paged-list.tsx';
 import { UserAvatar } from '../../components/user-avatar.tsx';
+import { navigate } from '../../navigation/router.ts';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
 import { Empty } from '../../components/empty.tsx';
 import { unreadConversations } from '../../model/unread.ts';
+import { describeChange } from '../groups/change-line.tsx';
 import { RequestsNote, UnavailableAvatar, PrivacyNote, isGroup, titleOf } from './members.tsx';
-import { Recipients } from './recipients.tsx';
+import { Recipients, othersMax } from './recipients.tsx';
+import { conversationPath } from './unread.ts';
 import { unsent } from './unsent.ts';
 import type { ListedConversation } from './operations.generated.ts';
 import { conversationsQuery } from './operations.generated.ts';
 
 export function Inbox() {
-  const [requests, setRequests] = useHistoryState('requests', false);
+  const [folder, setFolder] = useHistoryState<'inbox' | 'requests' | 'archive'>('folder', 'inbox');
+  const [requests, archived] = [folder === 'requests', folder === 'archive'];
+  const emptyTitles = { inbox: t('messages.empty'), requests: t('follows.noRequests'), archive: t('messages.noneArchived') };
   const [isChoosing, setChoosing] = useState(false);
   const counts = unreadConversations.value;
-  const list = useMemo(() => createPaged(conversationsQuery, { requests }, read), [requests]);
+  const list = useMemo(() => createPaged(conversationsQuery, { requests, archived }, read), [folder]);
   useEffect(() => void list.reload(), [list, counts]);
   return (
     <>
@@ -32,11 +37,14 @@ export function Inbox() {
         </button>
       </PageHeader>
       <div class="tabs" role="group" aria-label={t('messages.title')}>
-        <button type="button" aria-pressed={!requests} onClick={() => setRequests(false)}>
+        <button type="button" aria-pressed={folder === 'inbox'} onClick={() => setFolder('inbox')}>
           {t('messages.conversations')} <Unread count={counts.conversations} />
         </button>
-        <button type="button" aria-pressed={requests} onClick={() => setRequests(true)}>
+        <button type="button" aria-pressed={requests} onClick={() => setFolder('requests')}>
           {t('messages.requests')} <Unread count={counts.requests} />
+        </button>
+        <button type="button" aria-pressed={archived} onClick={() => setFolder('archive')}>
+          {t('messages.archivedTab')}
         </button>
       </div>
       {requests && <RequestsNote />}
@@ -45,10 +53,18 @@ export function Inbox() {
         list={list}
         keyOf={({ id }) => id}
         renderItem={(conversation) => <Row key={conversation.id} {...conversation} />}
-        empty={<Empty title={requests ? t('follows.noRequests') : t('messages.empty')} />}
+        empty={<Empty title={emptyTitles[folder]} />}
       />
       <PrivacyNote />
-      {isChoosing && <Recipients onClose={() => setChoosing(false)} />}
+      {isChoosing && (
+        <Recipients
+          title={t('messages.new')}
+          hint={t('messages.recipientsHint', { max: othersMax })}
+          submit={t('common.continue')}
+          onSubmit={(handles) => navigate(conversationPath(handles))}
+          onClose={() => setChoosing(false)}
+        />
+      )}
     </>
   );
 }
@@ -61,7 +77,8 @@ function read({ node }: { readonly node: ListedConversation }): ListedConversati
 function Row(conversation: ListedConversation) {
   const { id, others, unavailableCount, unread, muted, lastMessage: last } = conversation;
   const size = isGroup(conversation) ? 's' : 'm';
-  const senderLabel = last && (isViewer(last.sender.handle) ? t('messages.you') : isGroup(conversation) && last.sender.name);
+  const senderLabel =
+    last && !last.change && (isViewer(last.sender.handle) ? t('messages.you') : isGroup(conversation) && last.sender.name);
   const refusal = unsent.value.find((pending) => pending.conversationId === id && pending.refusal)?.refusal;
   return (
     <article>
@@ -71,6 +88,11 @@ function Row(conversation: ListedConversation) {
             <UserAvatar key={handle} handle={handle} size={size} />
           ))}
           {others.length < 2 && unavailableCount > 0 && <UnavailableAvatar size={size} />}
+          {conversation.group && others.length + unavailableCount < 2 && (
+            <span class="avatar s avatar-unavailable">
+              <Icon name="flock" />
+            </span>
+          )}
         </span>
         <span class="inbox-names">
           <b>
@@ -85,7 +107,7 @@ function Row(conversation: ListedConversation) {
               <bdi>{senderLabel}</bdi>:
             </span>
           )}
-          <bdi>{refusal ?? (last && (last.contentWarning || last.text || t('media.count', { count: last.media.length })))}</bdi>
+          <bdi>{refusal ?? (last && (last.contentWarning || describeChange(last) || t('media.count', { count: last.media.length })))}</bdi>
         </span>
         {muted ? (
           <span role="img" aria-label={t('mutes.muted')}>

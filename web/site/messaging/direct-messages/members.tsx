@@ -2,26 +2,39 @@ import { directionOf } from '../../../../src/i18n/text.ts';
 import { language, locale, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import type { UserName } from '../../model/types.ts';
-import type { Conversation } from './operations.generated.ts';
+import type { ListedConversation } from './operations.generated.ts';
 
-type Members = Pick<Conversation, 'others' | 'unavailableCount'>;
+type Members = Pick<ListedConversation, 'group' | 'others' | 'unavailableCount'>;
 
 const list = new Intl.ListFormat(locale, { style: 'short' });
 /** Makes a list of names follow the page's direction, regardless of the first name's script. */
 const direction = directionOf(language) === 'rtl' ? '\u200F' : '\u200E';
 
+export const isolate = (text: string): string => `\u2068${text}\u2069`;
+
 /** Isolates each name, so that mixed text directions do not displace the commas. */
 export function formatNames(users: readonly Pick<UserName, 'name'>[]): string {
-  if (users.length > 1) return direction + list.format(users.map(({ name }) => `\u2068${name}\u2069`));
+  if (users.length > 1) return direction + list.format(users.map(({ name }) => isolate(name)));
   return users[0]?.name ?? '';
 }
 
-export const isGroup = ({ others, unavailableCount }: Members): boolean => others.length + unavailableCount > 1;
+/** `group` is null until the first message has been sent. */
+export const isGroup = ({ group, others, unavailableCount }: Members): boolean => group !== null || others.length + unavailableCount > 1;
 
-/** Includes the suspended and deleted members, so that a group never looks like a conversation of two. */
-export function titleOf({ others, unavailableCount }: Members): string {
-  return formatNames([...others, ...Array.from({ length: unavailableCount }, () => ({ name: t('profile.unavailable') }))]);
+/** Includes the suspended and deleted members. */
+export function formatMembers(users: readonly Pick<UserName, 'name'>[], unavailableCount: number): string {
+  return formatNames([...users, ...Array.from({ length: unavailableCount }, () => ({ name: t('profile.unavailable') }))]);
 }
+
+/** A group never looks like a conversation of two, however few members remain. */
+export function titleOf({ group, others, unavailableCount }: Members): string {
+  if (group?.name) return group.name;
+  const [names, count] = [formatMembers(others, unavailableCount), others.length + unavailableCount];
+  if (group === null || count > 1) return names;
+  return count === 0 ? t('groups.empty') : t('groups.with', { names: isolate(names) });
+}
+
+export const handlesOf = ({ others }: Members): string[] => others.map(({ handle }) => handle);
 
 export function UnavailableAvatar({ size = 'm' }: { readonly size?: 's' | 'm' }) {
   return (

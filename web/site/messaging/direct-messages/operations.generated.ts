@@ -17,6 +17,8 @@ export type DeleteMessageInput = { readonly commandId?: string | null; readonly 
 
 export type FocusInput = { readonly x: number; readonly y: number };
 
+export type GroupChangeKind = 'ADD' | 'LEAVE' | 'RENAME';
+
 export type LikeMessageInput = { readonly commandId?: string | null; readonly id: string };
 
 export type MediaInput = {
@@ -31,6 +33,7 @@ export type SendMessageInput = {
   readonly conversationId?: string | null;
   readonly media?: ReadonlyArray<MediaInput> | null;
   readonly sensitive?: boolean | null;
+  readonly shownMembers?: ReadonlyArray<string> | null;
   readonly text: string;
   readonly to?: ReadonlyArray<string> | null;
 };
@@ -45,30 +48,48 @@ export type Message = {
   readonly likeCount: number;
   readonly viewerLikes: boolean;
   readonly sender: { readonly handle: string; readonly name: string };
+  readonly change: GroupChange | null;
   readonly media: ReadonlyArray<Media>;
 };
-export const messageFragment = "fragment Message on Message{id number createdAt text contentWarning sensitive likeCount viewerLikes sender{handle name}media{...Media}}";
+export const messageFragment = "fragment Message on Message{id number createdAt text contentWarning sensitive likeCount viewerLikes sender{handle name}change{...GroupChange}media{...Media}}";
+
+export type GroupChange = {
+  readonly kind: GroupChangeKind;
+  readonly name: string | null;
+  readonly unavailableCount: number;
+  readonly added: ReadonlyArray<{ readonly name: string }>;
+};
+export const groupChangeFragment = "fragment GroupChange on GroupChange{kind name unavailableCount added{name}}";
 
 export type Conversation = {
   readonly id: string;
   readonly unread: number;
   readonly muted: boolean;
+  readonly archived: boolean;
   readonly isRequest: boolean;
   readonly viewerMayWrite: boolean;
   readonly unavailableCount: number;
+  readonly group: {
+    readonly name: string | null;
+    readonly nameMessageId: string | null;
+    readonly namedBy: { readonly handle: string } | null;
+    readonly viewerHasLeft: boolean;
+    readonly viewerAllowsRejoin: boolean;
+  } | null;
   readonly others: ReadonlyArray<User>;
   readonly readMarks: ReadonlyArray<{
     readonly upTo: string;
     readonly user: { readonly handle: string; readonly name: string };
   }>;
 };
-export const conversationFragment = "fragment Conversation on Conversation{id unread muted isRequest viewerMayWrite unavailableCount others(first:7){...User}readMarks{upTo user{handle name}}}";
+export const conversationFragment = "fragment Conversation on Conversation{id unread muted archived isRequest viewerMayWrite unavailableCount group{name nameMessageId namedBy{handle}viewerHasLeft viewerAllowsRejoin}others(first:7){...User}readMarks{upTo user{handle name}}}";
 
 export type ListedConversation = {
   readonly id: string;
   readonly unread: number;
   readonly muted: boolean;
   readonly unavailableCount: number;
+  readonly group: { readonly name: string | null } | null;
   readonly others: ReadonlyArray<User>;
   readonly lastMessage: {
     readonly createdAt: string;
@@ -76,9 +97,10 @@ export type ListedConversation = {
     readonly contentWarning: string | null;
     readonly sender: { readonly handle: string; readonly name: string };
     readonly media: ReadonlyArray<{ readonly width: number }>;
+    readonly change: GroupChange | null;
   } | null;
 };
-export const listedConversationFragment = "fragment ListedConversation on Conversation{id unread muted unavailableCount others(first:7){...User}lastMessage{createdAt text contentWarning sender{handle name}media{width}}}";
+export const listedConversationFragment = "fragment ListedConversation on Conversation{id unread muted unavailableCount group{name}others(first:7){...User}lastMessage{createdAt text contentWarning sender{handle name}media{width}change{...GroupChange}}}";
 
 export type ConversationsQuery = {
   readonly page: {
@@ -87,15 +109,17 @@ export type ConversationsQuery = {
   };
 };
 export const conversationsQuery = (
-  "query($requests:Boolean$first:Int$after:String){page:conversations(requests:$requests first:$first after:$after){edges{cursor node{...ListedConversation}}pageInfo{...PageInfo}}}" + listedConversationFragment + pageInfoFragment + userFragment
+  "query($requests:Boolean$archived:Boolean$first:Int$after:String){page:conversations(requests:$requests archived:$archived first:$first after:$after){edges{cursor node{...ListedConversation}}pageInfo{...PageInfo}}}" + listedConversationFragment + pageInfoFragment + userFragment + groupChangeFragment
 ) as Operation<ConversationsQuery, {
   readonly requests?: boolean | null;
+  readonly archived?: boolean | null;
   readonly first?: number | null;
   readonly after?: string | null;
 }>;
 
 export type ConversationQuery = {
   readonly conversation: Conversation & {
+    readonly deletedAccountMessages: ReadonlyArray<string>;
     readonly messages: {
       readonly edges: ReadonlyArray<{ readonly cursor: string; readonly node: Message }>;
       readonly pageInfo: PageInfo;
@@ -103,7 +127,7 @@ export type ConversationQuery = {
   } | null;
 };
 export const conversationQuery = (
-  "query($id:ID$with:[String!]$after:String){conversation(id:$id with:$with){...Conversation messages(first:40 after:$after){edges{cursor node{...Message}}pageInfo{...PageInfo}}}}" + conversationFragment + messageFragment + pageInfoFragment + userFragment + mediaFragment
+  "query($id:ID$with:[String!]$after:String){conversation(id:$id with:$with){...Conversation deletedAccountMessages messages(first:40 after:$after){edges{cursor node{...Message}}pageInfo{...PageInfo}}}}" + conversationFragment + messageFragment + pageInfoFragment + userFragment + groupChangeFragment + mediaFragment
 ) as Operation<ConversationQuery, {
   readonly id?: string | null;
   readonly with?: ReadonlyArray<string> | null;
@@ -137,28 +161,28 @@ export type MessageChangesSubscription = {
   };
 };
 export const messageChangesSubscription = (
-  "subscription{change:messageChanges{conversation{...Conversation}message{...Message}updated{...Message}deletedId}}" + conversationFragment + messageFragment + userFragment + mediaFragment
+  "subscription{change:messageChanges{conversation{...Conversation}message{...Message}updated{...Message}deletedId}}" + conversationFragment + messageFragment + userFragment + groupChangeFragment + mediaFragment
 ) as Operation<MessageChangesSubscription, Record<string, never>>;
 
 export type SendMessageMutation = {
   readonly result: { readonly message: Message | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const sendMessageMutation = (
-  "mutation($input:SendMessageInput!){result:sendMessage(input:$input){message{...Message}userErrors{...UserError}}}" + messageFragment + userErrorFragment + mediaFragment
+  "mutation($input:SendMessageInput!){result:sendMessage(input:$input){message{...Message}userErrors{...UserError}}}" + messageFragment + userErrorFragment + groupChangeFragment + mediaFragment
 ) as Operation<SendMessageMutation, { readonly input: SendMessageInput }>;
 
 export type LikeMessageMutation = {
   readonly result: { readonly message: Message | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const likeMessageMutation = (
-  "mutation($input:LikeMessageInput!){result:likeMessage(input:$input){message{...Message}userErrors{...UserError}}}" + messageFragment + userErrorFragment + mediaFragment
+  "mutation($input:LikeMessageInput!){result:likeMessage(input:$input){message{...Message}userErrors{...UserError}}}" + messageFragment + userErrorFragment + groupChangeFragment + mediaFragment
 ) as Operation<LikeMessageMutation, { readonly input: LikeMessageInput }>;
 
 export type UnlikeMessageMutation = {
   readonly result: { readonly message: Message | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const unlikeMessageMutation = (
-  "mutation($input:LikeMessageInput!){result:unlikeMessage(input:$input){message{...Message}userErrors{...UserError}}}" + messageFragment + userErrorFragment + mediaFragment
+  "mutation($input:LikeMessageInput!){result:unlikeMessage(input:$input){message{...Message}userErrors{...UserError}}}" + messageFragment + userErrorFragment + groupChangeFragment + mediaFragment
 ) as Operation<UnlikeMessageMutation, { readonly input: LikeMessageInput }>;
 
 export type DeleteMessageMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
@@ -180,3 +204,18 @@ export type MuteConversationMutation = { readonly result: { readonly userErrors:
 export const muteConversationMutation = (
   "mutation($id:ID!$muted:Boolean!){result:muteConversation(id:$id muted:$muted){userErrors{...UserError}}}" + userErrorFragment
 ) as Operation<MuteConversationMutation, { readonly id: string; readonly muted: boolean }>;
+
+export type UnarchiveConversationMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
+export const unarchiveConversationMutation = (
+  "mutation($id:ID!){result:unarchiveConversation(id:$id){userErrors{...UserError}}}" + userErrorFragment
+) as Operation<UnarchiveConversationMutation, { readonly id: string }>;
+
+export type AcceptMessageRequestMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
+export const acceptMessageRequestMutation = (
+  "mutation($id:ID!){result:acceptMessageRequest(id:$id){userErrors{...UserError}}}" + userErrorFragment
+) as Operation<AcceptMessageRequestMutation, { readonly id: string }>;
+
+export type DeclineMessageRequestMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
+export const declineMessageRequestMutation = (
+  "mutation($id:ID!){result:declineMessageRequest(id:$id){userErrors{...UserError}}}" + userErrorFragment
+) as Operation<DeclineMessageRequestMutation, { readonly id: string }>;

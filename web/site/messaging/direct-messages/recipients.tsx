@@ -7,36 +7,59 @@ import { Icon } from '../../../ui/icon.tsx';
 import { storeUser } from '../../model/users.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
-import { navigate } from '../../navigation/router.ts';
-import { conversationPath } from './unread.ts';
 import type { User } from '../../model/fragments.generated.ts';
 import { expectType } from '../../../base/operation.ts';
 import { searchRecipientsQuery, followedRecipientsQuery } from './operations.generated.ts';
 
-const othersMax = 7;
+export const othersMax = 7;
 const debounceMs = 150;
 
-export function Recipients({ onClose }: { readonly onClose: () => void }) {
+interface RecipientsProps {
+  readonly title: string;
+  readonly hint: string;
+  /** The label of the submit button. */
+  readonly submit: string;
+  /** The handles of the people who are already in the conversation. */
+  readonly members?: readonly string[];
+  /** If this rejects, the dialog shows the error and keeps the selection. */
+  readonly onSubmit: (handles: readonly string[]) => Promise<void> | void;
+  readonly onClose: () => void;
+}
+
+export function Recipients({ title, hint, submit, members = [], onSubmit, onClose }: RecipientsProps) {
+  const [refusal, setRefusal] = useState('');
+  const [isBusy, setBusy] = useState(false);
   const field = useRef<HTMLInputElement>(null);
   const [text, setText] = useState('');
   const [chosen, setChosen] = useState<readonly string[]>([]);
   const { people, problem } = useRecipientSearch(text.trim());
-  const isFull = chosen.length === othersMax;
-  const candidates = isFull ? [] : people?.filter(({ handle }) => !isViewer(handle) && !chosen.includes(handle));
+  const taken = [...members, ...chosen];
+  const isFull = taken.length >= othersMax;
+  const candidates = isFull ? [] : people?.filter(({ handle }) => !isViewer(handle) && !taken.includes(handle));
   const choose = (handles: readonly string[]) => {
     setChosen(handles);
     setText('');
+    setRefusal('');
     field.current!.focus();
   };
-  const proceed = () => chosen.length > 0 && navigate(conversationPath(chosen));
-  const onSubmit = (event: SubmitEvent) => {
+  const proceed = async () => {
+    if (chosen.length === 0 || isBusy) return;
+    setBusy(true);
+    try {
+      await onSubmit(chosen);
+    } catch (error) {
+      setRefusal((error as ApiError).message);
+    }
+    setBusy(false);
+  };
+  const onEnter = (event: SubmitEvent) => {
     event.preventDefault();
-    if (text.trim() === '') proceed();
+    if (text.trim() === '') void proceed();
     else if (candidates?.[0]) choose([...chosen, candidates[0].handle]);
   };
   return (
-    <Dialog title={t('messages.new')} onClose={onClose}>
-      <form class="recipients" onSubmit={onSubmit}>
+    <Dialog title={title} onClose={onClose}>
+      <form class="recipients" onSubmit={onEnter}>
         <label class="field">
           <span>{t('messages.recipients')}</span>
           <input
@@ -48,10 +71,7 @@ export function Recipients({ onClose }: { readonly onClose: () => void }) {
             value={text}
             onInput={(event) => setText(event.currentTarget.value)}
           />
-          <small role="status">
-            {problem ??
-              (candidates?.length === 0 && text && !isFull ? t('search.noPeople') : t('messages.recipientsHint', { max: othersMax }))}
-          </small>
+          <small role="status">{problem ?? (candidates?.length === 0 && text && !isFull ? t('search.noPeople') : hint)}</small>
         </label>
         <p>
           {chosen.map((handle) => (
@@ -59,10 +79,11 @@ export function Recipients({ onClose }: { readonly onClose: () => void }) {
               <span class="visually-hidden">{t('common.remove')}</span> <bdi>@{handle}</bdi> <Icon name="close" />
             </button>
           ))}
-          <button class="button small main" type="button" aria-disabled={chosen.length === 0} onClick={proceed}>
-            {t('common.continue')}
+          <button class="button small main" type="button" aria-disabled={chosen.length === 0 || isBusy} onClick={() => void proceed()}>
+            {submit}
           </button>
         </p>
+        {refusal && <p role="alert">{refusal}</p>}
         <ul>
           {candidates?.map(({ handle, name }) => (
             <li key={handle}>

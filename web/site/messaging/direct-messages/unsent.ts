@@ -19,6 +19,8 @@ export interface Unsent {
   readonly conversationId: string;
   /** The recipients, if the conversation may not exist yet. */
   readonly to: readonly string[] | undefined;
+  /** The members on the screen when the user pressed Send. The server refuses the message if someone has joined since. */
+  readonly shownMembers?: readonly string[];
   /** The number of the preceding message. */
   readonly after: string;
   readonly refusal?: string | undefined;
@@ -35,7 +37,7 @@ export const unsent = computed(() =>
 export const lastSent = signal<{ readonly conversationId: string; readonly message: Message } | undefined>(undefined);
 
 /** Sends the draft that is stored under the conversation's id. */
-export function sendDraft(where: Pick<Unsent, 'conversationId' | 'to' | 'after'>): void {
+export function sendDraft(where: Pick<Unsent, 'conversationId' | 'to' | 'shownMembers' | 'after'>): void {
   const commandId = newCommandId();
   batch(() => {
     saveDraft(commandId, draftOf(where.conversationId));
@@ -45,10 +47,10 @@ export function sendDraft(where: Pick<Unsent, 'conversationId' | 'to' | 'after'>
   void deliverAll();
 }
 
-export function sendAgain(pending: Unsent): void {
+export function sendAgain(pending: Unsent, shownMembers: readonly string[]): void {
   // The server may have expired the uploads.
   for (const { key } of draftOf(pending.commandId).pictures ?? []) uploadAgain(key);
-  setFailureReason(pending, undefined);
+  update(pending, { refusal: undefined, shownMembers });
   void deliverAll();
 }
 
@@ -57,8 +59,8 @@ export function discardUnsent({ commandId }: Unsent): void {
   discardDraft(commandId);
 }
 
-function setFailureReason({ commandId }: Unsent, refusal: string | undefined): void {
-  all.value = all.peek().map((other) => (other.commandId === commandId ? { ...other, refusal } : other));
+function update({ commandId }: Unsent, changes: Partial<Unsent>): void {
+  all.value = all.peek().map((other) => (other.commandId === commandId ? { ...other, ...changes } : other));
 }
 
 let isDelivering = false;
@@ -71,14 +73,14 @@ export async function deliverAll(): Promise<void> {
       await deliver(next);
     } catch (error) {
       if ((error as ApiError).isTransient) await new Promise((resolve) => setTimeout(resolve, retryMs));
-      else setFailureReason(next, (error as ApiError).message);
+      else update(next, { refusal: (error as ApiError).message });
     }
   }
   isDelivering = false;
 }
 
 async function deliver(pending: Unsent): Promise<void> {
-  const { commandId, conversationId, to } = pending;
+  const { commandId, conversationId, to, shownMembers = null } = pending;
   const { text, pictures = [] } = draftOf(commandId);
   await Promise.all(pictures.map(({ key }) => upload(key)));
   // Another user may have logged in during the upload.
@@ -89,7 +91,7 @@ async function deliver(pending: Unsent): Promise<void> {
     return sent.state === 'done' ? { id: sent.id, description } : [];
   });
   if (media.length < pictures.length) return;
-  const input = { ...(to ? { to } : { conversationId }), text: text.trim(), media, commandId };
+  const input = { ...(to ? { to } : { conversationId, shownMembers }), text: text.trim(), media, commandId };
   const { message } = await mutateOnce(sendMessageMutation, { input });
   batch(() => {
     if (message) lastSent.value = { conversationId, message };

@@ -271,6 +271,7 @@ const ignoredEventTypes: ReadonlySet<EventType> = new Set([
   ...(['RecordCreated', 'RecordDeleted'] as const),
   'WebhookCheckpointed',
   ...(['InviterRecorded', 'AnnouncementSaved', 'AnnouncementRemoved', 'AnnouncementDismissed'] as const),
+  ...(['ConversationAccepted', 'GroupRejoinAllowed', 'GroupRejoinForbidden'] as const),
   ...(['ConversationMuted', 'ConversationUnmuted', 'ConversationArchived', 'ConversationUnarchived'] as const),
   ...(['DefaultVisibilityChosen', 'DefaultSensitivityChosen', 'DefaultLanguageChosen', 'TrackerLaunched', 'TrackerStopped'] as const),
   ...(['TagFollowed', 'TagUnfollowed', 'ListCreated', 'ListRenamed', 'ListDeleted', 'ListMemberAdded', 'ListMemberRemoved'] as const),

@@ -7,8 +7,10 @@ import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { isBlocked } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/live-schema.ts';
 import { hasChosen } from '../../../identity/privacy/table.ts';
-import { inboxWithMarks, isMuted, isShown, joinMarks } from '../../inbox/states.ts';
-import { conversationIdOf } from '../events.ts';
+import { joinMembership } from '../../groups/group-sql.ts';
+import type { GroupRow } from '../../groups/group-sql.ts';
+import { resolveConversationId } from '../../groups/queries.ts';
+import { inboxWithMarks, isArchived, isMuted, isShown, joinMarks } from '../../inbox/states.ts';
 import type { ConversationId } from '../events.ts';
 import type { Reads } from './messages.ts';
 import { ownDeliveries } from './rules.ts';
@@ -16,7 +18,9 @@ import { ownDeliveries } from './rules.ts';
 /** A conversation from one member's point of view. */
 export interface ConversationRow {
   readonly id: ConversationId;
-  /** Includes suspended and deleted accounts. */
+  /** Null for a one-to-one conversation, and before the first message. */
+  readonly group: GroupRow | null;
+  /** Includes suspended accounts, and deleted ones unless the membership has changed. */
   readonly otherIds: readonly UserId[];
   /** The other members who would receive a message. */
   readonly reachable: readonly UserId[];
@@ -28,52 +32,58 @@ export interface ConversationRow {
   readonly unread: number;
   readonly isRequest: boolean;
   readonly muted: boolean;
+  readonly archived: boolean;
   readonly readReceipts: readonly { readonly userId: UserId; readonly place: string }[];
 }
 
 /** Sending a message marks all earlier ones as read. `source` is SQL for rows shaped like `conversations`. */
 const selectStates = (source: string) => `
-  select mine.user_id, mine.id, mine.people, nullif(inbox.place, 0) as place, coalesce(inbox.accepted_senders, '{}') as accepted_senders,
-    inbox.is_request is true as is_request, greatest(marks.read, inbox.own, 0) as read, ${isMuted('inbox')} as muted
-  from ${source} mine ${joinMarks('mine')}
+  select mine.user_id, mine.id, membership.*, nullif(inbox.place, 0) as place, coalesce(inbox.accepted_senders, '{}') as accepted_senders,
+    inbox.is_request is true as is_request, greatest(marks.read, inbox.own, 0) as read, ${isMuted('inbox')} as muted, ${isArchived} as archived
+  from ${source} mine ${joinMembership} ${joinMarks('mine')}
   left join lateral (select * from ${live}.inbox where (user_id, id) = (mine.user_id, mine.id) offset 0) inbox on true`;
 
 const conversationStates = selectStates(`${live}.conversations`);
 
-const isReachable = `person.id <> mine.user_id and not ${isBlocked('mine.user_id', 'person.id')}`;
+const isReachable = `not mine.has_left and person.id <> mine.user_id and not ${isBlocked('mine.user_id', 'person.id')}`;
 
 /** Expects a `conversationStates` row aliased as `mine`. */
 const columns = `mine.id, mine.place, mine.muted, mine.is_request as "isRequest", mine.accepted_senders::text[] as "acceptedSenderIds",
-  array_remove(mine.people, mine.user_id::text) as "otherIds",
+  mine.archived, mine.details as "group", array_remove(mine.people, mine.user_id::text) as "otherIds",
   array(select person.id::text from unnest(mine.people::uuid[]) person (id) where ${isReachable}) as reachable,
   exists (select from ${live}.conversations where conversations.id = mine.id) as "hasBegun",
   (select count(*)::int from (
     select from ${ownDeliveries} and delivery.place > mine.read and delivery.sender = any(mine.accepted_senders) limit ${limits.unreadMessagesMax}) counted) as unread,
   (select coalesce(json_agg(json_build_object('userId', person.id, 'place', shown::text)), '[]')
     from unnest(mine.people::uuid[]) person (id) join starling.conversation_marks marks on (marks.user_id, marks.conversation) = (person.id, mine.id)
-    where shown is not null and ${isReachable}
+    where shown >= mine.since and ${isReachable}
       and not ${hasChosen('person.id', 'hidesReadMarks')} and not ${hasChosen('mine.user_id', 'hidesReadMarks')}) as "readReceipts"`;
+
+const folders = {
+  inbox: `is_listed and not is_request and ${isShown}`,
+  requests: `is_listed and is_request and ${isShown}`,
+  archive: 'not is_listed and inbox.archived is not null and place > 0',
+};
+
+export type Folder = keyof typeof folders;
 
 export function readConversations(
   { database, logId }: Reads,
   viewer: UserId,
-  requests: boolean,
+  folder: Folder,
   range: PageRange,
 ): Promise<Page<ConversationRow>> {
   const list: List = {
-    name: 'conversations',
+    name: `conversations in ${folder}`,
     schema: live,
     entries: (condition) => `select id from ${inboxWithMarks}
-      where user_id = $3 and is_listed and is_request = $4 and ${isShown} and ${condition}`,
+      where user_id = $3 and ${folders[folder]} and ${condition}`,
   };
   const from = `listed cross join lateral (${conversationStates} where mine.user_id = $3 and mine.id = listed.id offset 0) mine`;
-  return readPage<ConversationRow, ConversationRow>(database, logId, list, { columns, from, toRow: (_, row) => row }, range, [
-    viewer,
-    requests,
-  ]);
+  return readPage<ConversationRow, ConversationRow>(database, logId, list, { columns, from, toRow: (_, row) => row }, range, [viewer]);
 }
 
-/** Returns undefined unless the viewer is a member. */
+/** Returns undefined unless the viewer is or was a member. */
 export async function findConversation(database: Queryable, viewer: UserId, id: ConversationId): Promise<ConversationRow | undefined> {
   const [found] = await database.query<ConversationRow>({
     name: 'conversation',
@@ -89,7 +99,7 @@ export async function findConversationWith(database: Queryable, viewer: UserId, 
   const [found] = await database.query<ConversationRow>({
     name: 'conversation with',
     text: `select ${columns} from (${selectStates('(select $1::uuid as user_id, $2::uuid as id, $3::text[] as people)')}) mine`,
-    values: [viewer, conversationIdOf(members), plainArray(members)],
+    values: [viewer, await resolveConversationId(database, members), plainArray(members)],
   });
   return found!;
 }

@@ -10,9 +10,12 @@ import type { Image } from '../../../model/image.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import { userColumns, userRow } from '../../../model/user-row.ts';
 import type { UserColumns, UserRow } from '../../../model/user-row.ts';
+import { describeChange } from '../../groups/change.ts';
+import type { ChangeRow } from '../../groups/change.ts';
+import { changeColumn } from '../../groups/group-sql.ts';
 import { messageTime } from '../events.ts';
 import type { ConversationId, MessageId } from '../events.ts';
-import { isReadable } from './rules.ts';
+import { isReadable, wasDelivered } from './rules.ts';
 
 export interface Reads {
   readonly database: Queryable;
@@ -30,6 +33,8 @@ export interface MessageRow {
   readonly contentWarning: string | null;
   readonly sensitive: boolean;
   readonly inReplyTo: MessageId | PostId | null;
+  /** If this is set, `text` describes it. */
+  readonly change: ChangeRow | null;
   /** The members who liked it, except those whom the viewer cannot see. */
   readonly likerIds: readonly UserId[];
 }
@@ -40,11 +45,13 @@ export const messageRows: Rows<Columns, MessageRow> = {
   columns: `delivery.place, ${userColumns}, json_build_object(
     'id', messages.id, 'conversationId', delivery.conversation, 'createdAt', sent_at, 'text', messages.text, 'media', messages.media::json,
     'contentWarning', messages.content_warning, 'sensitive', messages.sensitive, 'inReplyTo', messages.in_reply_to,
+    'change', ${changeColumn},
     'likerIds', array(select liked.user_id from ${live}.message_likes liked
       where liked.message_id = messages.id and not ${isBlocked('delivery.user_id', 'liked.user_id')} order by liked.place)) as message`,
   from: `delivery join ${live}.messages on messages.id = delivery.message_id join ${live}.users on users.id = delivery.sender`,
   toRow: (logId, found) => ({
     ...found.message,
+    ...(found.message.change && { text: describeChange(found.message.change) }),
     createdAt: messageTime(found.message.id, found.message.createdAt),
     position: unpackPosition(logId, found.place),
     sender: userRow(found),
@@ -87,11 +94,27 @@ export interface SentMessage {
   readonly place: string;
 }
 
-/** Finds a message in one of the viewer's conversations, even if it was deleted or is hidden by a block. */
+/** New members see the group's name without having received its message. */
+const wasNameSeen = `exists (select from ${live}.group_members step
+  where (step.conversation, step.user_id) = (mine.id, mine.user_id) and step.is_member and sent.id = (select id from ${live}.group_changes
+    where conversation = mine.id and kind = 'rename' and place < step.place order by place desc limit 1))`;
+
+/** So do members whom the message missed, for example because its sender has blocked them. */
+const wasMember = `coalesce(
+  (select is_member from ${live}.group_members
+    where (conversation, user_id) = (mine.id, mine.user_id) and place < sent.place order by place desc limit 1),
+  (select mine.user_id::text = any(founders) from ${live}.conversation_groups where id = mine.id))`;
+
+/**
+ * Finds a message or a group name that the viewer could once read, even if it was deleted or is hidden by a block. It does not find the
+ * lines about joining and leaving, which have no content to report or delete.
+ */
 export async function findSentMessage(database: Queryable, viewer: UserId, id: MessageId): Promise<SentMessage | undefined> {
   const [found] = await database.query<SentMessage>({
     text: `select sender, sent.place from ${live}.sent_messages sent join ${live}.conversations mine on mine.id = sent.conversation
-      where mine.user_id = $1 and sent.id = $2`,
+      left join ${live}.group_changes change on change.id = sent.id
+      where mine.user_id = $1 and sent.id = $2
+        and case when change.id is null then ${wasDelivered} else change.kind = 'rename' and (${wasNameSeen} or ${wasMember}) end`,
     values: [viewer, id],
   });
   return found;

@@ -3,13 +3,16 @@ import { plainArray } from '../../../../projections/postgres/database.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { isBlocked } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/live-schema.ts';
+import { joinMembership } from '../../groups/group-sql.ts';
 import type { ConversationId, MessageId } from '../events.ts';
-import { acceptsMessagesFrom } from './rules.ts';
+import { acceptsMessagesFrom, wasDelivered } from './rules.ts';
 
 interface Readers {
   readonly id: MessageId;
   readonly conversation: ConversationId;
   readonly users: readonly UserId[];
+  /** If the message changes a group, all its members. They see the new name or members even if they cannot read the message. */
+  readonly members: readonly UserId[];
 }
 
 /** A message that a member does not accept reaches their subscription only if the conversation also has accepted messages. */
@@ -19,9 +22,12 @@ export async function findReaders(database: Queryable, ids: readonly MessageId[]
     name: 'readers of messages',
     text: `select sent.id, sent.conversation, array(
         select mine.user_id::text from ${live}.conversations mine
-        where mine.id = sent.conversation and not ${isBlocked('mine.user_id', 'sent.sender')}
+        where mine.id = sent.conversation and ${wasDelivered} and not ${isBlocked('mine.user_id', 'sent.sender')}
           and (${acceptsMessagesFrom('mine.user_id', 'sent.sender')}
-            or (select place from ${live}.inbox where (user_id, id) = (mine.user_id, mine.id)) > 0)) as users
+            or (select place from ${live}.inbox where (user_id, id) = (mine.user_id, mine.id)) > 0)) as users,
+        array(select mine.user_id::text from ${live}.group_changes change join ${live}.conversations mine on mine.id = change.conversation
+          ${joinMembership} where change.id = sent.id and not membership.has_left
+            and (select place from ${live}.inbox where (user_id, id) = (mine.user_id, mine.id)) > 0) as members
       from ${live}.sent_messages sent where sent.id = any($1::uuid[])`,
     values: [plainArray(ids)],
   });

@@ -17,7 +17,7 @@ import { countUnread } from '../../inbox/unread.ts';
 import { parseConversationId } from '../events.ts';
 import type { ConversationId } from '../events.ts';
 import { findConversationWith, findConversation, findConversationId, readConversations } from '../queries/conversations.ts';
-import type { ConversationRow } from '../queries/conversations.ts';
+import type { ConversationRow, Folder } from '../queries/conversations.ts';
 import type { MessageRow } from '../queries/messages.ts';
 
 /** Message requests are listed separately from other conversations. */
@@ -48,17 +48,21 @@ export interface ReadReceipt {
   readonly upTo: string;
 }
 
-export async function listConversations(context: Context, input: InboxInput & PageArguments): Promise<Connection<ConversationRow>> {
+export async function listConversations(
+  context: Context,
+  input: InboxInput & PageArguments & { readonly archived?: boolean | null },
+): Promise<Connection<ConversationRow>> {
   const { logId } = context.services;
   viewerOf(context);
   await waitForAtLeast(context, ['network'], input.atLeast);
-  const page = await pageConversations(context, input.requests ?? false, pageRange(input, 'conversations', logId));
+  const listed = input.requests ? 'requests' : 'inbox';
+  const page = await pageConversations(context, input.archived ? 'archive' : listed, pageRange(input, 'conversations', logId));
   return toConnection(page, logId, (row) => new Edge('conversations', row.position, row.id, row));
 }
 
 /** Like `listConversations`, for callers that paginate by position. */
-export async function pageConversations(context: Context, requests: boolean, range: PageRange): Promise<Page<ListedConversation>> {
-  const page = await readConversations(context.services, viewerOf(context), requests, range);
+export async function pageConversations(context: Context, folder: Folder, range: PageRange): Promise<Page<ListedConversation>> {
+  const page = await readConversations(context.services, viewerOf(context), folder, range);
   return { ...page, rows: page.rows.map((row) => ({ ...row, position: unpackPosition(context.services.logId, row.place!) })) };
 }
 

@@ -1,9 +1,11 @@
+import type { Command } from '../../../../actors/decider.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { positionParameter, parseNumericId } from '../../../../events/position.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
+import { sendCommand } from '../../../../gateway/send-command.ts';
 import type { Context } from '../../../model/context.ts';
-import { waitForLogTail } from '../../../model/read-your-writes.ts';
+import { waitForAtLeast, waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail } from '../../../model/result.ts';
 import type { Failure, Result } from '../../../model/result.ts';
 import type { ConversationId } from '../events.ts';
@@ -45,4 +47,10 @@ export function parseUpTo({ services }: Context, upTo: MarkerInput['upTo']): str
   const position = parseNumericId(services.logId, upTo);
   if (position === undefined) throw badUserInput('"upTo" must be the number of a message.');
   return positionParameter(position);
+}
+
+/** Waits for the read model, because the payload has no position for clients to wait for. */
+export async function recordSetting(context: Context, command: Command): Promise<Failure | void> {
+  const reply = await sendCommand(context, command, null);
+  return reply.accepted ? waitForAtLeast(context, ['network'], reply.position) : fail(reply.rejection);
 }

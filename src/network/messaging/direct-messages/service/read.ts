@@ -1,6 +1,6 @@
 import DataLoader from 'dataloader';
 import { streamOwner } from '../../../../events/ids.ts';
-import { unpackPosition, parseNumericId } from '../../../../events/position.ts';
+import { toNumericId, unpackPosition, parseNumericId } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { Edge, toConnection, pageRange } from '../../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
@@ -12,7 +12,7 @@ import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { createPageLoader } from '../../../model/page-loader.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
-import { parseMessageId } from '../events.ts';
+import { conversationOf, parseMessageId } from '../events.ts';
 import type { ConversationId, MessageId } from '../events.ts';
 import { shouldNotify } from '../policy.ts';
 import { findConversationWith } from '../queries/conversations.ts';
@@ -23,6 +23,7 @@ import { findMessage, findSentMessage, readMessages } from '../queries/messages.
 import type { MessageRow } from '../queries/messages.ts';
 import { findParents } from '../queries/parents.ts';
 import type { MessageParent } from '../queries/parents.ts';
+import { findDeletedAccountMessages } from '../queries/placeholders.ts';
 import { loadConversation } from './conversations.ts';
 
 export interface GetMessageInput extends AtLeast {
@@ -61,6 +62,13 @@ export async function loadLastMessage(context: Context, id: ConversationId): Pro
   return (await pageMessages(context, id, { take: 'first', count: 1 })).rows[0];
 }
 
+/** The numbers of the messages that disappeared with their senders' accounts, newest first. */
+export async function listDeletedAccountMessages(context: Context, id: ConversationId): Promise<string[]> {
+  const { database, logId } = context.services;
+  const places = await findDeletedAccountMessages(database, viewerOf(context), id);
+  return places.map((place) => toNumericId(unpackPosition(logId, place)));
+}
+
 /** Lists messages across all of the viewer's conversations. */
 export function pageInbox(context: Context, filter: InboxFilter, range: PageRange): Promise<Page<MessageRow>> {
   return readInbox(context.services, viewerOf(context), filter, range);
@@ -71,7 +79,7 @@ export async function loadNotifyingMessage(context: Context, idOrPosition: Messa
   const message = await loadMessage(context, idOrPosition);
   if (message === undefined || message.sender.id === context.viewerId) return undefined;
   const conversation = await loadConversation(context, message.conversationId);
-  return conversation && shouldNotify(conversation, message.sender.id) ? message : undefined;
+  return conversation && shouldNotify(conversation, message) ? message : undefined;
 }
 
 /** Finds what a message replies to, if the viewer may read that. A message that names no parent replies to the previous one in its conversation. */
@@ -95,9 +103,11 @@ export async function loadOwnMessageFromLog(
   const commit = await context.services.evidenceLog.commitAt(position);
   const event = commit?.events[position.index];
   if (!commit || event?.type !== 'MessageSent' || streamOwner(commit.stream) !== viewerId) return undefined;
-  const conversation = await findConversationWith(context.services.database, viewerId, event.to);
+  const conversation =
+    (await loadConversation(context, conversationOf(event, viewerId))) ??
+    (await findConversationWith(context.services.database, viewerId, event.to));
   const { messageId: id, text, media = [], contentWarning = null, sensitive = false, inReplyTo = null } = event;
-  const content = { text, media, contentWarning, sensitive, inReplyTo, likerIds: [] };
+  const content = { text, media, contentWarning, sensitive, inReplyTo, change: null, likerIds: [] };
   return { message: { id, conversationId: conversation.id, position, createdAt: commit.time, ...content }, conversation };
 }
 

@@ -1,6 +1,6 @@
 import type { Command } from '../../../../actors/decider.ts';
 import { limits } from '../../../../config/limits.ts';
-import { newTimedId } from '../../../../events/ids.ts';
+import { newTimedId, userIdOf } from '../../../../events/ids.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
@@ -9,15 +9,16 @@ import { serverMessage } from '../../../../i18n/server-message.ts';
 import { normalizeText, parsePostOptions } from '../../../content/posts/input.ts';
 import type { MediaInput } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
+import { parseHandleInput } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult } from '../../../model/result.ts';
-import type { IdempotentInput, Result } from '../../../model/result.ts';
+import type { Failure, IdempotentInput, Result } from '../../../model/result.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import type { SendMessage } from '../commands.ts';
-import { messageEvents, parseMessageId } from '../events.ts';
+import { conversationIdOf, messageEvents, parseMessageId } from '../events.ts';
 import type { MessageDetails, MessageId } from '../events.ts';
-import { canWrite } from '../policy.ts';
+import { canWrite, contactStatusOf } from '../policy.ts';
 import type { ConversationRow } from '../queries/conversations.ts';
 import { findMessage } from '../queries/messages.ts';
 import type { MessageRow } from '../queries/messages.ts';
@@ -28,6 +29,8 @@ import { claimAttachments } from '../../../instance/media/service/claim.ts';
 export interface SendMessageInput extends IdempotentInput {
   readonly to?: readonly string[] | null;
   readonly conversationId?: string | null;
+  /** The handles of the members whom the sender saw. The message is refused if it would reach anyone else. */
+  readonly shownMembers?: readonly string[] | null;
   readonly text: string;
   readonly media?: readonly MediaInput[] | null;
   readonly contentWarning?: string | null;
@@ -55,20 +58,23 @@ export async function sendMessage(context: Context, input: SendMessageInput): Pr
   if (!attached.ok) return attached;
   const { media } = attached;
 
+  const addressees = findAddressees(context, conversation, input);
+  const refusal = findRefusal(conversation, addressees, recipientField);
   const command: SendMessage = {
     type: 'SendMessage',
     messageId: newTimedId(services.clock, services.random) as MessageId,
-    to: conversation.otherIds,
+    ...addressTo(conversation, viewerId, addressees),
     text: normalizeText(input.text, context),
-    standing: statusOf(conversation, viewerId),
-    silentRecipients: conversation.reachable.filter((user) => !conversation.acceptedSenderIds.includes(user)),
+    ...contactStatusOf(conversation),
+    ...(refusal && { standing: 'closed' }),
     ...(media.length > 0 && { media }),
     ...parseDetails(context, input),
   };
   const reply = await sendCommand(context, command, input.commandId);
+  if (refusal && !reply.accepted && reply.rejection === 'conversation-closed') return { ...refusal, commandId: reply.commandId };
   // A retry returns the id from the first attempt.
   const messageId = (reply.accepted && reply.messageId) || command.messageId;
-  return toResult(reply, command.standing === 'closed' ? recipientField : 'text', { messageId });
+  return toResult(reply, 'text', { messageId });
 }
 
 export async function deleteMessage(context: Context, { id, commandId }: MessageInput): Promise<Result<{ readonly deletedId: MessageId }>> {
@@ -106,6 +112,34 @@ async function findDestination(context: Context, { conversationId, to }: SendMes
   return conversation && !canWrite(conversation) ? waitForLogTail(context.services).then(find) : conversation;
 }
 
+/** The other members, without those of a group whom the sender did not see. */
+function findAddressees(
+  { services }: Context,
+  { otherIds, group }: ConversationRow,
+  { shownMembers }: SendMessageInput,
+): readonly UserId[] {
+  if (!shownMembers || !group) return otherIds;
+  const handles = shownMembers.slice(0, limits.conversationPeopleMax).flatMap((handle) => parseHandleInput(handle) ?? []);
+  const shown = new Set(handles.map((handle) => userIdOf(handle, services.namespace)));
+  return otherIds.filter((user) => shown.has(user));
+}
+
+function findRefusal(conversation: ConversationRow, addressees: readonly UserId[], recipientField: string): Failure | undefined {
+  if (conversation.group?.hasLeft) return fail('group-left', recipientField);
+  if (!canWrite(conversation)) return fail('conversation-closed', recipientField);
+  return conversation.reachable.every((user) => addressees.includes(user)) ? undefined : fail('group-members-changed', 'shownMembers');
+}
+
+/** Omits the conversation's id while it follows from the members, because nodes of earlier versions cannot store it. */
+function addressTo(
+  { id, otherIds, group }: ConversationRow,
+  viewerId: UserId,
+  addressees: readonly UserId[],
+): Pick<SendMessage, 'to' | 'conversationId' | 'founders'> {
+  if (id === conversationIdOf([viewerId, ...otherIds])) return { to: otherIds };
+  return { to: addressees, conversationId: id, ...(group && { founders: group.founderIds.filter((user) => user !== viewerId) }) };
+}
+
 /**
  * Content warnings follow the rules for posts.
  * @throws BAD_USER_INPUT
@@ -114,9 +148,4 @@ function parseDetails({ services }: Context, { contentWarning = null, sensitive 
   // Older nodes cannot store the parent. That must not hold up a reply during an upgrade.
   const canStoreParent = services.cluster.understands?.(messageEvents.MessageSent.generation);
   return { ...parsePostOptions({ contentWarning, sensitive }), ...(inReplyTo && canStoreParent && { inReplyTo: inReplyTo.id }) };
-}
-
-function statusOf(conversation: ConversationRow, viewerId: UserId): SendMessage['standing'] {
-  if (!canWrite(conversation)) return 'closed';
-  return conversation.acceptedSenderIds.some((user) => user !== viewerId) ? 'answered' : 'unanswered';
 }

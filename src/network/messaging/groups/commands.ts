@@ -1,0 +1,87 @@
+import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
+import type { CommandDefinition } from '../../../actors/decider.ts';
+import { limits } from '../../../config/limits.ts';
+import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
+import { createCharge, directCharge } from '../../instance/rate-limits/charges.ts';
+import type { Charge } from '../../instance/rate-limits/charges.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { areOtherMembers, messageCharges, parseStanding, replyWithMessageId } from '../direct-messages/commands.ts';
+import type { SendMessage } from '../direct-messages/commands.ts';
+import { parseConversationId, parseMessageId } from '../direct-messages/events.ts';
+import type { ConversationId } from '../direct-messages/events.ts';
+import { isGroupChange } from './change.ts';
+import type { GroupChange } from './change.ts';
+
+export type ChangeGroup = Pick<SendMessage, 'messageId' | 'to' | 'text' | 'standing' | 'silentRecipients'> & {
+  readonly type: 'ChangeGroup';
+  readonly conversationId: ConversationId;
+  readonly change: GroupChange;
+};
+
+type AllowGroupRejoin = { readonly type: 'AllowGroupRejoin'; readonly conversationId: ConversationId; readonly allowed: boolean };
+
+const changeGroup: CommandDefinition<ChangeGroup, object, 'conversation-closed' | 'group-name-invalid'> = {
+  type: 'ChangeGroup',
+  rateLimit: { charges: changeCharges },
+  format: 7,
+  parse({ to, change, ...body }) {
+    const messageId = parseString(body['messageId'], parseMessageId);
+    const conversationId = parseString(body['conversationId'], parseConversationId);
+    const text = parseString(body['text'], storableText);
+    const standing = parseStanding(body['standing']);
+    if (!messageId || !conversationId || text === undefined || !standing || !areOtherMembers(to)) return undefined;
+    if (!isGroupChange(change) || (change.kind === 'add' && !areOtherMembers(change.userIds))) return undefined;
+    return { type: 'ChangeGroup', messageId, conversationId, to, text, standing, change };
+  },
+  fingerprintFields: ({ conversationId, change, text }) => [
+    conversationId,
+    change.kind,
+    change.kind === 'add' ? change.userIds.toSorted() : text,
+  ],
+  conflictKey: () => undefined,
+  decide({ messageId, conversationId, to, text, standing, change }) {
+    if (standing === 'closed') return reject('conversation-closed');
+    if (!isValidName(text)) return reject('group-name-invalid');
+    const line = { type: 'MessageSent', messageId, to, text, conversationId, change } as const;
+    return change.kind === 'leave' ? accept(line, { type: 'ConversationArchived', conversationId, messageId }) : accept(line);
+  },
+  replyFields: replyWithMessageId,
+};
+
+const allowGroupRejoin: CommandDefinition<AllowGroupRejoin, object, never> = {
+  type: 'AllowGroupRejoin',
+  rateLimit: 'own-counter',
+  format: 7,
+  parse({ allowed, ...body }) {
+    const conversationId = parseString(body['conversationId'], parseConversationId);
+    return conversationId && typeof allowed === 'boolean' ? { type: 'AllowGroupRejoin', conversationId, allowed } : undefined;
+  },
+  fingerprintFields: ({ conversationId, allowed }) => [conversationId, allowed],
+  conflictKey: ({ conversationId }) => conversationId,
+  decide: ({ conversationId, allowed }) => accept({ type: allowed ? 'GroupRejoinAllowed' : 'GroupRejoinForbidden', conversationId }),
+};
+
+/** An empty name removes the current one. */
+export function isValidName(name: string): boolean {
+  return (
+    name === '' ||
+    (Buffer.byteLength(name) <= limits.groupNameBytesMax && !hasMoreGraphemes(name, limits.groupNameGraphemesMax) && isVisible(name))
+  );
+}
+
+/** Adding someone costs as much as a first message to them. Leaving is always possible. */
+function changeCharges(command: ChangeGroup, sender: UserId): Charge[] {
+  const { change, standing } = command;
+  if (change.kind === 'leave') return [];
+  const charges = messageCharges(command, sender);
+  if (change.kind === 'rename') return charges;
+  const mentions = standing === 'answered' ? [createCharge('mentions', sender, change.userIds.length)] : [];
+  return [...charges, ...mentions, ...change.userIds.map((added) => directCharge(sender, added))];
+}
+
+export const groupCommands = {
+  initial: {},
+  rejections: ['group-name-invalid'],
+  commands: [changeGroup, allowGroupRejoin],
+  handlers: {},
+} as const;

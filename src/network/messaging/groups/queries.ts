@@ -1,0 +1,53 @@
+import type { UserId } from '../../../events/ids.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
+import { live } from '../../model/live-schema.ts';
+import { isBlocked, isDeleted } from '../../visibility/accounts-sql.ts';
+import { conversationIdOf, successorIdOf } from '../direct-messages/events.ts';
+import type { ConversationId, MessageId } from '../direct-messages/events.ts';
+import { isVoid } from './tables.ts';
+
+/** The conversation of exactly these users. Once someone has joined or left their group, it keeps its id and they get a new one. */
+export async function resolveConversationId(database: Queryable, members: readonly UserId[]): Promise<ConversationId> {
+  const origin = conversationIdOf(members);
+  if (members.length <= 2) return origin;
+  const [latest] = await database.query<{ id: ConversationId; hasChanged: boolean }>({
+    name: 'latest group of founders',
+    text: `select id, exists (select from ${live}.group_members where conversation = founding.id offset 0) as "hasChanged"
+      from ${live}.conversation_groups founding where origin = $1 order by place desc limit 1`,
+    values: [origin],
+  });
+  if (latest === undefined) return origin;
+  return latest.hasChanged ? successorIdOf(latest.id) : latest.id;
+}
+
+export interface AdditionFacts {
+  /** The other members who take up a seat. Suspended accounts do, because they can return. */
+  readonly seatedIds: readonly UserId[];
+  readonly blockedIds: readonly UserId[];
+  /** The candidates who have left, and do not allow being added again. */
+  readonly unwillingIds: readonly UserId[];
+  readonly addedCount: number;
+}
+
+export async function findAdditionFacts(
+  database: Queryable,
+  viewer: UserId,
+  { id, otherIds }: { readonly id: ConversationId; readonly otherIds: readonly UserId[] },
+  candidates: readonly UserId[],
+): Promise<AdditionFacts> {
+  const among = (ids: string) => `select person.id::text from unnest(${ids}::uuid[]) person (id)`;
+  const [facts] = await database.query<AdditionFacts>({
+    text: `select array(${among('$3')} where not ${isDeleted('person.id')}) as "seatedIds",
+      array(${among('$4')} where ${isBlocked('$1::uuid', 'person.id')}) as "blockedIds",
+      array(${among('$4')} where exists (select from ${live}.group_members where (conversation, user_id) = ($2, person.id) and not is_member)
+        and not exists (select from ${live}.rejoin_permissions where (user_id, conversation) = (person.id, $2))) as "unwillingIds",
+      (select count(*)::int from ${live}.group_members where conversation = $2 and is_member) as "addedCount"`,
+    values: [viewer, id, plainArray(otherIds), plainArray(candidates)],
+  });
+  return facts!;
+}
+
+export async function isVoidAddition(database: Queryable, id: MessageId): Promise<boolean> {
+  return (await database.query({ text: `select where ${isVoid(live, '$1')}`, values: [id] })).length > 0;
+}

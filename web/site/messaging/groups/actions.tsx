@@ -1,0 +1,80 @@
+import { t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { Form } from '../../../ui/form.tsx';
+import type { MenuItem } from '../../../ui/menu.tsx';
+import { mutate } from '../../model/mutate.ts';
+import { openReportDialog } from '../../model/report-target.ts';
+import { isViewer } from '../../model/viewer.ts';
+import { handlesOf } from '../direct-messages/members.tsx';
+import type { Conversation } from '../direct-messages/operations.generated.ts';
+import { Recipients, othersMax } from '../direct-messages/recipients.tsx';
+import { addGroupMembersMutation, leaveGroupMutation, renameGroupMutation } from './operations.generated.ts';
+
+export type GroupAction = 'rename' | 'add' | 'leave';
+
+export function groupMenuItems({ group }: Conversation, open: (action: GroupAction) => void): MenuItem[] {
+  if (group === null) return [];
+  const { nameMessageId: messageId, namedBy, viewerHasLeft } = group;
+  const items: MenuItem[] = [];
+  if (!viewerHasLeft)
+    items.push(
+      { icon: 'feather', text: t('groups.rename'), run: () => open('rename') },
+      { icon: 'flock', text: t('groups.add'), run: () => open('add') },
+      { icon: 'leave', text: t('groups.leave'), run: () => open('leave') },
+    );
+  if (messageId && namedBy && !isViewer(namedBy.handle)) {
+    const text = t('groups.reportName');
+    items.push({ icon: 'flag', text, run: () => openReportDialog({ messageId, author: namedBy.handle }, text) });
+  }
+  return items;
+}
+
+interface GroupDialogProps {
+  readonly action: GroupAction;
+  readonly details: Conversation;
+  readonly onChanged: () => void;
+  readonly onClose: () => void;
+}
+
+export function GroupDialog({ action, details, onChanged, onClose }: GroupDialogProps) {
+  const { id, group } = details;
+  const finish = () => {
+    onChanged();
+    onClose();
+  };
+  if (action === 'add')
+    return (
+      <Recipients
+        title={t('groups.add')}
+        hint={t('groups.addHint', { max: othersMax + 1 })}
+        submit={t('common.add')}
+        members={handlesOf(details)}
+        onSubmit={(handles) => mutate(addGroupMembersMutation, { id, handles }).then(finish)}
+        onClose={onClose}
+      />
+    );
+  if (action === 'leave')
+    return (
+      <Dialog title={t('groups.leave')} onClose={onClose}>
+        <Form submit={t('groups.leave')} kind="danger" onSubmit={() => mutate(leaveGroupMutation, { id }).then(finish)}>
+          <p>{t('groups.leaveHint')}</p>
+        </Form>
+      </Dialog>
+    );
+  const current = group?.name ?? '';
+  const rename = async (name: string) => {
+    if (name !== current) await mutate(renameGroupMutation, { id, name });
+    finish();
+  };
+  return (
+    <Dialog title={t('groups.rename')} onClose={onClose}>
+      <Form submit={t('common.save')} onSubmit={({ name = '' }) => rename(name.trim())}>
+        <label class="field">
+          <span>{t('groups.name')}</span>
+          <input class="input" name="name" dir="auto" autocomplete="off" defaultValue={current} />
+          <small>{t('groups.nameHint')}</small>
+        </label>
+      </Form>
+    </Dialog>
+  );
+}
