@@ -1,3 +1,4 @@
+import { EventEmitter, once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { vi } from 'vitest';
 import { download } from '../../../support/images.ts';
@@ -32,16 +33,17 @@ export function groupClient(id: string) {
 
 /** Starts a request, and holds its command between the gateway's checks and the actor. Returns a function that lets it finish. */
 export async function hold<Result>({ node: { commands } }: WholeSystem, request: () => Promise<Result>): Promise<() => Promise<Result>> {
-  const [arrived, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const gate = new EventEmitter();
+  const [arrived, released] = [once(gate, 'arrive'), once(gate, 'release')];
   const spy = vi.spyOn(commands, 'send').mockImplementation(async (...parts) => {
-    arrived.resolve();
-    await released.promise;
+    gate.emit('arrive');
+    await released;
     return commands.send(...parts);
   });
   const result = request();
-  await Promise.race([arrived.promise, result]).finally(() => spy.mockRestore());
+  await Promise.race([arrived, result]).finally(() => spy.mockRestore());
   return () => {
-    released.resolve();
+    gate.emit('release');
     return result;
   };
 }

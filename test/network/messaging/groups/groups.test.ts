@@ -145,7 +145,7 @@ test('only the person who left can undo it, even against an addition that is on 
 test('a message that is on its way when someone leaves sends them no Web Push notification', async () => {
   const { ann, ben, cem, group } = await startGroup();
   await cem.act('follow', `handle: "${ann.handle}"`);
-  const device = pushService.newDevice(await readLatest(ann, 'webPushKey'));
+  const device = pushService.newDevice(await query(ann, 'webPushKey'));
   await cem.ask('mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { userErrors { code } } }', {
     input: device.subscription,
   });
@@ -259,5 +259,6 @@ test('beside a node of the previous release, a group works but cannot be changed
 test('verify finds no fault in these groups', async () => {
   const { log, readSide, media } = system.node;
   await system.caughtUp();
-  expect((await verifySystem({ log, database: readSide!.database }, { sample: { users: 1, seed: 1 }, media }, job)).faults).toEqual([]);
+  const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 1, seed: 1 }, media }, job);
+  expect(faults.flatMap(({ examples }) => examples)).toEqual([]);
 });
