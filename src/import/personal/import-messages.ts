@@ -4,6 +4,8 @@ import { isInactive } from '../../network/visibility/accounts-sql.ts';
 import { live } from '../../network/model/live-schema.ts';
 import type { Image } from '../../network/model/image.ts';
 import { findConversationWith } from '../../network/messaging/direct-messages/queries/conversations.ts';
+import { conversationIdOf } from '../../network/messaging/direct-messages/events.ts';
+import { resolveConversationId } from '../../network/messaging/groups/queries.ts';
 import { canWrite } from '../../network/messaging/direct-messages/policy.ts';
 import { plainArray } from '../../projections/postgres/database.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
@@ -34,7 +36,10 @@ export async function importMessages(messages: readonly ArchivedMessage[], impor
       continue;
     }
     const media = await storeImages(message, from, uploader, importer);
-    const content = { messageId, to, text, ...message.details, ...(media.length > 0 && { media }) };
+    // These users may have begun a group that has other members by now.
+    const conversationId = await resolveConversationId(database, [from, ...to]);
+    const address = { to, ...(conversationId !== conversationIdOf([from, ...to]) && { conversationId }) };
+    const content = { messageId, ...address, text, ...message.details, ...(media.length > 0 && { media }) };
     await importer.send('message', from, messageId, { type: 'SendMessage', ...content, standing: 'answered' });
   }
   reportProgress(messages.length);

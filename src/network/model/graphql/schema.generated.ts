@@ -14,6 +14,8 @@ export type FilterAction = 'WARN' | 'BLUR' | 'HIDE';
 
 export type FilterContext = 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD' | 'ACCOUNT';
 
+export type GroupChangeKind = 'ADD' | 'RENAME' | 'LEAVE';
+
 export type Joining = 'OPEN' | 'INVITED' | 'APPROVAL' | 'CLOSED';
 
 export type ListReplyPolicy = 'FOLLOWED' | 'LIST' | 'NONE';
@@ -64,6 +66,12 @@ export type TimelineChange = Source<'PostAdded'> | Source<'PostRemoved'> | Sourc
 
 export interface AccountLinkInput {
   readonly token: string;
+}
+
+export interface AddGroupMembersInput {
+  readonly id: string;
+  readonly handles: ReadonlyArray<string>;
+  readonly commandId?: string | null;
 }
 
 export interface AddPasskeyInput {
@@ -306,6 +314,11 @@ export interface LaunchTrackerInput {
   readonly commandId?: string | null;
 }
 
+export interface LeaveGroupInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
 export interface LikeInput {
   readonly id: string;
   readonly commandId?: string | null;
@@ -440,6 +453,12 @@ export interface RemovePasskeyInput {
   readonly id: string;
 }
 
+export interface RenameGroupInput {
+  readonly id: string;
+  readonly name: string;
+  readonly commandId?: string | null;
+}
+
 export interface RenameListInput {
   readonly id: string;
   readonly title: string;
@@ -477,6 +496,7 @@ export interface RevokeQuoteInput {
 export interface SendMessageInput {
   readonly to?: ReadonlyArray<string> | null;
   readonly conversationId?: string | null;
+  readonly shownMembers?: ReadonlyArray<string> | null;
   readonly text: string;
   readonly media?: ReadonlyArray<MediaInput> | null;
   readonly contentWarning?: string | null;
@@ -717,6 +737,9 @@ export interface ObjectTypes {
     readonly startedAt: number;
   };
   Conversation: {
+    readonly archived: boolean;
+    readonly deletedAccountMessages: ReadonlyArray<string>;
+    readonly group?: Source<'ConversationGroup'> | null;
     readonly id: string;
     readonly isRequest: boolean;
     readonly lastMessage?: Source<'Message'> | null;
@@ -735,6 +758,13 @@ export interface ObjectTypes {
   ConversationEdge: {
     readonly cursor: string;
     readonly node: Source<'Conversation'>;
+  };
+  ConversationGroup: {
+    readonly name?: string | null;
+    readonly nameMessageId?: string | null;
+    readonly namedBy?: Source<'User'> | null;
+    readonly viewerAllowsRejoin: boolean;
+    readonly viewerHasLeft: boolean;
   };
   ConversationPayload: {
     readonly conversation?: Source<'Conversation'> | null;
@@ -870,6 +900,18 @@ export interface ObjectTypes {
     readonly url?: string | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  GroupChange: {
+    readonly added: ReadonlyArray<Source<'User'>>;
+    readonly kind: GroupChangeKind;
+    readonly name?: string | null;
+    readonly unavailableCount: number;
+  };
+  GroupPayload: {
+    readonly commandId?: string | null;
+    readonly conversation?: Source<'Conversation'> | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
   GroupedPost: {
     readonly edge?: Source<'PostEdge'> | null;
     readonly foldedIds: ReadonlyArray<string>;
@@ -998,6 +1040,7 @@ export interface ObjectTypes {
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
   Message: {
+    readonly change?: Source<'GroupChange'> | null;
     readonly contentWarning?: string | null;
     readonly conversation: Source<'Conversation'>;
     readonly createdAt: number;
@@ -1076,9 +1119,12 @@ export interface ObjectTypes {
   };
   Mutation: {
     readonly acceptFollower: Source<'FollowPayload'>;
+    readonly acceptMessageRequest: Source<'ConversationPayload'>;
+    readonly addGroupMembers: Source<'GroupPayload'>;
     readonly addPasskey: Source<'WaysInPayload'>;
     readonly addToList: Source<'ListPayload'>;
     readonly allowApp: Source<'AllowAppPayload'>;
+    readonly allowGroupRejoin: Source<'ConversationPayload'>;
     readonly answerAppeal: Source<'ModerationPayload'>;
     readonly appeal: Source<'ModerationPayload'>;
     readonly approveApplication: Source<'JoiningPayload'>;
@@ -1103,6 +1149,7 @@ export interface ObjectTypes {
     readonly createPost: Source<'PostPayload'>;
     readonly createUserToken: Source<'UserTokenPayload'>;
     readonly decide: Source<'ModerationPayload'>;
+    readonly declineMessageRequest: Source<'ConversationPayload'>;
     readonly deleteAccount: Source<'DeleteAccountPayload'>;
     readonly deleteFilter: Source<'FilterPayload'>;
     readonly deleteList: Source<'ListPayload'>;
@@ -1124,6 +1171,7 @@ export interface ObjectTypes {
     readonly hideAnswersOf: Source<'HideAnswersPayload'>;
     readonly joinByProvider: Source<'SessionPayload'>;
     readonly launchTracker: Source<'TrackerPayload'>;
+    readonly leaveGroup: Source<'GroupPayload'>;
     readonly leaveThread: Source<'PostPayload'>;
     readonly like: Source<'LikePayload'>;
     readonly likeMessage: Source<'MessagePayload'>;
@@ -1166,6 +1214,7 @@ export interface ObjectTypes {
     readonly removePasskey: Source<'WaysInPayload'>;
     readonly removePassword: Source<'WaysInPayload'>;
     readonly removeTrend: Source<'TrendPayload'>;
+    readonly renameGroup: Source<'GroupPayload'>;
     readonly renameList: Source<'ListPayload'>;
     readonly report: Source<'ReportPayload'>;
     readonly repost: Source<'RepostPayload'>;
@@ -1190,6 +1239,7 @@ export interface ObjectTypes {
     readonly setWhoMayAnswer: Source<'PostPayload'>;
     readonly stopTracker: Source<'TrackerPayload'>;
     readonly subscribeWebPush: Source<'LogoutPayload'>;
+    readonly unarchiveConversation: Source<'ConversationPayload'>;
     readonly unblock: Source<'BlockPayload'>;
     readonly undoEmailChange: Source<'UndoEmailChangePayload'>;
     readonly undoRepost: Source<'RepostPayload'>;
@@ -1884,6 +1934,12 @@ export interface FieldArguments {
   'Mutation.acceptFollower': {
     readonly input: FollowInput;
   };
+  'Mutation.acceptMessageRequest': {
+    readonly id: string;
+  };
+  'Mutation.addGroupMembers': {
+    readonly input: AddGroupMembersInput;
+  };
   'Mutation.addPasskey': {
     readonly input: AddPasskeyInput;
   };
@@ -1892,6 +1948,10 @@ export interface FieldArguments {
   };
   'Mutation.allowApp': {
     readonly input: AllowAppInput;
+  };
+  'Mutation.allowGroupRejoin': {
+    readonly id: string;
+    readonly allowed: boolean;
   };
   'Mutation.answerAppeal': {
     readonly input: AnswerAppealInput;
@@ -1952,6 +2012,9 @@ export interface FieldArguments {
   };
   'Mutation.decide': {
     readonly input: DecideInput;
+  };
+  'Mutation.declineMessageRequest': {
+    readonly id: string;
   };
   'Mutation.deleteAccount': {
     readonly input: DeleteAccountInput;
@@ -2015,6 +2078,9 @@ export interface FieldArguments {
   };
   'Mutation.launchTracker': {
     readonly input: LaunchTrackerInput;
+  };
+  'Mutation.leaveGroup': {
+    readonly input: LeaveGroupInput;
   };
   'Mutation.leaveThread': {
     readonly input: ThreadInput;
@@ -2126,6 +2192,9 @@ export interface FieldArguments {
   'Mutation.removeTrend': {
     readonly input: TrendInput;
   };
+  'Mutation.renameGroup': {
+    readonly input: RenameGroupInput;
+  };
   'Mutation.renameList': {
     readonly input: RenameListInput;
   };
@@ -2198,6 +2267,9 @@ export interface FieldArguments {
   };
   'Mutation.subscribeWebPush': {
     readonly input: WebPushInput;
+  };
+  'Mutation.unarchiveConversation': {
+    readonly id: string;
   };
   'Mutation.unblock': {
     readonly input: BlockInput;
@@ -2314,6 +2386,7 @@ export interface FieldArguments {
   };
   'Query.conversations': {
     readonly requests: boolean | null;
+    readonly archived: boolean | null;
     readonly first?: number | null;
     readonly after?: string | null;
     readonly last?: number | null;
