@@ -9,6 +9,7 @@ import { readSchemaText } from './graphql/schema-text.ts';
 import { addSiteRoutes } from './pages/routes.ts';
 import { addGraphiqlRoutes } from './pages/graphiql.ts';
 import { addManifestRoute } from './pages/manifest.ts';
+import { unsubscribeRoutes } from './pages/unsubscribe.ts';
 import { instanceRoutes } from './mastodon/discovery/instance.ts';
 import { wellKnownRoutes } from './mastodon/discovery/well-known.ts';
 import { pushRoutes } from './mastodon/endpoints/push.ts';
@@ -29,6 +30,7 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
     await app.register(exportRoutes(services, clientInfoOf));
     await app.register(eventRoutes(services, clientInfoOf));
     addManifestRoute(app, services.about);
+    await app.register(unsubscribeRoutes(services, gateway));
     await addRestRoutes(app, services, gateway);
     await app.register(mediaRoutes(services, clientInfoOf));
     if (!services.backendOnly) {

@@ -11,6 +11,7 @@ import { directoryTexts } from './catalogue/directory.ts';
 import { groupsTexts } from './catalogue/groups.ts';
 import { editsTexts } from './catalogue/edits.ts';
 import { emailTexts } from './catalogue/email.ts';
+import { emailDigestsTexts } from './catalogue/email-digests.ts';
 import { exportTexts } from './catalogue/export.ts';
 import { followOptionsTexts } from './catalogue/follow-options.ts';
 import { filtersTexts } from './catalogue/filters.ts';
@@ -64,6 +65,7 @@ export const catalogue = {
   ...groupsTexts,
   ...editsTexts,
   ...emailTexts,
+  ...emailDigestsTexts,
   ...exportTexts,
   ...followOptionsTexts,
   ...filtersTexts,

@@ -58,6 +58,7 @@ export { recordFeature } from './moderation/record/feature.ts';
 export { reportsFeature } from './moderation/reports/feature.ts';
 
 export { directoryFeature } from './feeds/directory/feature.ts';
+export { emailDigestsFeature } from './feeds/email-digests/feature.ts';
 export { listsFeature } from './feeds/lists/feature.ts';
 export { notificationsFeature } from './feeds/notifications/feature.ts';
 export { searchFeature } from './feeds/search/feature.ts';

@@ -16,6 +16,7 @@ import { createPostRule } from '../network/extension/rule/post-rule.ts';
 import { registerRule } from '../network/extension/rule/register.ts';
 import { RequirementWatcher } from '../network/extension/rule/watcher.ts';
 import { openEventFeed } from '../network/event-feed.ts';
+import { startDigestSender } from '../network/feeds/email-digests/sender.ts';
 import { createReadMarkers } from '../network/feeds/notifications/read-markers.ts';
 import { SearchIndexReader } from '../network/feeds/search/index-reader.ts';
 import { PopularityCache } from '../network/feeds/search/popular.ts';
@@ -118,9 +119,14 @@ async function start(
   stack.push('timelines', close);
   const outbound = createOutboundGate(ports.log);
   const internetFor = (feature: InternetFeature) => (config.internetAccess.includes(feature) ? systemInternet() : noInternet);
-  const mail = startMail({ ...ports, outbound, about, health, addressBook: createAddressBook(ports) }, config);
+  const mailPorts = { ...ports, outbound, about, health, addressBook: createAddressBook(ports) };
+  const mail = startMail(mailPorts, config);
   stack.push('mail', () => mail.close());
   const readMarkers = createReadMarkers(database);
+  if (config.mail && config.publicUrl && siblings.isFirst) {
+    const digests = startDigestSender({ ...mailPorts, readMarkers }, config.mail, config.publicUrl);
+    stack.push('email digests', () => digests.stop());
+  }
   const webPush = startWebPush(
     { ...ports, outbound, about, health, siteKey, readMarkers },
     { internet: internetFor('push'), privateOrigins: config.pushServices },

@@ -5,29 +5,18 @@ import { translatorOf } from '../../src/i18n/catalogue.ts';
 import { findBrowser } from '../support/browser.ts';
 import { createFreshData } from '../support/fresh-data.ts';
 import { gql } from '../support/graphql-client.ts';
+import { inspect, viewport } from '../support/inspect-screen.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { runScripted, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
 import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
-import { axeViolations, openWindows } from '../support/windows.ts';
+import { openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser();
-const viewport = { width: 390, height: 844 };
 const password = 'seven herons at dawn';
-const screenshots = process.env['STARLING_SCREENSHOTS'];
-
-async function inspect(window: Window, name: string, readySelector: string): Promise<void> {
-  await window.locator(readySelector).first().waitFor();
-  expect([...(await axeViolations(window, 'main')), ...window.complaints]).toEqual([]);
-  expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
-  for (const width of screenshots ? [1280, viewport.width] : []) {
-    await window.setViewportSize({ ...viewport, width });
-    await window.screenshot({ path: join(screenshots!, `setup-${name}-${width}.png`), fullPage: true });
-  }
-}
 
 const submit = (window: Window) => window.locator('main [type=submit]').click();
 
@@ -62,7 +51,7 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
   test('a founder gets from the printed link to an invitation, and can reload at every step', async () => {
     const window = await windows.open({ viewport });
     await window.goto(link);
-    await inspect(window, 'account', '[name=handle]');
+    await inspect(window, 'setup-account', '[name=handle]');
     // The demo has run at the same URL before.
     await window.evaluate(`localStorage.setItem('starling:/sky/:token', '"stale"')`);
     await window.reload();
@@ -76,7 +65,7 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
     const code = await window.locator('.secret code').innerText();
     await window.reload();
     expect(await window.locator('.secret code').innerText()).toBe(code);
-    await inspect(window, 'recovery', '.secret');
+    await inspect(window, 'setup-recovery', '.secret');
     await window.locator('.code-card .main').click();
 
     await window.locator('[name=name]').fill('Bird Club');
@@ -86,30 +75,30 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
     await window.locator('[type=file]').setInputFiles({ name: 'logo.png', mimeType: 'image/png', buffer });
     await window.getByRole('button', { name: 'Remove logo' }).waitFor();
     await window.reload();
-    await inspect(window, 'site', '.logo-field img[src*="/sky/logo/"]');
+    await inspect(window, 'setup-site', '.logo-field img[src*="/sky/logo/"]');
     await submit(window);
 
     await window.getByRole('checkbox').check();
     await window.reload();
-    await inspect(window, 'access', '[name=way]');
+    await inspect(window, 'setup-access', '[name=way]');
     await submit(window);
 
     invitation = await window.locator('.registration-card code').innerText();
     await window.reload();
-    await inspect(window, 'invite', 'text=works only on this computer');
+    await inspect(window, 'setup-invite', 'text=works only on this computer');
     await window.getByRole('link', { name: 'Back' }).click();
     await submit(window);
     expect(await window.locator('.registration-card code').innerText()).toBe(invitation);
     const { about } = await gql(starling.url, '{ about { name joining membersOnly linkPreviews } }');
     expect(about).toEqual({ name: 'Bird Club', joining: 'INVITED', membersOnly: true, linkPreviews: true });
     await window.goto(`${proxy.url}/settings/site`);
-    await inspect(window, 'settings', '.logo-field');
+    await inspect(window, 'setup-settings', '.logo-field');
   });
 
   test('a visitor sees the logo, cannot reuse the link, and joins with the invitation', async () => {
     const window = await windows.open({ viewport });
     await window.goto(link);
-    await inspect(window, 'used', 'text=already been used');
+    await inspect(window, 'setup-used', 'text=already been used');
     await expect.poll(() => window.evaluate(`document.querySelector('.brand img').naturalWidth`)).toBe(512);
     await window.goto(invitation);
     await enterCredentials(window, 'ben');
@@ -119,13 +108,13 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
   test('a member logs in to use a new link, in Arabic', async () => {
     const window = await windows.open({ viewport, locale: 'ar' });
     await window.goto((await runScripted(['setup', '--data', join(directory.path, 'data')], '')).results.trim());
-    await inspect(window, 'ar-account', '[name=handle]');
+    await inspect(window, 'setup-ar-account', '[name=handle]');
     await window.locator('.setup-aside a').click();
     await enterCredentials(window, 'ben');
-    await inspect(window, 'ar-existing', `text=${translatorOf('ar')('setup.useAccount')}`);
+    await inspect(window, 'setup-ar-existing', `text=${translatorOf('ar')('setup.useAccount')}`);
     for (const [name, selector] of Object.entries({ site: '.logo-field', access: '[name=way]', invite: '.registration-card' })) {
       await submit(window);
-      await inspect(window, `ar-${name}`, selector);
+      await inspect(window, `setup-ar-${name}`, selector);
     }
   });
 });

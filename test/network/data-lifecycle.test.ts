@@ -116,7 +116,7 @@ async function inspect(system: WholeSystem, token: string | undefined) {
   const { log, readSide } = system.node;
   const { faults, looked } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 10, seed: 1 } }, quiet);
   expect(looked).toHaveProperty('read models');
-  const query = `{ about { name } email { address } mutedWords { word } filters { title keywords { keyword } } followedTags lists { title } standing { history { kind words } }
+  const query = `{ about { name } email { address } emailDigests mutedWords { word } filters { title keywords { keyword } } followedTags lists { title } standing { history { kind words } }
     user(handle: "${friend}") { privateNote viewerFollowOptions { notify hideReposts } }
     defaultQuotePolicy
     scheduledPosts { text scheduledAt failure { code } }
@@ -136,6 +136,7 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
 
   for (const [index, address] of ['private_former@example.org', '', `${secret}@example.org`].entries())
     await execute('RecordEmailAddress', { revision: index + 1, address, language: 'en', trustedSince: null, byOperator: true });
+  await execute('ChooseEmailDigests', { enabled: true });
   const keyId = digestOf('key');
   await execute('AddPasskey', { keyId, credentialId: secret, publicKey: secret, domain: 'localhost', name: secret });
   await execute('RemovePasskey', { keyId });

@@ -135,6 +135,10 @@ export const contentLimits = {
   mailLanguageChangesMax: 60,
   /** How long delivery is retried for an email without a secret link. */
   mailKeptMs: 2 * 24 * 3_600_000,
+  /** How long an email about a missed mention or message waits for more, and for the user to read them on the site. */
+  digestDelayMs: 3_600_000,
+  /** Posts, and conversations, that one such email lists. It links to the site for the rest. */
+  digestItemsMax: 10,
   /** Lifetime of an emailed password reset link. The text of the email also states it. */
   resetLinkMs: 3_600_000,
   /** Lifetime of a password reset link that an operator creates. The command's output also states it. */

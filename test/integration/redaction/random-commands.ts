@@ -102,6 +102,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   RestoreAccount: nothing,
   ChangePrivacy: ({ oneIn }) => ({ strangersApart: oneIn(2), notSuggested: oneIn(2) }),
   ChoosePostingDefault: postingDefault,
+  ChooseEmailDigests: ({ oneIn }) => ({ enabled: oneIn(2) }),
   MigratePostingDefault: postingDefault,
   SetRateLimitExemption: ({ oneIn }) => ({ exempt: oneIn(2) }),
 

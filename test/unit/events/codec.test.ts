@@ -618,6 +618,7 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["CommandNoted",1]]]`,
     recordedOf({ type: 'CommandNoted' }),
   ],
+  EmailDigestsChosen: written('["EmailDigestsChosen",1,true]', { type: 'EmailDigestsChosen', enabled: true }),
   OperatorsChanged: written(`["OperatorsChanged",1,"${otherId}"]`, { type: 'OperatorsChanged', operatorIds: [otherId] }),
   SiteLogoChanged: written('["SiteLogoChanged",1,null]', { type: 'SiteLogoChanged', logo: null }),
   SiteDescribed: [
@@ -905,6 +906,7 @@ describe('the codec', () => {
       MessageLiked: [],
       MessageUnliked: [],
       MessageDeleted: [],
+      EmailDigestsChosen: [],
       OperatorsChanged: [],
       SiteLogoChanged: [],
       SiteDescribed: [],

@@ -114,7 +114,7 @@ async function findNewPosts({ log, caughtUp }: Ports, commits: readonly Recorded
 }
 
 /** A post or message that was written long before its commit is imported, and notifies nobody. */
-function recipientsOf(event: DomainEvent, committedAt: number, namespace: string): readonly UserId[] {
+export function recipientsOf(event: DomainEvent, committedAt: number, namespace: string): readonly UserId[] {
   if (event.type === 'MessageSent') return messageTime(event.messageId, committedAt) === committedAt ? event.to : [];
   // Only the read model knows whether this is a follow request.
   if (event.type === 'UserFollowed') return [event.followeeId];

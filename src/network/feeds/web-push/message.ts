@@ -32,7 +32,7 @@ const [titleCodePointsMax, bodyCodePointsMax] = [120, 300];
 export async function buildPushMessage(
   { database, readMarkers }: Reads,
   key: { readonly recipient: UserId; readonly position: Position },
-  { mentions, answers }: Subscription,
+  { mentions, answers }: Pick<Subscription, 'mentions' | 'answers'>,
   t: Translate,
 ): Promise<PushMessage | undefined> {
   const { recipient, position } = key;

@@ -9,6 +9,8 @@ export interface MailContent {
   readonly text: readonly (string | { readonly path: string })[];
   /** A link to show below the text. */
   readonly path?: string;
+  /** Where a POST request unsubscribes the recipient (RFC 8058). */
+  readonly unsubscribePath?: string;
   /** The email is dropped if it cannot be sent within this time. */
   readonly ttlMs?: number;
 }
@@ -23,11 +25,12 @@ export interface Message {
   readonly subject: string;
   readonly text: string;
   readonly html: string;
+  readonly unsubscribeUrl?: string;
 }
 
 /** Renders the same content as text and HTML. The HTML part is needed because plain text cannot declare a right-to-left direction. */
 export function compose(template: MailTemplate, language: Language, site: { readonly name: string; readonly url: string }) {
-  const { subject, text, path, ttlMs } = template(translatorOf(language), site.name);
+  const { subject, text, path, unsubscribePath, ttlMs } = template(translatorOf(language), site.name);
   const parts = [...text, ...(path === undefined ? [] : [{ path }])];
   const plain = (part: (typeof parts)[number]) => (typeof part === 'string' ? part : `${site.url}/${part.path}`);
   const paragraphs = parts.map((part) => {
@@ -40,8 +43,9 @@ export function compose(template: MailTemplate, language: Language, site: { read
     subject: oneLine(subject),
     text: `${parts.map(plain).join('\n\n')}\n`,
     html: `<div lang="${language}" dir="${directionOf(language)}">\n${paragraphs.join('\n')}\n</div>\n`,
+    ...(unsubscribePath && { unsubscribeUrl: `${site.url}/${unsubscribePath}` }),
   };
   return { message, ttlMs };
 }
 
-const oneLine = (text: string): string => text.replace(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, ' ');
+export const oneLine = (text: string): string => text.replace(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, ' ');

@@ -13,7 +13,7 @@ export interface Recipient {
 /** The confirmed addresses of users. */
 export interface AddressBook {
   /** Omits users who have no confirmed address, or whose address the mail server has rejected. */
-  findRecipients(users: readonly UserId[]): Promise<readonly (Recipient & { readonly userId: UserId })[]>;
+  findRecipients(users: readonly UserId[]): Promise<readonly (Recipient & { readonly userId: UserId; readonly handle: string })[]>;
   markRefused(userId: UserId, address: string, refused: boolean): Promise<void>;
 }
 

@@ -4,7 +4,7 @@ import { createLogLimiter } from '../../../platform/log-limiter.ts';
 import { createDeliveryQueue } from '../delivery/queue.ts';
 import type { AttemptResult, Lease } from '../delivery/queue.ts';
 import { startDeliveryWorker, WorkerStopping } from '../delivery/worker.ts';
-import type { DeliveryWorker } from '../delivery/worker.ts';
+import type { Channel, DeliveryWorker } from '../delivery/worker.ts';
 import type { DependencyHealth } from '../health/health.ts';
 import { countWaiting, defineMailQueue, markAddress } from './queue.ts';
 import type { QueuedMail } from './queue.ts';
@@ -21,10 +21,8 @@ export interface SenderPorts extends Pick<GatewayServices, 'database' | 'clock' 
 
 /** Sends queued emails, one at a time on each gateway. */
 export function startSender(ports: SenderPorts, server: MailServer, publicUrl: string): DeliveryWorker {
-  const { database, clock, logger, metrics } = ports;
-  const health = ports.health.of('mail');
+  const { database, metrics } = ports;
   const queue = createDeliveryQueue<QueuedMail>(database, defineMailQueue(server));
-  const logRateLimited = createLogLimiter(clock);
   let hasStarted = false;
   for (const outcome of ['sent', 'deferred', 'refused', 'rejected', 'expired']) metrics.mails.inc({ outcome }, 0);
 
@@ -36,6 +34,16 @@ export function startSender(ports: SenderPorts, server: MailServer, publicUrl: s
     metrics.mailsWaiting.set(waiting);
     return waiting > 0;
   }
+
+  const attempt = createMailAttempt(ports, server, publicUrl);
+  return startDeliveryWorker(ports, { queue, concurrency: 1, timeoutMs: server.timeoutMs, prepare, attempt });
+}
+
+/** Returns a function that submits one email, and records the outcome for metrics, `starling status` and the recipient's settings. */
+export function createMailAttempt(ports: SenderPorts, server: MailServer, publicUrl: string): Channel<QueuedMail>['attempt'] {
+  const { database, clock, logger, metrics } = ports;
+  const health = ports.health.of('mail');
+  const logRateLimited = createLogLimiter(clock);
 
   async function attempt(mail: QueuedMail & Lease, signal: AbortSignal): Promise<AttemptResult> {
     const failure = await deliver(server, publicUrl, mail, signal);
@@ -63,7 +71,7 @@ export function startSender(ports: SenderPorts, server: MailServer, publicUrl: s
     return { type: 'done' };
   }
 
-  return startDeliveryWorker(ports, { queue, concurrency: 1, timeoutMs: server.timeoutMs, prepare, attempt });
+  return attempt;
 }
 
 /** The label of `starling_mails_total`. */

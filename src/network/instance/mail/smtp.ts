@@ -15,7 +15,7 @@ export async function deliver(
 ): Promise<SmtpFailure | undefined> {
   const { createTransport } = await import('nodemailer');
   const { host, port, tls, auth, from, timeoutMs } = server;
-  const { senderName, language, ...content } = message;
+  const { senderName, language, unsubscribeUrl, ...content } = message;
   // We open the socket ourselves, because nodemailer cannot abort a send.
   const connection = connect({ host, port, noDelay: true });
   const broken = new Promise<never>((_, reject) => connection.on('error', reject));
@@ -33,7 +33,11 @@ export async function deliver(
       to: { name: '', address },
       // Stable across retries, because a server that timed out may still have accepted the email.
       messageId: `<${id}@${from.split('@')[1]}>`,
-      headers: { 'Auto-Submitted': 'auto-generated', 'Content-Language': language },
+      headers: {
+        'Auto-Submitted': 'auto-generated',
+        'Content-Language': language,
+        ...(unsubscribeUrl && unsubscribeHeaders(unsubscribeUrl)),
+      },
     });
     await Promise.race([broken, sending]);
     return undefined;
@@ -43,6 +47,11 @@ export async function deliver(
     signal.removeEventListener('abort', stop);
     connection.destroy();
   }
+}
+
+/** `prepared` keeps the URL on the header's first line, where mail providers look for it. */
+function unsubscribeHeaders(url: string) {
+  return { 'List-Unsubscribe': { prepared: true, value: `<${url}>` }, 'List-Unsubscribe-Post': 'List-Unsubscribe=One-Click' };
 }
 
 /** Strict servers demand a fully qualified name in EHLO, which the host name of a container is not. */

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
+import { EmailDigestSettings } from '../../feeds/email-digests/settings.tsx';
 import { PushSettings } from '../../feeds/web-push/settings.tsx';
 import { MutedAndBlocked } from '../../graph/blocks/settings.tsx';
 import { FilterSettingsSection } from '../../graph/filters/settings.tsx';
@@ -52,7 +53,12 @@ function PrivacyPage() {
 }
 
 function NotificationsPage() {
-  return <PushSettings />;
+  return (
+    <>
+      <PushSettings />
+      <EmailDigestSettings />
+    </>
+  );
 }
 
 function DisplayPage() {

@@ -284,6 +284,7 @@ const ignoredEventTypes: ReadonlySet<EventType> = new Set([
     'MessageUnliked',
     'ReportMade',
     'PrivacyChosen',
+    'EmailDigestsChosen',
     'DefaultVisibilityChosen',
   ] as const),
   ...(['EmailAddressSet', 'EmailAddressRemoved', 'InvitationCreated', 'InvitationUsed', 'InvitationEnded', 'AppAuthorized'] as const),

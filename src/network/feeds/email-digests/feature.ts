@@ -1,0 +1,44 @@
+import type { Feature } from '../../model/feature.ts';
+import { digestCommands } from './commands.ts';
+import { digestEvents } from './events.ts';
+import { digestSubscribers, digestTables } from './tables.ts';
+
+/** Optional email about missed mentions and direct messages. */
+export const emailDigestsFeature: Feature<'emailDigests'> = {
+  events: digestEvents,
+  commands: [digestCommands],
+  tables: [digestSubscribers],
+  state: {
+    migrations: [digestTables],
+    tables: [
+      {
+        name: 'starling.digests',
+        description: 'queued email digests',
+        notInLogBecause: 'a rebuild must not send anything twice',
+        backup: 'none',
+        onAccountDeletion: { deleteBy: 'user_id' },
+        expiry: { timestamp: 'expires_at' },
+        onErasure: 'rewrite',
+        dependsOnPositions: true,
+      },
+      {
+        name: 'starling.digest_checkpoints',
+        description: 'the log position up to which email digests were queued',
+        notInLogBecause: 'a rebuild must not send anything twice',
+        backup: 'none',
+        onAccountDeletion: 'keep',
+        expiry: 'never',
+        onErasure: { skipBecause: 'it stores nothing about users' },
+        dependsOnPositions: true,
+      },
+    ],
+  },
+  resolvers: () => import('./resolvers.ts'),
+  export: () => import('./export.ts'),
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    emailDigests: { events: typeof digestEvents; commands: [typeof digestCommands] };
+  }
+}

@@ -1,0 +1,70 @@
+import { limits } from '../../../config/limits.ts';
+import type { LogId, UserId } from '../../../events/ids.ts';
+import { unpackPosition } from '../../../events/position.ts';
+import type { Translate } from '../../../i18n/catalogue.ts';
+import type { PageRange } from '../../../projections/pages.ts';
+import { findConversation } from '../../messaging/direct-messages/queries/conversations.ts';
+import { readInbox } from '../../messaging/inbox/messages.ts';
+import { readNotifications } from '../notifications/queries.ts';
+import { buildPushMessage, truncateMessage } from '../web-push/message.ts';
+import type { Reads } from '../web-push/message.ts';
+
+// These functions read the user's own lists, so an email follows the same rules for blocks, mutes, filters and message requests as the site.
+
+export interface Digest {
+  readonly userId: UserId;
+  readonly firstPlace: number;
+  readonly lastPlace: number;
+  /** Milliseconds since the epoch. Anything in the range that was written earlier is imported. */
+  readonly since: number;
+}
+
+export interface MissedItem {
+  readonly title: string;
+  readonly body?: string;
+  readonly path: string;
+}
+
+type Ports = Reads & { readonly logId: LogId };
+
+/** Enough that one lively thread or conversation does not hide the others. */
+const examinedMax = 500;
+
+/** Returns unread mentions, replies and quotes, newest first. One item beyond the limit shows that there are more. */
+export async function findMissedPosts(ports: Ports, digest: Digest, t: Translate): Promise<MissedItem[]> {
+  const { database, logId, readMarkers } = ports;
+  const firstPlace = Math.max(digest.firstPlace, Number(await readMarkers.find(digest.userId)) + 1);
+  const { rows } = await readNotifications(database, logId, digest.userId, rangeOf(logId, { ...digest, firstPlace }), 'MENTIONS');
+  const missed = rows.filter(({ kind, createdAt }) => ['MENTION', 'REPLY', 'QUOTE'].includes(kind) && createdAt >= digest.since);
+  const items: MissedItem[] = [];
+  for (const notification of missed.slice(0, limits.digestItemsMax + 1)) {
+    const message = await buildPushMessage(ports, notification, { mentions: true, answers: true }, t);
+    if (message) items.push({ ...truncateMessage(message), path: message.path });
+  }
+  return items;
+}
+
+/** Like `findMissedPosts`, with one item per conversation. The text is omitted, because its sender did not agree to have it emailed. */
+export async function findMissedConversations(ports: Ports, digest: Digest, t: Translate): Promise<MissedItem[]> {
+  const { rows } = await readInbox(ports, digest.userId, 'notifying', rangeOf(ports.logId, digest));
+  const seen = new Set<string>();
+  const items: MissedItem[] = [];
+  for (const { conversationId, sender, createdAt } of rows) {
+    if (seen.has(conversationId) || createdAt < digest.since) continue;
+    seen.add(conversationId);
+    if (!(await findConversation(ports.database, digest.userId, conversationId))?.unread) continue;
+    items.push({ title: t('digest.message', { name: sender.name }), path: `messages/${conversationId}` });
+    if (items.length > limits.digestItemsMax) break;
+  }
+  return items;
+}
+
+/** Lists are ordered newest first, and their bounds are exclusive. */
+function rangeOf(logId: LogId, { firstPlace, lastPlace }: Digest): PageRange {
+  return {
+    take: 'first',
+    count: examinedMax,
+    after: unpackPosition(logId, String(lastPlace + 1)),
+    before: unpackPosition(logId, String(firstPlace - 1)),
+  };
+}

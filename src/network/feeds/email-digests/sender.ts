@@ -1,0 +1,71 @@
+import type { MailServer } from '../../../config/addresses/mail-server.ts';
+import { translatorOf } from '../../../i18n/catalogue.ts';
+import type { AboutSite } from '../../instance/about/about.ts';
+import { createDeliveryQueue } from '../../instance/delivery/queue.ts';
+import type { AttemptResult, Lease } from '../../instance/delivery/queue.ts';
+import { startDeliveryWorker } from '../../instance/delivery/worker.ts';
+import type { DeliveryWorker } from '../../instance/delivery/worker.ts';
+import { compose } from '../../instance/mail/compose.ts';
+import { defineMailQueue } from '../../instance/mail/queue.ts';
+import type { QueuedMail } from '../../instance/mail/queue.ts';
+import { createMailAttempt } from '../../instance/mail/sender.ts';
+import type { SenderPorts } from '../../instance/mail/sender.ts';
+import type { ReadMarkers } from '../notifications/read-markers.ts';
+import { collect, readModelWaitMs } from './collect.ts';
+import type { CollectPorts } from './collect.ts';
+import { findMissedConversations, findMissedPosts } from './missed.ts';
+import type { Digest } from './missed.ts';
+import { findSubscriber, hasDueDigests } from './queries.ts';
+import { digestMail } from './template.ts';
+import { unsubscribeTokenOf } from './unsubscribe-token.ts';
+
+// A queued digest is only a user and a range of the log. Every attempt reads the content and the address again, so whatever was read,
+// deleted or blocked in the meantime is left out. Digests have their own queue, so they never delay a password reset.
+
+interface Ports extends SenderPorts, CollectPorts {
+  readonly about: Pick<AboutSite, 'read'>;
+  readonly readMarkers: ReadMarkers;
+}
+
+export function startDigestSender(ports: Ports, server: MailServer, publicUrl: string): DeliveryWorker {
+  const { database, log, caughtUp } = ports;
+  const send = createMailAttempt(ports, server, publicUrl);
+  const queue = createDeliveryQueue<Digest>(database, {
+    ...defineMailQueue(server),
+    name: 'digest',
+    table: 'starling.digests',
+    columns: 'user_id as "userId", first_place::float8 as "firstPlace", last_place::float8 as "lastPlace", since::float8',
+  });
+
+  async function prepare(signal: AbortSignal): Promise<boolean> {
+    await collect(ports, signal);
+    return hasDueDigests(database);
+  }
+
+  async function attempt(digest: Digest & Lease, signal: AbortSignal): Promise<AttemptResult> {
+    const tail = await log.tail();
+    if (tail && !(await caughtUp.waitFor(['network'], tail.position, readModelWaitMs))) return { type: 'retry' };
+    const mail = await render(ports, digest, publicUrl);
+    if (mail === undefined) return { type: 'discard' };
+    // A slow database is not the mail server's fault.
+    return signal.aborted ? { type: 'retry' } : send({ ...digest, ...mail }, signal);
+  }
+
+  return startDeliveryWorker(ports, { queue, concurrency: 1, timeoutMs: server.timeoutMs, prepare, attempt });
+}
+
+/** Returns undefined if there is nothing left to send, or nobody to send it to. */
+async function render(ports: Ports, digest: Digest, publicUrl: string): Promise<Pick<QueuedMail, 'address' | 'message'> | undefined> {
+  const { database, log, readMarkers, addressBook, about } = ports;
+  if (!(await findSubscriber(database, digest.userId))?.isActive) return undefined;
+  const [recipient] = await addressBook.findRecipients([digest.userId]);
+  if (recipient === undefined) return undefined;
+  const { address, handle, language } = recipient;
+  const reads = { database, readMarkers, logId: log.id };
+  const t = translatorOf(language);
+  const [posts, conversations] = await Promise.all([findMissedPosts(reads, digest, t), findMissedConversations(reads, digest, t)]);
+  if (posts.length + conversations.length === 0) return undefined;
+  const unsubscribePath = `unsubscribe?language=${language}&token=${unsubscribeTokenOf(digest.userId, log.namespace)}`;
+  const site = { name: (await about.read()).name, url: publicUrl };
+  return { address, message: compose(digestMail({ handle, posts, conversations, unsubscribePath }), language, site).message };
+}

@@ -1,0 +1,30 @@
+import { limits } from '../../../config/limits.ts';
+import type { Translate } from '../../../i18n/catalogue.ts';
+import { oneLine } from '../../instance/mail/compose.ts';
+import type { MailContent, MailTemplate } from '../../instance/mail/compose.ts';
+import type { MissedItem } from './missed.ts';
+
+interface DigestContent {
+  /** Several accounts can share an email address. */
+  readonly handle: string;
+  readonly posts: readonly MissedItem[];
+  readonly conversations: readonly MissedItem[];
+  readonly unsubscribePath: string;
+}
+
+export function digestMail({ handle, posts, conversations, unsubscribePath }: DigestContent): MailTemplate {
+  return (t, site) => ({
+    subject: t('digest.subject', { site }),
+    text: [...renderItems(conversations, 'messages', t), ...renderItems(posts, 'notifications', t), t('digest.footer', { handle })],
+    path: unsubscribePath,
+    unsubscribePath,
+  });
+}
+
+/** A post is quoted on one line, so that its author cannot imitate a paragraph from the site. */
+function renderItems(items: readonly MissedItem[], morePath: string, t: Translate): MailContent['text'] {
+  const listed = items
+    .slice(0, limits.digestItemsMax)
+    .flatMap(({ title, body, path }) => [body ? `${oneLine(title)}\n> ${oneLine(body)}` : oneLine(title), { path }]);
+  return items.length > limits.digestItemsMax ? [...listed, t('digest.more'), { path: morePath }] : listed;
+}
