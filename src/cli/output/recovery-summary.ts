@@ -16,10 +16,12 @@ const protections: Readonly<Record<string, readonly EventType[]>> = {
   suspension: ['AccountSuspended'],
   'moderation decision': ['ModerationDecided'],
   'role removal': ['RoleTaken'],
+  'operator change': ['OperatorsChanged'],
   block: ['UserBlocked'],
   'privacy change': ['AccountLocked', 'FollowerRemoved', 'PrivacyChosen', 'DefaultVisibilityChosen'],
   'password change': ['PasswordChanged'],
   'email address change': ['EmailAddressSet', 'EmailAddressRemoved'],
+  'email digest change': ['EmailDigestsChosen'],
   'ended invitation': ['InvitationEnded'],
   'other login change': ['PasskeyRemoved', 'IdentityUnlinked', 'RecoveryCodeMade', 'RecoveryCodeUsed'],
 };

@@ -59,7 +59,7 @@ async function queue(): Promise<void> {
 async function deliver(user: UserClient): Promise<ReceivedMail[]> {
   await queue();
   await sql('update starling.digests set due_at = now()');
-  const health = startDependencyHealth({ ...system.node, ...portsOf(), nodeId: system.node.id });
+  const health = startDependencyHealth(system.services);
   const ports = { ...portsOf(), health, outbound: createOutboundGate(system.node.log), addressBook: createAddressBook(portsOf()) };
   const senders = [1, 2].map(() => startDigestSender(ports, readConfig(smtp.settings, {}, false).mail!, smtp.settings.publicUrl));
   try {
@@ -115,12 +115,12 @@ test('leaves out requests, and whatever was read, deleted, filtered, muted, bloc
   for (const word of ['cricket', 'remains']) await ben.post(`@cyd ${word}`);
   await queue();
 
-  await cyd.ask(`mutation { markNotificationsRead(input: { upTo: "${cursor}" }) { userErrors { code } } }`);
-  await cyd.act('markConversationRead', `conversationId: "${conversation.id}"`);
+  await cyd.ask(`mutation { markNotificationsRead(upTo: "${cursor}") { userErrors { code } } }`);
+  await cyd.act('markConversationRead', `id: "${conversation.id}"`);
   await cyd.act('mute', 'handle: "muted"');
   await cyd.act('block', 'handle: "blocked"');
   await cyd.act('muteWord', 'word: "cricket"');
-  await ben.act('deletePost', `postId: "${regretted.id}"`);
+  await ben.act('deletePost', `id: "${regretted.id}"`);
   await run('suspend-user', { handle: 'suspended' });
   await run('delete-user', { handle: 'deleted' });
   const mails = await deliver(cyd);
