@@ -8,25 +8,28 @@ import { apiError } from './errors.ts';
 export class Operators {
   readonly #isDashboardPublic: boolean;
   readonly #configured: readonly UserId[];
-  #appointed: readonly UserId[] | undefined;
+  #named: readonly UserId[];
+  #knowsAppointed = false;
 
   constructor(handles: readonly Handle[] | 'everybody', namespace: string) {
     this.#isDashboardPublic = handles === 'everybody';
     this.#configured = handles === 'everybody' ? [] : handles.map((handle) => userIdOf(handle, namespace));
+    this.#named = this.#configured;
   }
 
   /** Only these users have power over others. `*` merely makes the operations dashboard public. */
   get named(): readonly UserId[] {
-    return [...new Set([...this.#configured, ...(this.#appointed ?? [])])];
+    return this.#named;
   }
 
   /** Whether someone missing from `named` has certainly lost the role. An empty `--operators` may be a forgotten flag. */
   get isComplete(): boolean {
-    return this.#configured.length > 0 && this.#appointed !== undefined;
+    return this.#configured.length > 0 && this.#knowsAppointed;
   }
 
   setAppointed(userIds: readonly UserId[]): void {
-    this.#appointed = userIds;
+    this.#named = [...new Set([...this.#configured, ...userIds])];
+    this.#knowsAppointed = true;
   }
 
   has(viewerId: UserId | null): boolean {

@@ -18,7 +18,7 @@ import type { Window, Windows } from '../support/windows.ts';
 const chromium = await findBrowser();
 const password = 'seven herons at dawn';
 
-const submit = (window: Window) => window.locator('main [type=submit]').click();
+const submit = (window: Window) => window.locator('main .main[type=submit]').click();
 
 async function enterCredentials(window: Window, handle: string): Promise<void> {
   await window.locator('[name=username]').fill(handle);
