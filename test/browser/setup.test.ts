@@ -53,7 +53,8 @@ describe.skipIf(chromium === undefined)('setup on a phone, behind a proxy (skipp
     await window.goto(link);
     await inspect(window, 'setup-account', '[name=handle]');
     // The demo has run at the same URL before.
-    await window.evaluate(`localStorage.setItem('starling:/sky/:token', '"stale"')`);
+    await window.evaluate(`localStorage.setItem('starling:/sky/:token', '"stale"');
+      localStorage.setItem('starling:/sky/:viewer', '{"token":"stale","profile":{"handle":"june_moves","name":"June"}}')`);
     await window.reload();
     await window.locator('[name=handle]').fill('ada');
     await window.locator('[name=password]').fill('password');

@@ -6,8 +6,7 @@ import { readPage } from '../support/page-links.ts';
 test('an actor node joins a cluster as the README shows', async () => {
   const cluster = await startCluster({ gateways: 1, projections: 1, 'nats-servers': 1 });
   onTestFinished(async () => void (await cluster.stop()));
-  const { port } = new URL(cluster.url);
-  expect(cluster.output().match(/\S+setup#/g)).toEqual([`http://localhost:${port}/setup#`]);
+  expect(cluster.output().match(/\S+setup#/g)).toEqual([`${cluster.url}/setup#`]);
   const { command, output } = findExample(readPage('README.md'), 'npm run cluster');
   const [, addNode, showStatus] = command
     .replaceAll('npx starling', 'node bin/starling.js')

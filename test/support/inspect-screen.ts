@@ -8,13 +8,7 @@ const screenshots = process.env['STARLING_SCREENSHOTS'];
 
 /** Checks that a phone's screen is accessible and fits, and saves it in two widths if STARLING_SCREENSHOTS is set. */
 export async function inspect(window: Window, name: string, readySelector: string): Promise<void> {
-  await window
-    .locator(readySelector)
-    .first()
-    .waitFor()
-    .catch(async (cause: unknown) => {
-      throw new Error(`${window.url()} shows: ${await window.locator('body').innerText()} ${window.complaints.join()}`, { cause });
-    });
+  await window.locator(readySelector).first().waitFor();
   expect([...(await axeViolations(window, 'main')), ...window.complaints]).toEqual([]);
   expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
   for (const width of screenshots ? [1280, viewport.width] : []) {

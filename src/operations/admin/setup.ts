@@ -1,12 +1,13 @@
 import { readAppointments } from '../../network/identity/roles/appointments.ts';
 import { createSetupLink, revokeSetupLinks } from '../../network/identity/setup/links.ts';
 import { isAnyActive } from '../../network/identity/setup/operators.ts';
+import type { Node } from '../../node/node.ts';
 import { findFirstRegistration } from '../jobs/first-registration.ts';
 import { booleanArg, defineJob, optional, requireReadSide, textArg } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 
 export const setupLinkJob = defineJob('setup-link', { publicUrl: optional(textArg) }, async (node, { publicUrl }) => {
-  const site = siteUrlOf(publicUrl ?? node.publicUrl ?? node.url);
+  const site = siteUrlOf(node, publicUrl);
   const { database } = requireReadSide(node);
   await revokeSetupLinks(database);
   return { url: await createSetupLink({ log: node.log, database }, node.random, site) };
@@ -23,12 +24,13 @@ export const offerSetupJob = defineJob('offer-setup', { withLink: booleanArg }, 
   const { database } = requireReadSide(node);
   const hasOperator = await isAnyActive(database, (await readAppointments(log)).operatorIds);
   if (hasOperator || !withLink || (await findFirstRegistration(log))) return { hasOperator };
-  return { hasOperator, url: await createSetupLink({ log, database }, random, siteUrlOf(node.publicUrl ?? node.url)) };
+  return { hasOperator, url: await createSetupLink({ log, database }, random, siteUrlOf(node)) };
 });
 
-/** Browsers cannot open a wildcard address, and passkeys require a host name. */
-function siteUrlOf(url: string | undefined): string {
+/** Matches the URL in the startup banner, because a session belongs to one origin. Browsers cannot open a wildcard address. */
+function siteUrlOf(node: Node, publicUrl = node.publicUrl): string {
+  const url = publicUrl ?? node.url?.replace('//127.0.0.1:', '//localhost:');
   if (url === undefined)
     throw new JobFailed('URL_UNKNOWN', 'no gateway is running on this data directory: start Starling first, or pass --public-url');
-  return url.replace(/^http:\/\/(?:127\.0\.0\.1|0\.0\.0\.0|\[::\]):/, 'http://localhost:');
+  return url.replace(/^http:\/\/(?:0\.0\.0\.0|\[::\]):/, 'http://localhost:');
 }

@@ -509,6 +509,11 @@ export interface SetDefaultQuotePolicyInput {
   readonly commandId?: string | null;
 }
 
+export interface SetEmailDigestsInput {
+  readonly enabled: boolean;
+  readonly commandId?: string | null;
+}
+
 export interface SetFollowOptionsInput {
   readonly handle: string;
   readonly notify?: boolean | null;
@@ -795,6 +800,10 @@ export interface ObjectTypes {
     readonly address: string;
     readonly language: string;
     readonly refused: boolean;
+  };
+  EmailDigestsPayload: {
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
   EmailUndoLink: {
     readonly address: string;
@@ -1226,6 +1235,7 @@ export interface ObjectTypes {
     readonly schedulePost: Source<'ScheduledPostPayload'>;
     readonly sendMessage: Source<'MessagePayload'>;
     readonly setDefaultQuotePolicy: Source<'DefaultQuotePolicyPayload'>;
+    readonly setEmailDigests: Source<'EmailDigestsPayload'>;
     readonly setEmailLanguage: Source<'MailPayload'>;
     readonly setFollowOptions: Source<'FollowPayload'>;
     readonly setJoining: Source<'JoiningPayload'>;
@@ -1478,6 +1488,7 @@ export interface ObjectTypes {
     readonly defaultQuotePolicy: QuotePolicy;
     readonly directory: Source<'UserConnection'>;
     readonly email?: Source<'Email'> | null;
+    readonly emailDigests: boolean;
     readonly filters: ReadonlyArray<Source<'Filter'>>;
     readonly followRequests: Source<'UserConnection'>;
     readonly followedTags: ReadonlyArray<string>;
@@ -2229,6 +2240,9 @@ export interface FieldArguments {
   'Mutation.setDefaultQuotePolicy': {
     readonly input: SetDefaultQuotePolicyInput;
   };
+  'Mutation.setEmailDigests': {
+    readonly input: SetEmailDigestsInput;
+  };
   'Mutation.setEmailLanguage': {
     readonly input: EmailLanguageInput;
   };
@@ -2402,6 +2416,9 @@ export interface FieldArguments {
     readonly after?: string | null;
     readonly last?: number | null;
     readonly before?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.emailDigests': {
     readonly atLeast?: Position | null;
   };
   'Query.filters': {
