@@ -8,8 +8,8 @@ import { publicRoute } from '../route.ts';
 import type { Call } from '../route.ts';
 
 export const trendRoutes = [
-  publicRoute('GET trends', 'read:follows', tags),
-  publicRoute('GET trends/tags', 'read:follows', tags),
+  publicRoute('GET trends', 'read:statuses', tags),
+  publicRoute('GET trends/tags', 'read:statuses', tags),
   publicRoute('GET trends/statuses', 'read:statuses', statuses),
 ];
 

@@ -1,6 +1,7 @@
 import { followsTag } from '../../../network/graph/followed-tags/service.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { hashToNumericId } from '../../../network/model/numeric-ids.ts';
+import { hasScope } from '../transport/access.ts';
 import type { TrendingHashtag } from '../../../network/feeds/trends/queries.ts';
 import { parseHashtag } from '../../../text/entities.ts';
 
@@ -17,6 +18,7 @@ export async function toTag(name: string, context: Context) {
 export async function toTrendingTag({ tag, history }: TrendingHashtag, context: Context): Promise<object> {
   return {
     ...(await toTag(tag, context)),
+    ...(context.session && !hasScope(context.session, 'read:follows') && { following: undefined }),
     history: history.map(({ day, postCount, accountCount }) => ({
       day: `${day / 1_000}`,
       uses: `${postCount}`,

@@ -97,6 +97,29 @@ test('an edit keeps the preview of an unchanged link, and otherwise replaces or 
   expect(await homeOf(ann)).toEqual([{ node: { linkPreview: null } }]);
 });
 
+test('on a members-only site, the image needs a signed URL', async () => {
+  const ann = await join();
+  const { id, preview } = await share(ann, `${news.origin}/members`);
+  const setMembersOnly = (enabled: boolean) => site.root.ask(`mutation { setMembersOnly(enabled: ${enabled}) { userErrors { code } } }`);
+  await setMembersOnly(true);
+  onTestFinished(() => setMembersOnly(false));
+  expect((await download(preview.image.url)).status).not.toBe(200);
+  expect((await download((await previewOf(ann, id)).image.url)).status).toBe(200);
+});
+
+test('a job is run again when its lease runs out', async () => {
+  const ann = await join();
+  const held = holdPage('/orphaned');
+  const { id } = await ann.post(held.url);
+  const respond = await held.requested;
+  slow.serve('/orphaned', html('<title>Taken over</title>'));
+  // Another lane lets either gateway take the job without waiting for an idle one to poll.
+  await sql(`update starling.preview_jobs set due_at = now(), host = 'other lane'`);
+  await finishJobs();
+  expect((await previewOf(ann, id)).title).toBe('Taken over');
+  respond();
+});
+
 test('a scheduled post gets its preview when it is published', async () => {
   const ann = await join();
   const later = Date.now() + 3_600_000;
