@@ -536,7 +536,6 @@ describe('API coverage', () => {
       expect(await ada.get(path)).not.toEqual([]);
     await ada.get('/api/v2/notifications/policy');
     for (const path of ['trends', 'trends/tags', 'trends/statuses']) await ada.get(path);
-    expect(await ada.get('statuses/1/card')).toEqual({});
     await ada.post(`accounts/${amy.id}/note`, { comment: 'Met at the harbour' });
     expect(await ada.get('directory')).not.toEqual([]);
     await appendAnnouncement(system.node.log, (await gql(url, '{ viewer { id } }', {}, ada.token)).viewer.id, 'Welcome');

@@ -49,5 +49,5 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
   ),
   ...because('It is the same query as Query.unreadStanding.', 'StandingChange.unread'),
   ...because('It reads no table.', 'Cluster.shardCount', ...v1('accounts/familiar_followers', 'notifications/requests/merged')),
-  ...because('It reads one item by its key.', ...v1('statuses/:id/source', 'statuses/:id/card', 'media/:id', 'notifications/:id', 'markers', 'preferences')),
+  ...because('It reads one item by its key.', ...v1('statuses/:id/source', 'media/:id', 'notifications/:id', 'markers', 'preferences')),
 ]);

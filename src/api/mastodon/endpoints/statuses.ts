@@ -12,7 +12,6 @@ import { toPostStatus, toStatus, statusTextOf } from '../entities/status.ts';
 import { findEntryByNumericId, requirePost } from '../ids.ts';
 import { fromConnection } from '../readers.ts';
 import { awaitNonNull } from '../pagination.ts';
-import { toCard } from '../entities/card.ts';
 import { redactStatus } from '../redaction.ts';
 import { publicRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
@@ -36,10 +35,6 @@ export const statusRoutes = [
   ),
   publicRoute('GET statuses', 'read:statuses', (call) => awaitNonNull(parseIds(call, 20).map((id) => findStatus(id, call.context)))),
   publicRoute('GET statuses/:id/context', 'read:statuses', thread),
-  publicRoute('GET statuses/:id/card', 'read:statuses', async ({ params, context }) => {
-    const post = await findEntryByNumericId(params.required('id'), context);
-    return (post && toCard(post, context)) ?? {};
-  }),
   route('GET statuses/:id/source', 'read:statuses', source),
   publicRoute('GET statuses/:id/history', 'read:statuses', history),
   publicRoute('GET statuses/:id/quotes', 'read:statuses', async (call) => {

@@ -29,6 +29,8 @@ const routesByFeature: Readonly<Record<string, readonly Parameters<typeof route>
 
 export const unsupportedRoutes = [
   ...emptyLists.map((path) => route(`GET ${path}`, null, () => [])),
+  // Mastodon 3.0 replaced this route with the `card` of a status.
+  route('GET statuses/:id/card', null, () => ({})),
   route('GET annual_reports', null, () => ({ annual_reports: [], accounts: [], statuses: [] })),
   ...Object.entries(routesByFeature).flatMap(([feature, lines]) =>
     lines.map((line) => route(line, null, () => Promise.reject(unsupported(feature)))),

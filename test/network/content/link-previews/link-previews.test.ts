@@ -68,7 +68,7 @@ test('a preview appears in GraphQL, in a home page without SQL, and in Mastodon 
   const [status] = await masto.v1.timelines.home.list();
   expect(status!.card).toMatchObject({ type: 'link', title: 'story', image: expect.stringContaining(preview.image.id) });
   const id = url.split('/').at(-1);
-  expect(await ann.app.get(`statuses/${id}/card`)).toEqual((await ann.app.get(`statuses/${id}`)).card);
+  expect((await ann.app.get(`statuses/${id}`)).card.url).toBe(preview.url);
 });
 
 test('a cached page is fetched once, and each post owns its image', async () => {
