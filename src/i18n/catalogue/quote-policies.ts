@@ -58,7 +58,7 @@ export const quotePoliciesTexts = {
     ar: 'الاقتباس مقيّد',
   },
   'quotePolicy.existingRemain': {
-    en: 'Existing quotes remain until you remove your post from them.',
+    en: 'Existing quotes remain until you detach your post from them.',
     de: 'Bestehende Zitate bleiben, bis du deinen Beitrag daraus entfernst.',
     es: 'Las citas existentes se mantienen hasta que quites tu publicación de ellas.',
     fr: 'Les citations existantes restent jusqu’à ce que vous en retiriez votre publication.',

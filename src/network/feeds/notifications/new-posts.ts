@@ -36,7 +36,8 @@ export const newPostsFor = (recipient: UserSql, hides: (other: UserSql) => strin
   ) author cross join lateral (
     select place, 'POST'::text, author_id, posts.id, created_at from ${live}.posts
     where author_id = author.id and place > author.since and not history and (in_reply_to is null or parent_author_id = author_id)
-      and not ${isImported} and not ${hadLeftThread(recipient, 'posts.id', 'posts.place')}
+      -- The OR keeps PostgreSQL from planning a join, which would lose the index order and read all of the author's posts.
+      and not (${isImported} or ${hadLeftThread(recipient, 'posts.id', 'posts.place')})
       and not exists (select from ${live}.notifications other where (other.recipient, other.place) = (${recipient}, posts.place) offset 0)
       and not exists (select from ${live}.mentions join ${live}.users named using (handle) where mentions.post_id = posts.id
         and ((named.id = ${recipient} and mentions.place = posts.place) or (${hides('named.id')} and not ${isInactive('named.id')})) offset 0)

@@ -29,14 +29,14 @@ export function NotifyButton({ handle, isOn }: { readonly handle: string; readon
   const label = t('followOptions.notify');
   return (
     <button
-      class="button small"
+      class={isOn ? 'button small main' : 'button small'}
       type="button"
       aria-label={label}
       title={label}
       aria-pressed={isOn}
       onClick={() => void setFollowOption(handle, 'notify', !isOn)}
     >
-      <Icon name="bell" filled={isOn} />
+      <Icon name="bell" />
     </button>
   );
 }
