@@ -37,6 +37,7 @@ const programs = {
   main,
   embed: join(dist, 'cli', 'embed.js'),
   worker: join(dist, 'cli', 'worker.js'),
+  importer: join(dist, 'import', 'member', 'reader-process.js'),
   background: join(dist, 'operations', 'jobs', 'background-process.js'),
   decoder: join(dist, 'media', 'decoder-process.js'),
 };

@@ -59,6 +59,7 @@ export default defineConfig({
     port: 5173,
     proxy: {
       '/graphql': { target: gateway, ws: true, changeOrigin: true, rewriteWsOrigin: true, configure: removeOrigin },
+      '/import': { target: gateway, changeOrigin: true, configure: removeOrigin },
       '/media': { target: gateway, changeOrigin: true, configure: removeOrigin },
     },
   },

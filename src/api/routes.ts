@@ -3,6 +3,7 @@ import type { NetworkServices } from '../network/model/context.ts';
 import { guardRoutes } from './access/routes.ts';
 import { eventRoutes } from './events/routes.ts';
 import { exportRoutes } from './export/routes.ts';
+import { importRoutes } from './import/routes.ts';
 import { oauthRoutes } from './oauth/routes.ts';
 import { addRestRoutes } from './rest/routes.ts';
 import { readSchemaText } from './graphql/schema-text.ts';
@@ -28,6 +29,7 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
     );
     addGraphiqlRoutes(app);
     await app.register(exportRoutes(services, clientInfoOf));
+    await app.register(importRoutes(services, clientInfoOf));
     await app.register(eventRoutes(services, clientInfoOf));
     addManifestRoute(app, services.about);
     await app.register(unsubscribeRoutes(services, gateway));

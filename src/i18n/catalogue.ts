@@ -17,6 +17,7 @@ import { followOptionsTexts } from './catalogue/follow-options.ts';
 import { filtersTexts } from './catalogue/filters.ts';
 import { followsTexts } from './catalogue/follows.ts';
 import { linkPreviewsTexts } from './catalogue/link-previews.ts';
+import { importTexts } from './catalogue/import.ts';
 import { listsTexts } from './catalogue/lists.ts';
 import { loginTexts } from './catalogue/login.ts';
 import { mailTexts } from './catalogue/mail.ts';
@@ -71,6 +72,7 @@ export const catalogue = {
   ...filtersTexts,
   ...followsTexts,
   ...linkPreviewsTexts,
+  ...importTexts,
   ...listsTexts,
   ...loginTexts,
   ...mailTexts,

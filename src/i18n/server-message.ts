@@ -4,6 +4,7 @@ import { clipErrorTexts } from './catalogue/server/clip-errors.ts';
 import { directMessageErrorTexts } from './catalogue/server/direct-message-errors.ts';
 import { groupErrorTexts } from './catalogue/server/group-errors.ts';
 import { generalErrorTexts } from './catalogue/server/general-errors.ts';
+import { importErrorTexts } from './catalogue/server/import-errors.ts';
 import { loginErrorTexts } from './catalogue/server/login-errors.ts';
 import { mediaErrorTexts } from './catalogue/server/media-errors.ts';
 import { moderationErrorTexts } from './catalogue/server/moderation-errors.ts';
@@ -23,6 +24,7 @@ export const serverTexts = {
   ...directMessageErrorTexts,
   ...groupErrorTexts,
   ...generalErrorTexts,
+  ...importErrorTexts,
   ...loginErrorTexts,
   ...mediaErrorTexts,
   ...moderationErrorTexts,

@@ -1,6 +1,6 @@
 import { repairThreads } from './archive/threads.ts';
 import { createCommandIds, withAuthors } from './authors.ts';
-import { checkFiles, type ImportFiles } from './check-files.ts';
+import { type CheckedFiles, checkFiles, type ImportFiles } from './check-files.ts';
 import type { ImportContext } from './context.ts';
 import { readFollows } from './follows-file.ts';
 import { postsPhase } from './import-posts.ts';
@@ -63,7 +63,7 @@ export interface ImportSummary {
  * @throws {ImportFailed}
  */
 export async function importNetwork(request: ImportRequest, context: ImportContext): Promise<ImportSummary> {
-  const { clock, signal, namespace } = context;
+  const { clock, signal } = context;
   const startedAt = clock.monotonicMs();
   let checked = 0;
   const reportChecked = () => context.report({ phase: 'checking the files', done: checked, total: 0, unit: 'rows' });
@@ -75,6 +75,20 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
       reportChecked();
     },
   });
+  return { ...(await importCheckedFiles(files, request, context)), elapsedMs: clock.monotonicMs() - startedAt };
+}
+
+/**
+ * The part of `importNetwork` that writes.
+ * @throws {ImportFileError}
+ * @throws {ImportFailed}
+ */
+export async function importCheckedFiles(
+  files: CheckedFiles,
+  request: ImportRequest,
+  context: ImportContext,
+): Promise<Omit<ImportSummary, 'elapsedMs'>> {
+  const { clock, namespace } = context;
   const { follows, userIndex, postCount, reactions, reactionCount, newcomers, privateAuthors, leftOut } = files;
   const readLinked = (file: PostsFile, ids: ImportedPosts) => withLinks(withAuthors(readPosts(file), userIndex, request.seed), ids);
   const earlier = files.posts?.format === 'archive' ? await findEarlierImports(files.posts, context) : undefined;
@@ -176,7 +190,6 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
     ...(warnings.length > 0 && { warnings: sumByReason(warnings) }),
     ...(warnings.length + allLeftOut.length > 0 && { examples: examplesByReason([...warnings, ...allLeftOut]) }),
     ...(accounts.some(({ network, locked }) => network === 'twitter' && !locked) && { hasPublicTweets: true }),
-    elapsedMs: clock.monotonicMs() - startedAt,
   };
 }
 

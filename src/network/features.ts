@@ -70,6 +70,7 @@ export { webPushFeature } from './feeds/web-push/feature.ts';
 export { dashboardFeature } from './reporting/dashboard/feature.ts';
 export { eventFeedFeature } from './reporting/event-feed/feature.ts';
 export { exportFeature } from './reporting/export/feature.ts';
+export { importFeature } from './reporting/import/feature.ts';
 export { statisticsFeature } from './reporting/statistics/feature.ts';
 export { trackersFeature } from './reporting/trackers/feature.ts';
 export { webhooksFeature } from './reporting/webhooks/feature.ts';

@@ -53,6 +53,7 @@ import { AccountStatusWatchers } from '../network/moderation/account-status/watc
 import { startMeasureExpiry } from '../network/moderation/decisions/expiry.ts';
 import { shareReads, createReadModel } from '../network/read-model.ts';
 import { Dashboard } from '../network/reporting/dashboard/dashboard.ts';
+import { startImportRunner } from '../network/reporting/import/runner.ts';
 import { createSources } from '../network/reporting/trackers/sources/sources.ts';
 import { createTrackerStore } from '../network/reporting/trackers/store.ts';
 import { startRowMigrations } from '../network/row-migrations.ts';
@@ -141,6 +142,10 @@ async function start(
   stack.push('link previews', () => linkPreviews.close());
   const eventFeed = openEventFeed(ports);
   stack.push('event feed', () => eventFeed.close());
+  const imports = startImportRunner(ports, config, async (task) =>
+    (await import('../import/member/importer.ts')).importAsMember(task, ports, config.media),
+  );
+  stack.push("members' imports", () => imports.close());
   const services: NetworkServices = {
     ...engineServices,
     about,
@@ -177,6 +182,7 @@ async function start(
     popular: new PopularityCache(database, ports.clock),
     dashboard,
     eventFeed,
+    imports,
     evidenceLog: ports.log,
     readMarkers,
     siteKey,

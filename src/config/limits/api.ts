@@ -156,6 +156,30 @@ export const apiLimits = {
   directoryOffsetMax: 10_000,
   /** Concurrent data exports per node. Each user can run one at a time. */
   exportsAtOnceMax: 32,
+  /** Size of an archive that a member uploads. Videos make Twitter/X archives several gigabytes large. */
+  ownImportBytesMax: 32 * 1024 ** 3,
+  /** Size of a follow list that a member uploads. */
+  ownImportListBytesMax: 8 * 1024 ** 2,
+  /** Timeout for uploading an archive. */
+  ownImportUploadMs: 6 * 3_600_000,
+  /** Data that the upload of an archive must average each minute. Slower uploads would keep other members from importing. */
+  ownImportMinuteBytesMin: 1024 ** 2,
+  /** Timeout for parsing a member's archive. */
+  ownImportReadMs: 15 * 60_000,
+  /** Timeout for importing a member's archive. Uploading it again continues the import. */
+  ownImportRunMs: 6 * 3_600_000,
+  /** JavaScript heap of the process that reads a member's archive. */
+  ownImportHeapBytesMax: 1024 ** 3,
+  /** Members' concurrent imports per site. Each member can have one, and each gateway process works on one at a time. */
+  ownImportsAtOnceMax: 8,
+  /** Imports that a member can start per day. */
+  ownImportsPerDayMax: 20,
+  /** Posts that a member can import per day, as a multiple of their hourly rate limit for posts. */
+  ownImportPostsFactor: 500,
+  /** Text that counts as one post toward the daily import limit. A longer post counts several times. */
+  ownImportPostBytes: 2 * 1024,
+  /** Images that a member can import per day, as a multiple of their hourly rate limit for uploads. */
+  ownImportImagesFactor: 24,
 
   // ---- Subscriptions and WebSockets
   /** Missed entries that a resumed subscription can catch up on. With more, it fails with CURSOR_TOO_OLD. */

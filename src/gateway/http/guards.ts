@@ -39,7 +39,7 @@ export function guardRequests(app: FastifyInstance, services: GatewayServices, o
 }
 
 /**
- * Node has a single request timeout, which is set for uploads. This enforces the shorter timeout on other requests and on rejected uploads.
+ * Node has a single request timeout, which is set for archives. This enforces the shorter timeouts on other requests and on rejected uploads.
  */
 function limitSlowBodies(app: FastifyInstance, clock: Clock): void {
   const latestRequests = new Map<Socket, { readonly reply: FastifyReply; readonly since: number } | undefined>();
@@ -47,7 +47,7 @@ function limitSlowBodies(app: FastifyInstance, clock: Clock): void {
   function check(): void {
     for (const [socket, open] of latestRequests) {
       if (open === undefined || open.reply.request.raw.complete || socket.destroyed) latestRequests.delete(socket);
-      else if (clock.monotonicMs() - open.since >= limits.requestTimeoutMs && !allowsSlowBody(open.reply))
+      else if (clock.monotonicMs() - open.since >= bodyTimeoutMs(open.reply))
         app.server.emit('clientError', Object.assign(new Error('Request timeout'), { code: 'ERR_HTTP_REQUEST_TIMEOUT' }), socket);
     }
     cancel = latestRequests.size > 0 ? clock.after(timeoutsCheckMs, check) : undefined;
@@ -65,7 +65,11 @@ function limitSlowBodies(app: FastifyInstance, clock: Clock): void {
   app.addHook('onClose', async () => cancel?.());
 }
 
-const allowsSlowBody = ({ sent, request }: FastifyReply) => !sent && 'slowBody' in request.routeOptions.config;
+function bodyTimeoutMs({ sent, request }: FastifyReply): number {
+  const { config } = request.routeOptions;
+  if (sent || !('slowBody' in config)) return limits.requestTimeoutMs;
+  return typeof config.slowBody === 'number' ? config.slowBody : limits.uploadTimeoutMs;
+}
 
 const securityHeaders = {
   'x-content-type-options': 'nosniff',

@@ -53,7 +53,7 @@ export interface GatewayOptions {
   readonly ready: () => Promise<Readiness>;
   /** Attaches the WebSocket server. It is closed first, because its connections would keep the HTTP server open. */
   readonly attach?: (server: Server) => { close(): Promise<void> };
-  /** The application's non-GraphQL routes. Routes with `config: { slowBody: true }` get `limits.uploadTimeoutMs` to receive their body. */
+  /** The application's non-GraphQL routes. `config.slowBody` extends the timeout for a body: milliseconds, or true for an image upload's. */
   readonly routes?: Routes | undefined;
   /** Proxies whose X-Forwarded-For header is trusted. Defaults to none. */
   readonly trustedProxies?: TrustedProxies;
@@ -82,16 +82,20 @@ export async function createGateway(services: GatewayServices, options: GatewayO
   const app = fastify({
     logger: false,
     bodyLimit: limits.bodyBytesMax,
-    requestTimeout: limits.uploadTimeoutMs,
+    requestTimeout: limits.ownImportUploadMs,
     connectionTimeout: limits.connectionSilentMs,
     keepAliveTimeout: options.keepAliveMs ?? limits.keepAliveTimeoutMs,
     forceCloseConnections: 'idle',
     // Keep serving requests on open connections. Fastify's own 503 is not a valid GraphQL response.
     return503OnClosing: false,
     http: { headersTimeout: limits.headersTimeoutMs, connectionsCheckingInterval: timeoutsCheckMs },
-    // An undecodable path bypasses all routes and hooks.
+    // An undecodable path bypasses all routes and hooks, including the timeout for its body.
     frameworkErrors: (_, request, reply) =>
-      void sendGraphqlError(reply.headers(origins.headersFor(request.raw)), 400, maskError(badUserInput('The request is malformed.'))),
+      void sendGraphqlError(
+        reply.headers({ ...origins.headersFor(request.raw), connection: 'close' }),
+        400,
+        maskError(badUserInput('The request is malformed.')),
+      ),
   });
   if (services.tracer) traceRequests(app, services.tracer);
   const admit = guardRequests(app, services, { ...options, origins });

@@ -1,7 +1,7 @@
 import { getHeapStatistics } from 'node:v8';
 import { limits } from '../../config/limits.ts';
 import type { CheckContext } from '../user-index.ts';
-import { ImportFileError } from '../text/import-file-error.ts';
+import { ImportFileError, ImportLimitError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
 import { type JsonRecord, type RecordPath, readRecords } from '../text/records.ts';
 
@@ -33,7 +33,7 @@ export function createReadContext(
       const json = JSON.stringify(value);
       bytes += overheadBytes + 2 * json.length;
       if (bytes > bytesMax)
-        throw new ImportFileError(
+        throw new ImportLimitError(
           file,
           undefined,
           `the import would need more than ${Math.floor(bytesMax / 2 ** 20)} MiB of memory: import fewer posts at once${bytesMax < limits.importArchiveMemoryBytesMax ? ", or raise the node's --max-old-space-size" : ''}`,

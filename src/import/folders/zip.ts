@@ -5,7 +5,7 @@ import { crc32, createInflateRaw } from 'node:zlib';
 import { type Entry, getFileNameLowLevel, openPromise, validateFileName } from 'yauzl';
 import { limits } from '../../config/limits.ts';
 import { MediaError } from '../../media/image.ts';
-import { ImportFileError } from '../text/import-file-error.ts';
+import { ImportFileError, ImportLimitError } from '../text/import-file-error.ts';
 import type { PackedFile } from '../text/input-file.ts';
 import { quote } from '../users.ts';
 import { type Folder, isSystemFile } from './folder.ts';
@@ -33,19 +33,20 @@ export async function openZip(path: string, signal: AbortSignal): Promise<Folder
 
 async function readDirectory(path: string, signal: AbortSignal): Promise<Entries> {
   const fileError = (reason: string) => new ImportFileError(path, undefined, reason);
+  const limitError = (reason: string) => new ImportLimitError(path, undefined, reason);
   const tooLarge = `the archive is larger than the limit of ${limits.importZipBytesMax / gibibyte} GiB: unpack it and import the folder`;
   const tooManyFiles = `the archive lists too many files (the limit is ${limits.importZipFilesMax}): unpack it and import the folder`;
   const { size } = await stat(path);
-  if (size > limits.importZipBytesMax) throw fileError(tooLarge);
+  if (size > limits.importZipBytesMax) throw limitError(tooLarge);
   const zip = await openPromise(path, options);
   try {
-    if (zip.entryCount > limits.importZipFilesMax) throw fileError(tooManyFiles);
+    if (zip.entryCount > limits.importZipFilesMax) throw limitError(tooManyFiles);
     const entries = new Map<string, Entry>();
     let [unpackedBytes, directoryBytes] = [0, 0];
     for await (const entry of zip.eachEntry()) {
       signal.throwIfAborted();
       directoryBytes += entry.fileNameLength + entry.extraFieldLength + entry.fileCommentLength;
-      if (directoryBytes > limits.importZipDirectoryBytesMax) throw fileError(tooManyFiles);
+      if (directoryBytes > limits.importZipDirectoryBytesMax) throw limitError(tooManyFiles);
       const name = getFileNameLowLevel(entry.generalPurposeBitFlag, entry.fileNameRaw, entry.extraFields, false);
       if (name !== '/' && validateFileName(name) !== null)
         throw fileError(`the path ${quote(name)} leads outside the archive, so this is not a genuine export`);
@@ -54,8 +55,8 @@ async function readDirectory(path: string, signal: AbortSignal): Promise<Entries
         throw fileError('the archive is encrypted or uses an unsupported compression method: unpack it and import the folder');
       unpackedBytes += entry.uncompressedSize;
       if (exceedsRatio(entry.uncompressedSize, entry.compressedSize) || exceedsRatio(unpackedBytes, size))
-        throw fileError(`${quote(name)} expands to more than ${limits.importZipRatioMax} times its size, which looks like a ZIP bomb`);
-      if (unpackedBytes > limits.importZipBytesMax) throw fileError(tooLarge);
+        throw limitError(`${quote(name)} expands to more than ${limits.importZipRatioMax} times its size, which looks like a ZIP bomb`);
+      if (unpackedBytes > limits.importZipBytesMax) throw limitError(tooLarge);
       entries.set(posix.normalize(name), entry);
     }
     return entries;

@@ -90,7 +90,8 @@ export async function importFollowing(
 ): Promise<void> {
   const followerId = userIdOf(handleOf(owner), context.namespace);
   const present = await findUsers(await context.readModels?.(), handles, `not ${isInactive('users.id')}`);
-  for (const handle of handles) {
+  for (const [done, handle] of handles.entries()) {
+    if (present.has(handle)) context.report({ phase: 'follows', done, total: handles.length, unit: 'rows' });
     const followeeId = userIdOf(handle, context.namespace);
     if (present.has(handle)) await importFollow(importer, followerId, followeeId, followOptions.get(handle), handle);
     else importer.skipItem('follows of people who have no active account here', handle);

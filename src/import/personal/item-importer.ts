@@ -68,9 +68,13 @@ export class ItemImporter {
   async send(kind: PersonalKind, user: UserId, key: string, command: Command, item?: string): Promise<boolean> {
     this.#context.signal.throwIfAborted();
     let reason: string | undefined;
-    const shouldSkip = (rejection: Rejection) => (reason = reasons[rejection]) !== undefined;
+    // A caller that skips a rejection also reports it.
+    let isReported = false;
+    const shouldSkip = (rejection: Rejection) =>
+      (isReported = this.#context.shouldSkip?.(rejection) ?? false) || (reason = reasons[rejection]) !== undefined;
     const commandId = this.#commandIdOf(command.type, key);
     const { repeated, rejected } = await sendCommands({ ...this.#context, shouldSkip }, user, [{ commandId, clientChose: false, command }]);
+    if (isReported) return false;
     if (rejected > 0)
       this.leftOut.push({ what: `${kind}s ${reason ?? 'of people who are suspended or deleted'}`, count: 1, ...(item && { item }) });
     else if (repeated === 0) this.added[kind] = (this.added[kind] ?? 0) + 1;

@@ -13,7 +13,7 @@ export const importAttemptsMax = 20;
 const importRetryMs = 3_000;
 
 export interface Sender {
-  readonly commands: CommandClient;
+  readonly commands: Pick<CommandClient, 'sendAll'>;
   readonly clock: Clock;
   readonly signal: AbortSignal;
   /** Called for each rejection. Return true to skip the command and continue the import. */

@@ -8,3 +8,6 @@ export class ImportFileError extends Error {
     super(`${pathOf(file)}${line === undefined ? '' : `:${line}`}: ${message}`, options);
   }
 }
+
+/** A file that exceeds a limit on its unpacked size, or on the memory to read it. */
+export class ImportLimitError extends ImportFileError {}

@@ -155,7 +155,7 @@ function applyCharges(counters: SlidingWindowCounters, perHour: RateSettings['pe
   return { dropped };
 }
 
-async function loadAllowances(context: Context, charges: readonly Charge[], newDays: number, now: number): Promise<Allowances> {
+export async function loadAllowances(context: Context, charges: readonly Charge[], newDays: number, now: number): Promise<Allowances> {
   const [user, { loaders, services }] = [viewerOf(context), context];
   const follows = async ({ to }: Charge) => to !== undefined && (await loaders.relations.load(to)).followedBy;
   const [row, exempt, followedBy] = await Promise.all([

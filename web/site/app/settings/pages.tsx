@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { site } from '../../../base/site.ts';
 import { t } from '../../../base/texts.ts';
 import { EmailDigestSettings } from '../../feeds/email-digests/settings.tsx';
 import { PushSettings } from '../../feeds/web-push/settings.tsx';
@@ -10,6 +11,7 @@ import { LoginSettings } from '../../identity/accounts/login-settings.tsx';
 import { Sessions } from '../../identity/accounts/sessions.tsx';
 import { EmailSettings } from '../../identity/email/settings.tsx';
 import { ExportData } from '../../reporting/export/export.tsx';
+import { ImportData } from '../../reporting/import/import.tsx';
 import { Appearance, Language, Shortcuts } from './appearance.tsx';
 import { QuotePolicySettings } from '../../content/quotes/policy.tsx';
 
@@ -72,5 +74,10 @@ function DisplayPage() {
 }
 
 function DataPage() {
-  return <ExportData />;
+  return (
+    <>
+      {!site.isBackendOnly && <ImportData />}
+      <ExportData />
+    </>
+  );
 }

@@ -1,0 +1,81 @@
+import { writeFile } from 'node:fs/promises';
+import { MediaError } from '../../media/image.ts';
+import { noPassword } from '../../network/identity/accounts/login-methods.ts';
+import { addCount, type ImportPhase, type ImportReport } from '../../network/reporting/import/importer.ts';
+import { systemClock } from '../../platform/clock.ts';
+import type { Queryable } from '../../projections/postgres/database.ts';
+import { checkFiles } from '../check-files.ts';
+import type { ImportContext } from '../context.ts';
+import type { ImageUploader } from '../images/intake.ts';
+import { importCheckedFiles } from '../import-network.ts';
+import type { InputFile } from '../text/input-file.ts';
+import { identifyUpload } from './identify.ts';
+import type { GatewayCalls, ImageResult, ReaderJob } from './protocol.ts';
+import { restrictPosts } from './restrict-posts.ts';
+import { skipReasonOf } from './skip-reasons.ts';
+
+/** Commands per message. The gateway handles each message in one turn of its event loop. */
+const inFlight = 16;
+
+const phases: Readonly<Record<string, ImportPhase>> = {
+  'checking the pictures': 'images',
+  follows: 'follows',
+  posts: 'posts',
+  lists: 'settings',
+};
+
+/**
+ * Runs the importer of `starling import` on a member's upload. Returns what it skipped without asking the gateway.
+ * @throws {ImportFileError}
+ * @throws {ImportStopped}
+ */
+export async function importUpload(
+  job: ReaderJob,
+  gateway: GatewayCalls,
+  onProgress: (progress: ImportReport['progress']) => void,
+): Promise<ImportReport['skipped']> {
+  // The gateway stops an import by killing this process.
+  const { signal } = new AbortController();
+  const database = { query: gateway.query } as Queryable;
+  const context = {
+    commands: gateway,
+    clock: systemClock,
+    signal,
+    namespace: job.namespace,
+    shouldSkip: () => true,
+    readModels: () => gateway.waitForReadModels().then(() => database),
+    openUploader: async () => (job.hasMediaStore ? createUploader(gateway, `${job.path}.image`) : undefined),
+    report: ({ phase, done, total }) => phases[phase] && onProgress({ phase: phases[phase], done, total }),
+  } satisfies ImportContext;
+
+  onProgress({ phase: 'reading', done: 0, total: 0 });
+  const request = { ...(await identifyUpload(job, signal)), author: job.handle, passwordHash: noPassword, seed: 1, inFlight };
+  const files = await checkFiles(request, { signal, count: () => undefined });
+  const skipped: ImportReport['skipped'] = {};
+  const posts =
+    files.posts?.format === 'archive'
+      ? await restrictPosts(files.posts, job, await context.readModels(), systemClock.now(), skipped)
+      : undefined;
+  const { leftOut, repeated } = await importCheckedFiles({ ...files, posts, newcomers: [] }, request, context);
+  addCount(skipped, 'existing', repeated);
+  for (const { what, count } of leftOut) addCount(skipped, skipReasonOf(what), count);
+  return skipped;
+}
+
+/** The importer handles one image at a time, so one file is enough to pass them to the gateway. */
+function createUploader(gateway: GatewayCalls, path: string): ImageUploader {
+  async function withUnpacked<Value>(file: InputFile, call: () => Promise<ImageResult<Value>>): Promise<Value> {
+    // An upload must never refer to a file on the server.
+    if (typeof file === 'string') throw new MediaError('media-not-found');
+    await writeFile(path, file.read());
+    const result = await call();
+    if ('rejected' in result) throw new MediaError(result.rejected);
+    return result.value;
+  }
+  return {
+    findExistingPosts: gateway.findExistingPosts,
+    check: (file) => withUnpacked(file, () => gateway.checkImage(path)),
+    upload: (_, file, caption, purpose) => withUnpacked(file, () => gateway.uploadImage(path, caption, purpose)),
+    close: async () => undefined,
+  };
+}

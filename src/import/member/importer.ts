@@ -1,0 +1,74 @@
+import type { Config } from '../../config/config.ts';
+import { viewerOf } from '../../gateway/context.ts';
+import { MediaError } from '../../media/image.ts';
+import { watchThrottle } from '../../meters/watch-throttle.ts';
+import { loadOrWait } from '../../network/model/read-your-writes.ts';
+import { addCount, ImportStopped, type ImportTask, type SkipReason } from '../../network/reporting/import/importer.ts';
+import type { Throttle } from '../../platform/throttle.ts';
+import { type ImageUploader, openUploader } from '../images/intake.ts';
+import { MemberCommands, requireActive } from './commands.ts';
+import type { GatewayCalls, ImageResult } from './protocol.ts';
+import { runReader } from './reader.ts';
+
+type Ports = Parameters<typeof watchThrottle>[0] & Parameters<typeof openUploader>[0];
+
+/** How many seconds an import waits for a read model that is behind. */
+const readModelWaitsMax = 120;
+
+/** The gateway's side of a member's import. See `Importer`. */
+export async function importAsMember(task: ImportTask, ports: Ports, media: Config['media']): Promise<void> {
+  const { context, path, followersOnly, server, report } = task;
+  const user = await loadOrWait(context, context.loaders.users, viewerOf(context));
+  if (user === null) throw new ImportStopped('account-inactive');
+  const member = { handle: user.handle, joinedAt: user.createdAt };
+  const site = { host: new URL(context.clientInfo.publicUrl).host, namespace: ports.log.namespace, hasMediaStore: media !== undefined };
+  const throttle = await watchThrottle(ports);
+  let uploader: ImageUploader | undefined;
+  try {
+    uploader = await openUploader(ports, media);
+    const skipped = await runReader({ path, followersOnly, server, ...member, ...site }, createCalls(task, throttle, uploader), task);
+    for (const [reason, count] of Object.entries(skipped)) addCount(report.skipped, reason as SkipReason, count);
+    await waitForReadModels(task);
+  } finally {
+    await Promise.all([uploader?.close(), throttle.stop()]);
+  }
+}
+
+function createCalls(task: ImportTask, throttle: Throttle, uploader: ImageUploader | undefined): GatewayCalls {
+  const { context, signal } = task;
+  const { database, clock } = context.services;
+  const commands = new MemberCommands(task, throttle);
+
+  async function decode<Value>(work: () => Promise<Value>): Promise<ImageResult<Value>> {
+    await requireActive(context);
+    const startedAt = clock.monotonicMs();
+    try {
+      return { value: await work() };
+    } catch (error) {
+      if (error instanceof MediaError && error.code !== 'media-unavailable') return { rejected: error.code };
+      throw error;
+    } finally {
+      await clock.sleep(throttle.pauseMsAfter(clock.monotonicMs() - startedAt), signal);
+    }
+  }
+
+  return {
+    sendAll: (user, requests) => commands.sendAll(user, requests),
+    query: (statement) => database.transaction({ readOnly: true }, (db) => db.query(statement)),
+    waitForReadModels: () => waitForReadModels(task),
+    findExistingPosts: (ids) => uploader!.findExistingPosts(ids),
+    checkImage: (path) => decode(() => uploader!.check(path)),
+    async uploadImage(path, caption, purpose) {
+      await task.charge('images', 1);
+      return decode(() => uploader!.upload(viewerOf(context), path, caption, purpose));
+    },
+  };
+}
+
+async function waitForReadModels({ context: { services }, signal }: ImportTask): Promise<void> {
+  const tail = await services.logTail();
+  if (tail === undefined) return;
+  for (let waits = 0; waits < readModelWaitsMax && !signal.aborted; waits++)
+    if (await services.caughtUp.waitFor(['network'], tail, 1_000)) return;
+  throw new ImportStopped('interrupted');
+}

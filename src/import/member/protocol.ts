@@ -1,0 +1,39 @@
+import type { CommandClient } from '../../actors/command-client.ts';
+import type { MediaErrorCode } from '../../media/image.ts';
+import type { Caption, Image, Purpose } from '../../network/model/image.ts';
+import type { FailureCode } from '../../network/reporting/import/failures.ts';
+import type { ImportOptions, ImportReport } from '../../network/reporting/import/importer.ts';
+import type { Handle } from '../../platform/handle.ts';
+import type { Queryable } from '../../projections/postgres/database.ts';
+import type { ImageUploader } from '../images/intake.ts';
+
+// The messages between a gateway and the process that reads a member's archive. That process has no connections of its own.
+
+export interface ReaderJob extends ImportOptions {
+  readonly path: string;
+  readonly handle: Handle;
+  /** When the member signed up, in milliseconds since the epoch. */
+  readonly joinedAt: number;
+  /** The host of this site. */
+  readonly host: string;
+  readonly namespace: string;
+  readonly hasMediaStore: boolean;
+}
+
+export type ImageResult<Value> = { readonly value: Value } | { readonly rejected: MediaErrorCode };
+
+/** What the reader asks the gateway to do. If one of these throws, the import ends. */
+export interface GatewayCalls extends Pick<CommandClient, 'sendAll'>, Pick<Queryable, 'query'>, Pick<ImageUploader, 'findExistingPosts'> {
+  waitForReadModels(): Promise<void>;
+  checkImage(path: string): Promise<ImageResult<void>>;
+  uploadImage(path: string, caption: Caption, purpose: Purpose | undefined): Promise<ImageResult<Image>>;
+}
+
+export type ToReader = { readonly job: ReaderJob } | { readonly id: number; readonly result: unknown };
+
+export type FromReader =
+  | { readonly id: number; readonly call: keyof GatewayCalls; readonly args: readonly unknown[] }
+  | Pick<ImportReport, 'progress'>
+  | Pick<ImportReport, 'skipped'>
+  | { readonly stopped: FailureCode }
+  | { readonly failed: string };

@@ -1,0 +1,15 @@
+import type { SkipReason } from '../../network/reporting/import/importer.ts';
+
+const patterns: readonly (readonly [SkipReason, RegExp])[] = [
+  ['reactions', /^(?:reposts|likes)/],
+  ['private', /^(?:direct |Twitter Circle|tweets in Communities)/],
+  ['media', /picture|video/],
+  ['accounts', /^(?:follow(?:s|ed accounts)|block|mute(?:s|d accounts)|list members)/],
+  ['edits', /^(?:earlier versions|histories|edits)/],
+  ['invalid', /too long|damaged|not valid/],
+];
+
+/** Groups the importer's many reasons (`Skipped.what`), which address operators, into the few that members see in their language. */
+export function skipReasonOf(what: string): SkipReason {
+  return patterns.find(([, pattern]) => pattern.test(what))?.[0] ?? 'other';
+}

@@ -1,0 +1,15 @@
+import { serverMessage } from '../../../i18n/server-message.ts';
+
+/** Why an import ended early. The codes are public. */
+export const failureMessages = {
+  unrecognized: serverMessage('error.importUnrecognized'),
+  damaged: serverMessage('error.importDamaged'),
+  'too-complex': serverMessage('error.importTooComplex'),
+  'no-space': serverMessage('error.importNoSpace'),
+  'daily-limit': serverMessage('error.importDailyLimit'),
+  'account-inactive': serverMessage('error.importAccountInactive'),
+  canceled: serverMessage('error.importCanceled'),
+  interrupted: serverMessage('error.importInterrupted'),
+} as const;
+
+export type FailureCode = keyof typeof failureMessages;

@@ -1,0 +1,67 @@
+import type { Context } from '../../model/context.ts';
+import type { FailureCode } from './failures.ts';
+
+export type ImportPhase = 'uploading' | 'queued' | 'reading' | 'images' | 'follows' | 'posts' | 'settings';
+export type ImportedKind = 'posts' | 'images' | 'follows' | 'blocksAndMutes' | 'settings';
+export type SkipReason =
+  | 'existing'
+  | 'reactions'
+  | 'private'
+  | 'media'
+  | 'accounts'
+  | 'edits'
+  | 'invalid'
+  | 'rejected'
+  | 'rateLimited'
+  | 'other';
+
+/** It contains only counts, so that no text from the archive is stored outside the log. */
+export interface ImportReport {
+  /** `total` is 0 while it is unknown. */
+  progress: { readonly phase: ImportPhase; readonly done: number; readonly total: number };
+  readonly imported: { [Kind in ImportedKind]?: number };
+  readonly skipped: { [Reason in SkipReason]?: number };
+  madePrivate: boolean;
+}
+
+export interface ImportOptions {
+  /** Makes the account private and every imported post followers-only. */
+  readonly followersOnly: boolean;
+  /** The host that a follow list comes from. An archive names its own. */
+  readonly server: string | undefined;
+}
+
+export interface ImportTask extends ImportOptions {
+  /** The member who uploaded the file. */
+  readonly context: Context;
+  /** The upload, alone in a temporary folder that the importer may write to. */
+  readonly path: string;
+  /** The importer updates it as it works. */
+  readonly report: ImportReport;
+  readonly signal: AbortSignal;
+  /**
+   * Counts toward the member's daily limits. Call it before writing.
+   * @throws {ImportStopped}
+   */
+  charge(kind: 'posts' | 'images', amount: number): Promise<void>;
+}
+
+/**
+ * Imports an untrusted file as the member who uploaded it. `src/import/member` implements it.
+ * @throws {ImportStopped}
+ */
+export type Importer = (task: ImportTask) => Promise<void>;
+
+/** An import ended early, for a reason that the member can act on. */
+export class ImportStopped extends Error {
+  readonly code: FailureCode;
+  override readonly name = 'ImportStopped';
+  constructor(code: FailureCode) {
+    super(code);
+    this.code = code;
+  }
+}
+
+export function addCount<Key extends string>(counts: { [Name in Key]?: number }, key: Key, amount = 1): void {
+  if (amount > 0) counts[key] = (counts[key] ?? 0) + amount;
+}

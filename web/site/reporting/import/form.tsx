@@ -1,0 +1,65 @@
+import { useRef, useState } from 'preact/hooks';
+import { t } from '../../../base/texts.ts';
+import { Form } from '../../../ui/form.tsx';
+import type { FormValues } from '../../../ui/form.tsx';
+import { uploadFile } from './requests.ts';
+
+export function ImportForm({ bytesMax }: { readonly bytesMax: number }) {
+  const [file, setFile] = useState<File>();
+  const picker = useRef<HTMLInputElement>(null);
+  const choose = () => {
+    setFile(picker.current!.files?.[0]);
+    // Otherwise, choosing the same file again would fire no event.
+    picker.current!.value = '';
+  };
+  const start = (entered: FormValues) => uploadFile(file!, { visibility: 'followers', ...entered }).then(() => setFile(undefined));
+  return (
+    <>
+      <div class="import-file">
+        <input ref={picker} type="file" accept=".zip,.csv" hidden onChange={choose} />
+        <button class="button" type="button" onClick={() => picker.current!.click()}>
+          {t('import.choose')}
+        </button>
+        {file ? <bdi translate={false}>{file.name}</bdi> : <small>{t('import.fileHint', { max: bytesMax / 1024 ** 3 })}</small>}
+      </div>
+      {file && (
+        <Form key={file.name} submit={t('import.start')} onSubmit={start}>
+          {/\.csv$/i.test(file.name) ? <ServerField /> : <AudienceField />}
+        </Form>
+      )}
+    </>
+  );
+}
+
+function ServerField() {
+  return (
+    <label class="field">
+      <span>{t('import.server')}</span>
+      <input class="input" name="server" dir="ltr" inputMode="url" autocapitalize="none" placeholder="mastodon.social" required />
+      <small>{t('import.serverHint')}</small>
+    </label>
+  );
+}
+
+const audiences = [
+  ['original', t('import.original'), t('import.originalHint')],
+  ['followers', t('posts.followersOnly'), t('import.followersHint')],
+] as const;
+
+/** Nothing is preselected, because only the user knows whether their tweets were protected. */
+function AudienceField() {
+  return (
+    <fieldset>
+      <legend>{t('import.audience')}</legend>
+      {audiences.map(([value, name, hint]) => (
+        <label key={value} class="check">
+          <input type="radio" name="visibility" value={value} required />
+          <span>
+            {name} <small>{hint}</small>
+          </span>
+        </label>
+      ))}
+      <small>{t('import.permanent')}</small>
+    </fieldset>
+  );
+}
