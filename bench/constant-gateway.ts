@@ -70,6 +70,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     pushCounts: {} as PushCounts,
     dashboard: {} as Dashboard,
     eventFeed: {} as EventFeed,
+    imports: {} as NetworkServices['imports'],
     evidenceLog: log,
     appointments: { load: async () => undefined },
     operators: new Operators([], log.namespace),

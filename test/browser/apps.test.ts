@@ -126,7 +126,7 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     expect(await web.evaluate('(async () => await masto.v1.mutes.list())()')).toMatchObject([{ acct: 'bore' }]);
     await toot('unmute', 'bore');
 
-    await site.follow(`${url}/settings`);
+    await site.follow(`${url}/settings/account`);
     const session = site.getByRole('listitem').filter({ hasText: 'App: Perch' });
     await session.getByRole('button', { name: 'Revoke' }).click();
     await session.waitFor({ state: 'detached' });
@@ -151,7 +151,7 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     await devTools.send('WebAuthn.addVirtualAuthenticator', { options });
     // A virtual authenticator would complete passkey autofill automatically.
     await window.addInitScript('PublicKeyCredential.isConditionalMediationAvailable = async () => false');
-    await window.goto(`${url}/settings`);
+    await window.goto(`${url}/settings/account`);
     await press(window, 'Add a passkey');
     await window.locator('.passkeys li').waitFor();
     await window.goto(page);

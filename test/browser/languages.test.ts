@@ -143,7 +143,7 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
         applicationServerKey === '${webPushKey}' && { toJSON: () => (${JSON.stringify({ endpoint, keys })}) };
       navigator.setAppBadge = async (count) => (window.badge = count);`);
     await signUp(window, 'pilar');
-    await window.goto(`${proxy.url}/settings`);
+    await window.goto(`${proxy.url}/settings/notifications`);
     const browser = await window.context().newCDPSession(window);
     const { errors, data } = await browser.send('Page.getAppManifest');
     const { name, icons } = JSON.parse(data!);

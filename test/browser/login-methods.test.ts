@@ -110,6 +110,7 @@ describe.skipIf(chromium === undefined)('login methods, configured as in docs/ru
     expect(await window.locator('.secret code').innerText()).not.toBe(code);
     await press(window, 'I have saved my code');
     await window.getByRole('link', { name: 'Settings' }).first().click();
+    await window.getByRole('link', { name: 'Account and security' }).click();
     await press(window, 'Link to Acme');
     await submit(window, 'Who at Acme', 'forgetful');
     await press(window, 'Unlink');
@@ -120,14 +121,14 @@ describe.skipIf(chromium === undefined)('login methods, configured as in docs/ru
     await expectText(arabic, '@forgetful');
     await arabic.locator('main form button').press('Enter');
     await arabic.locator('.signed-in').waitFor();
-    await arabic.follow(`${site}/settings`);
+    await arabic.follow(`${site}/settings/account`);
     await press(arabic, 'إنشاء رمز جديد');
     await arabic.locator('.secret').waitFor();
   });
 
   test('logs in, renews an ended session and deletes the account with only a passkey', async () => {
     await register(starling.url, 'keyed', password);
-    const window = await open(`${site}/settings`);
+    const window = await open(`${site}/settings/account`);
     await window.getByLabel('Username').fill('keyed');
     await submit(window, 'Password', password);
     await expectHeading(window, 'Passkeys');
@@ -157,6 +158,7 @@ describe.skipIf(chromium === undefined)('login methods, configured as in docs/ru
     await expectUsable(window, 'dialog[open]');
     await press(window, 'Use a passkey');
     await window.getByRole('link', { name: 'Settings' }).first().click();
+    await window.getByRole('link', { name: 'Account and security' }).click();
     await expectText(window, 'Set a password');
     await expireReauthentication();
     await press(window, 'Delete account…');
@@ -179,7 +181,7 @@ describe.skipIf(chromium === undefined)('login methods, configured as in docs/ru
     await expectUsable(window, 'main');
     await press(window, 'Sign up');
     await expectHeading(window, 'Home');
-    await window.follow(`${site}/settings`);
+    await window.follow(`${site}/settings/account`);
     await endSession(window);
     await window.getByRole('dialog').getByRole('button', { name: 'Continue with Acme' }).click();
     await expectText(window, 'Set a password');

@@ -111,6 +111,7 @@ describe.skipIf(chromium === undefined)('account recovery behind a path prefix (
     await expectText(phone, 'Get a new link');
 
     await desktop.locator('a[href$="/settings"]:visible').first().press('Enter');
+    await desktop.locator('a[href$="/settings/account"]').press('Enter');
     await press(desktop, 'تغيير البريد الإلكتروني');
     await type(desktop, 'address', 'other@example.org');
     await expectText(desktop, 'لم يُؤكَّد بعد');
@@ -131,7 +132,7 @@ describe.skipIf(chromium === undefined)('account recovery behind a path prefix (
     });
     await press(desktop, 'تراجع عن التغيير');
     await type(desktop, 'password', 'mine alone again');
-    await desktop.waitForURL('**/settings');
+    await desktop.waitForURL('**/settings/account');
     await smtp.next(address);
   });
 });

@@ -98,7 +98,7 @@ describe.skipIf(chromium === undefined)('setting up a site for a school class (s
     await pupil.getByRole('navigation', { name: 'Main' }).waitFor();
     expect((await runCommand('invitation', 'list')).output).toContain('1 of 30 used');
 
-    await pupil.follow(`${proxy.url}/settings`);
+    await pupil.follow(`${proxy.url}/settings/data`);
     const [saved] = await Promise.all([pupil.waitForEvent('download'), press(pupil, 'Export my data')]);
     expect(pupil.complaints).toEqual([]);
     expect(saved.suggestedFilename()).toBe('pia.zip');

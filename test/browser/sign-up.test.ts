@@ -81,7 +81,7 @@ describe.skipIf(chromium === undefined)('signing up on the site (skipped without
     const token = await signUp('mover');
     await smtp.addConfirmedAddress(url(), token, 'mover@example.org');
     await sql(establishAddressesSql);
-    const window = await open('/settings', token);
+    const window = await open('/settings/account', token);
     await window.locator('.addresses').getByRole('button', { name: 'Remove' }).click();
     await expectPage(window, 'These addresses received a link');
   });

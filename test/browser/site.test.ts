@@ -178,7 +178,7 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     await fritz.keyboard.type('health');
     await fritz.keyboard.press('Enter');
     await fritz.keyboard.type('No');
-    await button('Unlisted: hide from Everyone, hashtags and search').click();
+    await button('Audience: Public').click();
     await fritz.keyboard.type(' joke');
     expect(await fritz.getByRole('textbox', { name: 'Content warning' }).inputValue()).toBe('health');
     expect(await text.inputValue()).toBe('No joke');
@@ -213,6 +213,7 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     await fritz.getByText('There are no posts to show here.').waitFor();
 
     await fritz.getByRole('link', { name: 'Settings' }).click();
+    await fritz.getByRole('link', { name: 'Account and security' }).click();
     await fritz.getByText('your username cannot be used again').waitFor();
     await button('Log out').click();
     await fritz.getByRole('button', { name: 'Discard and log out' }).click();
@@ -438,6 +439,7 @@ describe.skipIf(chromium === undefined)('the website behind a proxy with a path 
     await window.getByRole('feed').getByText('Bread is ready').waitFor();
     await window.getByRole('main').getByRole('button', { name: 'Unmute kind' }).waitFor();
     await window.getByRole('link', { name: 'Settings' }).click();
+    await window.getByRole('link', { name: 'Privacy and safety' }).click();
     for (const [list, end, begin] of [
       ['Muted', 'Unmute kind', 'Mute kind'],
       ['Blocked', 'Unblock rude', 'Block rude'],

@@ -16,6 +16,13 @@ import { serverMessage } from '../../i18n/server-message.ts';
 /** The interval between checks for header and request timeouts. */
 export const timeoutsCheckMs = 2_000;
 
+declare module 'fastify' {
+  interface FastifyContextConfig {
+    /** A longer timeout for the request's body, in milliseconds. True means `limits.uploadTimeoutMs`. */
+    readonly slowBody?: boolean | number;
+  }
+}
+
 interface GuardOptions {
   readonly origins: Origins;
   readonly trustedProxies?: TrustedProxies;
@@ -67,7 +74,7 @@ function limitSlowBodies(app: FastifyInstance, clock: Clock): void {
 
 function bodyTimeoutMs({ sent, request }: FastifyReply): number {
   const { config } = request.routeOptions;
-  if (sent || !('slowBody' in config)) return limits.requestTimeoutMs;
+  if (sent || !config.slowBody) return limits.requestTimeoutMs;
   return typeof config.slowBody === 'number' ? config.slowBody : limits.uploadTimeoutMs;
 }
 

@@ -53,7 +53,7 @@ export interface GatewayOptions {
   readonly ready: () => Promise<Readiness>;
   /** Attaches the WebSocket server. It is closed first, because its connections would keep the HTTP server open. */
   readonly attach?: (server: Server) => { close(): Promise<void> };
-  /** The application's non-GraphQL routes. `config.slowBody` extends the timeout for a body: milliseconds, or true for an image upload's. */
+  /** The application's non-GraphQL routes. */
   readonly routes?: Routes | undefined;
   /** Proxies whose X-Forwarded-For header is trusted. Defaults to none. */
   readonly trustedProxies?: TrustedProxies;

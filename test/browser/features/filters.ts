@@ -26,7 +26,7 @@ export function filters(stage: () => Stage): void {
     await window.goto(status.url);
     await window.locator('article').getByText('a dream').waitFor();
 
-    await window.goto(`${url}/settings`);
+    await window.goto(`${url}/settings/privacy`);
     await press('Edit Spoilers');
     await section.getByLabel('Hide completely').check();
     await section.getByLabel('Threads').check();

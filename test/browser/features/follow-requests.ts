@@ -21,7 +21,7 @@ export function privateAccounts(stage: () => Stage): void {
       return window;
     }
     const users = await signUp(url, 'dunnock', 'thrush');
-    const dunnock = await open(users[0], 1280, '/settings');
+    const dunnock = await open(users[0], 1280, '/settings/privacy');
     await press(dunnock, 'Make account private');
     await dunnock.getByText('You keep your current followers.').waitFor();
     await expectUsable(dunnock, 'dialog[open]');
@@ -29,7 +29,7 @@ export function privateAccounts(stage: () => Stage): void {
     await dunnock.getByText('New followers need your approval.').waitFor();
     await dunnock.follow(url);
     await dunnock.getByPlaceholder('What’s happening?').fill('The nest is in the hedge');
-    expect(await dunnock.getByLabel('Post visibility').inputValue()).toBe('FOLLOWERS');
+    await dunnock.getByRole('button', { name: 'Audience: Followers only' }).waitFor();
     await expectUsable(dunnock, '.composer');
     await dunnock.keyboard.press('Control+Enter');
     await dunnock.getByRole('article').getByText('Followers only').waitFor();

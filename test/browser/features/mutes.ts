@@ -106,6 +106,7 @@ export function mutes(stage: () => Stage): void {
     await press(window, 'Mute');
     await window.getByText('good night').waitFor({ state: 'detached' });
     await window.getByRole('link', { name: 'Settings' }).click();
+    await window.getByRole('link', { name: 'Privacy and safety' }).click();
     await window.getByText('Muted', { exact: true }).click();
     await window.getByText('Muted until').waitFor();
     expect(window.complaints).toEqual([]);

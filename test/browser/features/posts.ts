@@ -74,7 +74,8 @@ export function composing(stage: () => Stage): void {
     await button('Merge with previous post').last().click();
     await button('Start the next post here').click();
     await page.reload();
-    await page.getByLabel('Post visibility').selectOption('FOLLOWERS');
+    await page.getByRole('button', { name: 'Audience' }).click();
+    await page.getByRole('radio', { name: 'Followers only' }).check();
     expect(await axeViolations(page, '.composer')).toEqual([]);
 
     await page.route('**/graphql', async (route) => {

@@ -103,6 +103,7 @@ export function threads(stage: () => Stage): void {
   test('explains that replies were turned off while the user was typing, and keeps the draft', async () => {
     await maria.getByRole('link', { name: 'Home', exact: true }).click();
     await maria.getByLabel('What’s happening?').fill('Ask me');
+    await button(maria, 'Audience: Public').click();
     await maria.getByLabel('Who can reply').selectOption('FOLLOWED');
     await button(maria, 'Post').click();
     await maria.getByRole('link', { name: 'View' }).click();

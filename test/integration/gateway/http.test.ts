@@ -439,7 +439,13 @@ test('sets timeouts for slow requests and unread responses', async () => {
       return { close: async () => undefined };
     },
   });
-  expect(timeouts).toEqual({ headersTimeout: 10_000, requestTimeout: 600_000, keepAliveTimeout: 72_000, timeout: 120_000, bounded: true });
+  expect(timeouts).toEqual({
+    headersTimeout: 10_000,
+    requestTimeout: 21_600_000,
+    keepAliveTimeout: 72_000,
+    timeout: 120_000,
+    bounded: true,
+  });
   await gateway.close();
 });
 

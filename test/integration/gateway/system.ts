@@ -153,6 +153,7 @@ export async function startSystem(
     cluster,
     dashboard: new Dashboard({ ...ports, cluster }),
     eventFeed: openEventFeed({ log, clock: systemClock }),
+    imports: {} as NetworkServices['imports'],
     evidenceLog: log,
     appointments: { load: async () => undefined },
     operators: new Operators([operator], log.namespace),

@@ -12,6 +12,7 @@ import { download, formOf, sample, upload } from '../../support/images.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
+import { importClient } from '../../support/import-client.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
 
 // deploy/nginx.conf in a real nginx, changed only in its ports, its file paths and TLS.
@@ -65,6 +66,7 @@ test.each([
   const { token } = await register(system.urls[0], `at_${handle}`);
   const image = Buffer.concat([sample('location.jpg'), Buffer.alloc(300_000)]);
   expect(await upload(url, token, formOf(image))).toMatchObject({ status: 200 });
+  expect(await importClient(url, token).upload(Buffer.alloc(20 * 1024 ** 2))).toMatchObject({ status: 202 });
   expect(await download(`${url}/about`)).toMatchObject({ status: 200 });
   expect(await download(`${url}/metrics`)).toMatchObject({ status: 404 });
 });

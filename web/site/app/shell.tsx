@@ -127,7 +127,7 @@ interface RailLinkProps {
 }
 
 function RailLink({ icon, text, path, count = 0, isMinor = false }: RailLinkProps) {
-  const isCurrent = route.value.path === path;
+  const isCurrent = `${route.value.path}/`.startsWith(`${path}/`);
   return (
     <a class={`rail-link${isMinor ? ' minor' : ''}`} href={siteUrl(path)} aria-current={isCurrent ? 'page' : undefined}>
       <Icon name={icon} filled={isCurrent && !unfilled.has(icon)} />

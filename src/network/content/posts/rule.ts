@@ -27,7 +27,7 @@ declare module '../../model/context.ts' {
 }
 
 /**
- * Sends a new or scheduled post, or an edit, subject to the product's rule. Every API writes posts through this function. Imports do not.
+ * Sends a new or scheduled post, or an edit, subject to the product's rule. Every API writes posts through this function. A member's import applies the rule itself.
  *
  * The retry of an accepted post must succeed even if the rule has changed or is failing, and only the actor can recognize a retry. So a
  * refused command is still sent, with a flag that keeps the actor from recording it.

@@ -17,7 +17,7 @@ import { SlidingWindowCounters } from './sliding-window.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 
 // Hourly rate limits per account. Gateways count in memory, and query the database only when an account exceeds the limit for new accounts.
-// Imports and the demo send commands directly, and are not counted.
+// `starling import` and the demo send commands directly, and are not counted.
 
 interface Ports extends ReplicationPorts {
   /** The decider's command definitions declare how each command is charged. */

@@ -49,7 +49,10 @@ export function Sessions() {
           </li>
         ))}
       </ul>
-      {sessions.length > 1 && <LogOut everywhere />}
+      <div class="row">
+        <LogOut />
+        {sessions.length > 1 && <LogOut everywhere />}
+      </div>
     </section>
   );
 }
