@@ -143,7 +143,7 @@ async function start(
   const eventFeed = openEventFeed(ports);
   stack.push('event feed', () => eventFeed.close());
   const imports = startImportRunner(ports, config, async (task) =>
-    (await import('../import/member/importer.ts')).importAsMember(task, ports, config.media),
+    (await import('../import/member/importer.ts')).importAsMember(task, ports, config),
   );
   stack.push("members' imports", () => imports.close());
   const services: NetworkServices = {

@@ -1,7 +1,14 @@
 import type { Texts } from '../text.ts';
 
 export const exportTexts = {
-  'export.title': { en: 'Your data', de: 'Deine Daten', es: 'Tus datos', fr: 'Tes données', ja: 'あなたのデータ', ar: 'بياناتك' },
+  'export.title': {
+    en: 'Export your data',
+    de: 'Deine Daten exportieren',
+    es: 'Exportar tus datos',
+    fr: 'Exporter tes données',
+    ja: 'データのエクスポート',
+    ar: 'تصدير بياناتك',
+  },
   'export.intro': {
     en: 'Download a ZIP archive of your posts, images and lists. It contains pages that you can open in a browser, and files for importing into other networks.',
     de: 'Lade ein ZIP-Archiv mit deinen Beiträgen, Bildern und Listen herunter: als Seiten für deinen Browser und als Dateien für andere Netzwerke.',

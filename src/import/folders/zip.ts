@@ -75,7 +75,7 @@ function zipFolder(zipPath: string, prefix: string, entries: Entries): Folder {
   for (const name of entries.keys()) if (name.startsWith(prefix)) names.add(name.slice(prefix.length).split('/', 1)[0]!);
   function file(name: string): PackedFile | undefined {
     const [entry, path] = [entries.get(prefix + name), `${zipPath}/${prefix}${name}`];
-    return entry && { path, read: () => readEntry(zipPath, entry, path) };
+    return entry && { path, bytes: entry.uncompressedSize, read: () => readEntry(zipPath, entry, path) };
   }
   return {
     path: `${zipPath}/${prefix}`.slice(0, -1),

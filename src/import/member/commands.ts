@@ -29,6 +29,7 @@ const allowed: { readonly [Type in Command['type']]?: ImportedKind } = {
   ChangeLock: 'settings',
   UpdateProfile: 'settings',
   ChangeFaces: 'settings',
+  SetFollowOptions: 'settings',
   FollowTag: 'settings',
   MuteWord: 'settings',
   CreateFilter: 'settings',

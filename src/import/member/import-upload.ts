@@ -1,8 +1,11 @@
 import { writeFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { limits } from '../../config/limits.ts';
 import { MediaError } from '../../media/image.ts';
 import { noPassword } from '../../network/identity/accounts/login-methods.ts';
-import { addCount, type ImportPhase, type ImportReport } from '../../network/reporting/import/importer.ts';
+import { addCount, type ImportPhase, type ImportReport, ImportStopped } from '../../network/reporting/import/importer.ts';
 import { systemClock } from '../../platform/clock.ts';
+import { freeBytes } from '../../platform/disk/disk-space.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import { checkFiles } from '../check-files.ts';
 import type { ImportContext } from '../context.ts';
@@ -67,6 +70,7 @@ function createUploader(gateway: GatewayCalls, path: string): ImageUploader {
   async function withUnpacked<Value>(file: InputFile, call: () => Promise<ImageResult<Value>>): Promise<Value> {
     // An upload must never refer to a file on the server.
     if (typeof file === 'string') throw new MediaError('media-not-found');
+    if ((await freeBytes(dirname(path))) < file.bytes + limits.mediaFreeBytesMin) throw new ImportStopped('no-space');
     await writeFile(path, file.read());
     const result = await call();
     if ('rejected' in result) throw new MediaError(result.rejected);

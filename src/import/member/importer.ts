@@ -1,3 +1,5 @@
+import { stat } from 'node:fs/promises';
+import { limits } from '../../config/limits.ts';
 import type { Config } from '../../config/config.ts';
 import { viewerOf } from '../../gateway/context.ts';
 import { MediaError } from '../../media/image.ts';
@@ -16,16 +18,20 @@ type Ports = Parameters<typeof watchThrottle>[0] & Parameters<typeof openUploade
 const readModelWaitsMax = 120;
 
 /** The gateway's side of a member's import. See `Importer`. */
-export async function importAsMember(task: ImportTask, ports: Ports, media: Config['media']): Promise<void> {
+export async function importAsMember(task: ImportTask, ports: Ports, config: Pick<Config, 'media' | 'ffmpeg'>): Promise<void> {
   const { context, path, followersOnly, server, report } = task;
   const user = await loadOrWait(context, context.loaders.users, viewerOf(context));
   if (user === null) throw new ImportStopped('account-inactive');
   const member = { handle: user.handle, joinedAt: user.createdAt };
-  const site = { host: new URL(context.clientInfo.publicUrl).host, namespace: ports.log.namespace, hasMediaStore: media !== undefined };
+  const site = {
+    host: new URL(context.clientInfo.publicUrl).host,
+    namespace: ports.log.namespace,
+    hasMediaStore: config.media !== undefined,
+  };
   const throttle = await watchThrottle(ports);
   let uploader: ImageUploader | undefined;
   try {
-    uploader = await openUploader(ports, media);
+    uploader = await openUploader(ports, config, task.signal);
     const skipped = await runReader({ path, followersOnly, server, ...member, ...site }, createCalls(task, throttle, uploader), task);
     for (const [reason, count] of Object.entries(skipped)) addCount(report.skipped, reason as SkipReason, count);
     await waitForReadModels(task);
@@ -59,7 +65,8 @@ function createCalls(task: ImportTask, throttle: Throttle, uploader: ImageUpload
     findExistingPosts: (ids) => uploader!.findExistingPosts(ids),
     checkImage: (path) => decode(() => uploader!.check(path)),
     async uploadImage(path, caption, purpose) {
-      await task.charge('images', 1);
+      // A video counts as the number of the largest images that it would take to match its size.
+      await task.charge('images', Math.ceil((await stat(path)).size / limits.mediaBytesMax));
       return decode(() => uploader!.upload(viewerOf(context), path, caption, purpose));
     },
   };

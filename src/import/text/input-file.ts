@@ -2,6 +2,8 @@
 export interface PackedFile {
   /** For messages, such as `/home/ada/twitter.zip/data/tweets.js`. */
   readonly path: string;
+  /** The unpacked size. Reading fails if the content is larger. */
+  readonly bytes: number;
   /** @throws {ImportFileError} */
   read(): AsyncIterable<Buffer>;
 }

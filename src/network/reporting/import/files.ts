@@ -13,17 +13,19 @@ export const folderPrefix = 'starling-import-';
 /** A running import touches its folder every second. */
 export const abandonedMs = 5 * 60_000;
 
+/** More than other uploads leave free, so that they still work while an archive is on the disk. */
+const reservedBytes = 2 * limits.mediaFreeBytesMin;
+
 /** Free space is checked repeatedly, because other uploads use it too. */
 const spaceCheckBytes = 16 * 1024 ** 2;
 
 /**
- * Streams an upload to disk, and leaves `reservedBytes` free there. A failure leaves `body` open, so that the client gets a response.
+ * Streams an upload to disk. A failure leaves `body` open, so that the client gets a response.
  * @throws {ImportStopped}
  */
 export async function receiveFile(
   body: Readable,
   { path, report, signal }: Pick<ImportTask, 'path' | 'report' | 'signal'>,
-  reservedBytes: number,
   clock: Clock,
 ): Promise<void> {
   const { total } = report.progress;

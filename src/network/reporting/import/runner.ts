@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import type { Config } from '../../../config/config.ts';
-import { limits } from '../../../config/limits.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
@@ -37,9 +36,8 @@ type Ports = Pick<NetworkServices, 'database' | 'clock' | 'logger'>;
 
 export function startImportRunner(ports: Ports, { media, rates }: Pick<Config, 'media' | 'rates'>, importer: Importer): ImportRunner {
   const { database, clock, logger } = ports;
-  // The system's temporary folder is often in memory, so prefer the media disk. Images must still fit there during an import.
-  const [parent, reservedBytes] =
-    media && 'folder' in media ? [join(media.folder, 'incoming'), 2 * limits.mediaFreeBytesMin] : [tmpdir(), limits.mediaFreeBytesMin / 2];
+  // The system's temporary folder is often in memory, so prefer the media disk.
+  const parent = media && 'folder' in media ? join(media.folder, 'incoming') : tmpdir();
   const running = new Map<AbortController, Promise<unknown>>();
   const turns = new Semaphore(1);
   const stopSweeping = repeat(ports, { intervalMs: abandonedMs, firstMs: 0, failure: 'could not remove abandoned archives' }, () =>
@@ -58,7 +56,7 @@ export function startImportRunner(ports: Ports, { media, rates }: Pick<Config, '
     try {
       await mkdir(folder, { mode: 0o700 });
       const task = { ...options, context, report, signal, path: join(folder, 'upload'), charge: await createCharge(started) };
-      await receiveFile(body, task, reservedBytes, clock);
+      await receiveFile(body, task, clock);
       report.progress = { phase: 'queued', done: 0, total: 0 };
       if (!(await renewImport(database, id, report))) stopping.abort();
       onReceived();

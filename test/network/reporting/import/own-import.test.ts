@@ -19,6 +19,7 @@ import {
   writeFolder,
   zipped,
 } from '../../../support/archives.ts';
+import { ffmpeg, ffmpegMissing, generateClip, pattern } from '../../../support/clips.ts';
 import { download, sample } from '../../../support/images.ts';
 import { importClient } from '../../../support/import-client.ts';
 import { createTempDir } from '../../../support/temp-dir.ts';
@@ -39,7 +40,7 @@ beforeAll(async () => {
   folder = await createTempDir('own-import');
   const extension = join(folder.path, 'rules.mjs');
   await writeFile(extension, rule);
-  system = await startWholeSystem({ extension, rates: 'follows=3,posts=10,uploads=10', publicUrl: 'https://here.example' });
+  system = await startWholeSystem({ extension, ffmpeg, rates: 'follows=3,posts=10,uploads=10', publicUrl: 'https://here.example' });
 });
 afterEach(async () => {
   vi.unstubAllGlobals();
@@ -98,6 +99,14 @@ describe('formats', () => {
     expect((await cyd.run(bytes)).imported).toEqual({ posts: 2, settings: 1 });
     for (const handle of ['ben', 'cyd']) expect(await postsOn(named, handle)).toEqual([{ text: 'Older' }, { text: 'Hello @named' }]);
     expect(await named.ask('{ unreadNotifications user(handle: "old") { id } }')).toEqual({ unreadNotifications: 1, user: null });
+  });
+
+  test('imports a video', async ({ skip }) => {
+    if (ffmpegMissing) skip(ffmpegMissing);
+    const file = await mastodon([{ attachment: [{ mediaType: 'video/mp4', url: 'a.mp4' }] }], {
+      'a.mp4': await generateClip('mp4', pattern()),
+    });
+    expect((await (await member('filmer')).run(file)).imported).toEqual({ posts: 1, images: 1 });
   });
 
   test('a follow list respects blocks, private accounts and the rate limit, and creates no account', async () => {
@@ -225,7 +234,7 @@ describe('uploads', () => {
   test('refuses a file that does not fit on the disk', async () => {
     const report = { progress: { phase: 'uploading', done: 0, total: 2 ** 60 } } as ImportReport;
     const task = { path: join(folder.path, 'upload'), report, signal: quiet.signal };
-    await expect(receiveFile(Readable.from(['x']), task, 0, systemClock)).rejects.toMatchObject({ code: 'no-space' });
+    await expect(receiveFile(Readable.from(['x']), task, systemClock)).rejects.toMatchObject({ code: 'no-space' });
   });
 
   test('removes only abandoned archives', async () => {

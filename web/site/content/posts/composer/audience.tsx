@@ -1,4 +1,5 @@
 import { useEffect, useId, useState } from 'preact/hooks';
+import { isMembersOnly } from '../../../../base/site.ts';
 import { t } from '../../../../base/texts.ts';
 import { Icon } from '../../../../ui/icon.tsx';
 import { draftOf, isDraftEmpty, saveDraft } from '../../../model/drafts.ts';
@@ -10,11 +11,12 @@ import './audience.css';
 
 const QuotePolicyField = lazy(async () => (await import('../../quotes/policy.tsx')).QuotePolicyField, { hideSpinner: true });
 
-const visibilities = {
-  PUBLIC: { icon: 'globe', name: t('composer.public'), hint: t('composer.publicHint') },
-  UNLISTED: { icon: 'quiet', name: t('posts.unlisted'), hint: t('composer.unlistedHint') },
-  FOLLOWERS: { icon: 'lock', name: t('posts.followersOnly'), hint: t('composer.followersOnlyHint') },
-} as const;
+const visibilities = () =>
+  ({
+    PUBLIC: { icon: 'globe', name: isMembersOnly.value ? t('membersOnly.audience') : t('composer.public'), hint: t('composer.publicHint') },
+    UNLISTED: { icon: 'quiet', name: t('posts.unlisted'), hint: t('composer.unlistedHint') },
+    FOLLOWERS: { icon: 'lock', name: t('posts.followersOnly'), hint: t('composer.followersOnlyHint') },
+  }) as const;
 
 /** A button that states who can see a draft and reply to it, and expands to change that. A reply follows its thread's reply control. */
 export function AudienceControl({ draftKey, isReply }: { readonly draftKey: string; readonly isReply: boolean }) {
@@ -30,7 +32,7 @@ export function AudienceControl({ draftKey, isReply }: { readonly draftKey: stri
   );
   // The panel closes when the draft is posted.
   useEffect(() => (hasContent ? () => setOpen(false) : undefined), [hasContent]);
-  const { icon, name, hint } = visibilities[visibility];
+  const { icon, name, hint } = visibilities()[visibility];
   const isReplyLimited = !isReply && whoMayAnswer !== 'EVERYBODY';
   const isQuoteLimited = !isFollowersOnly && quotePolicy !== 'EVERYBODY';
   const summary = [name, isReplyLimited && t('composer.repliesLimited'), isQuoteLimited && t('quotePolicy.limited')]
@@ -67,7 +69,7 @@ function VisibilityChoices({ draftKey }: { readonly draftKey: string }) {
   const group = useId();
   return (
     <div role="radiogroup" aria-label={t('composer.visibility')}>
-      {Object.entries(visibilities).map(([value, { name, hint }]) => (
+      {Object.entries(visibilities()).map(([value, { name, hint }]) => (
         <label key={value} class="check">
           <input
             type="radio"
