@@ -53,7 +53,7 @@ describe.skipIf((await findBrowser()) === undefined)('a members-only site (skipp
   test('a visitor learns that an invitation is needed, joins with one, and fills in a profile', async () => {
     await site.system.setRegistration('INVITED');
     const window = await open('/');
-    await window.locator('.hero').getByText('invitation').waitFor();
+    await window.getByText('Signing up requires an invitation').waitFor();
     expect(await axeViolations(window, 'main')).toEqual([]);
     const { createInvitation } = await site.root.ask('mutation { createInvitation(input: { uses: 1, days: 1 }) { invitation { url } } }');
     await window.goto(createInvitation.invitation.url);

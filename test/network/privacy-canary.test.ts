@@ -293,7 +293,7 @@ describe('on a members-only site', () => {
       );
       return [...responses].flatMap(([request, text]) => (content.test(text) ? request : []));
     }
-    expect(await findLeaks([...known, ...requestsOf(readers.at(-1)!)])).toEqual([]);
+    expect(await findLeaks([...known, `/logo/${avatarId}`, ...requestsOf(readers.at(-1)!)])).toEqual([]);
     await setMembersOnly(false);
     expect.soft((await findLeaks(known)).toSorted()).toEqual(known.toSorted());
     await setMembersOnly(true);

@@ -19,6 +19,7 @@ import './welcome.css';
 export function Welcome() {
   const timeline = isMembersOnly.value ? undefined : publicTimeline();
   const { name, description } = identity.value;
+  const obstacle = useSignUpObstacle();
   useTitle('');
   return (
     <>
@@ -27,12 +28,15 @@ export function Welcome() {
         <div>
           <h1 dir="auto">{name === 'Starling' ? t('welcome.headline') : name}</h1>
           <p dir="auto">{description || t('welcome.tagline')}</p>
-          <CallToAction />
+          <a class="button main" href={siteUrl(obstacle ? '/login' : '/join')}>
+            {obstacle ? t('login.logIn') : t('welcome.createAccount')}
+          </a>
           <div class="site-links">
             <SiteLinks />
           </div>
         </div>
       </section>
+      {obstacle && <p class="welcome-note">{obstacle}</p>}
       {timeline ? (
         <>
           <DemoUsers />
@@ -50,8 +54,8 @@ export function Welcome() {
   );
 }
 
-/** Offers to sign up only if the visitor can, and otherwise says why not. */
-function CallToAction() {
+/** Returns the reason why the visitor cannot sign up, if there is one. */
+function useSignUpObstacle(): string | undefined {
   const [mode, setMode] = useState<Joining>('OPEN');
   useEffect(
     () =>
@@ -61,13 +65,6 @@ function CallToAction() {
       ),
     [],
   );
-  const obstacle = mode === 'CLOSED' ? t('signUp.closed') : mode === 'INVITED' && !savedInvitation.value && t('signUp.needsInvitation');
-  return (
-    <>
-      <a class="button main" href={siteUrl(obstacle ? '/login' : '/join')}>
-        {obstacle ? t('login.logIn') : t('welcome.createAccount')}
-      </a>
-      {obstacle && <b>{obstacle}</b>}
-    </>
-  );
+  if (mode === 'CLOSED') return t('signUp.closed');
+  return mode === 'INVITED' && !savedInvitation.value ? t('signUp.needsInvitation') : undefined;
 }
