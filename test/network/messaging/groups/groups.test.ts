@@ -147,7 +147,7 @@ test('a message that is on its way when someone leaves sends them no Web Push no
   await cem.act('follow', `handle: "${ann.handle}"`);
   const device = pushService.newDevice(await query(ann, 'webPushKey'));
   await cem.ask('mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { userErrors { code } } }', {
-    input: device.subscription,
+    input: { ...device.subscription, mentions: false, answers: false },
   });
   await group.leave(ben);
   const late = await hold(system, () => group.send(ann, 'too late'));
