@@ -33,6 +33,6 @@ export const quoteEvents = {
 };
 
 /** Applies the event to a row in memory, with the same result as the projection. */
-export function rowAfterPolicyChange({ quotePolicy: _, ...row }: PostRow, { policy }: Pick<QuotePolicyChanged, 'policy'>): PostRow {
+export function rowAfterPolicyChange({ quotePolicy: _policy, ...row }: PostRow, { policy }: Pick<QuotePolicyChanged, 'policy'>): PostRow {
   return policy === 'everybody' ? row : { ...row, quotePolicy: policy };
 }

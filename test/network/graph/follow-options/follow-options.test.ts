@@ -114,7 +114,7 @@ test('the follow CSV carries the options out and in', async () => {
   await relate(reader, 'follow', author, { notify: true, reblogs: false });
   const file = join(await tempDir('options'), 'export.zip');
   await system.runJob({ job: 'export-user', arguments: { handle: reader.handle, file } }, quiet);
-  const csv = await readZip(file, 'following_accounts.csv');
+  const csv = readZip(file, 'following_accounts.csv');
   const [, server] = /@(.+),false,true,\n/.exec(csv)!;
   const follows = join(await writeFolder({ 'following_accounts.csv': csv }), 'following_accounts.csv');
   await runImport(system, { follows, author: other.handle, server });
