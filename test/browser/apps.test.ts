@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -24,6 +25,7 @@ import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
+import { ffmpegMissing, phoneClip } from '../support/clips.ts';
 
 const chromium = await findBrowser();
 const tootProgram = '/usr/bin/toot';
@@ -125,6 +127,12 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     });
     expect(await web.evaluate('(async () => await masto.v1.mutes.list())()')).toMatchObject([{ acct: 'bore' }]);
     await toot('unmute', 'bore');
+    if (!ffmpegMissing) {
+      const clip = join(directory.path, 'IMG_0001.MOV');
+      await writeFile(clip, await phoneClip());
+      await toot('post', 'In flight', '--media', clip);
+      expect((await toot('timeline', '--once')).stdout).toContain('/original.mp4');
+    }
 
     await site.follow(`${url}/settings/account`);
     const session = site.getByRole('listitem').filter({ hasText: 'App: Perch' });

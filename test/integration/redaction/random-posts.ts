@@ -11,7 +11,7 @@ export function newPost(turn: Turn) {
     details: {
       ...editableDetails(turn),
       visibility: pick([undefined, undefined, 'unlisted', 'followers']),
-      ...(oneIn(2) && { media: [image(), image()] }),
+      ...(oneIn(2) && { media: [image(), { ...image(), playback: { type: 'audio', durationMs: 1_000 } }] }),
       ...(oneIn(4) && { quote: anyPost(turn) }),
       ...(oneIn(3) && { poll: { options: [marker(), marker()], endsAt: time + 1_000_000 } }),
       ...(oneIn(4) && { to: [otherId] }),

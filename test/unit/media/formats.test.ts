@@ -33,6 +33,15 @@ test.each([{ media: [image] }, ...supported, ...unsupported])(
   },
 );
 
+test('video and audio require event generation 5 and message format 7', () => {
+  const media = [{ ...image, playback: { type: 'video', durationMs: 1_000, frameRate: 30 } }];
+  expect(readBack(post({ media }))).toEqual(post({ media }));
+  for (const type of ['PostCreated', 'PostEdited', 'MessageSent'])
+    expect(generationOf({ type, media, details: { media } } as never, eventTypes)).toBe(5);
+  for (const type of ['CreatePost', 'EditPost', 'SendMessage'])
+    expect(requiredFormat([{ command: { type, media, details: { media } } as never }], decider)).toBe(7);
+});
+
 test('profile images require event generation 4, but a bio or an unlisted post does not', () => {
   const changed = { type: 'ProfileChanged', avatar: image, header: null } as const;
   expect(encodeEvent(changed, eventTypes)).toEqual(['ProfileChanged', 2, null, null, { avatar: image, header: null }]);

@@ -1,4 +1,5 @@
-import { readdir } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
+import { request } from 'node:http';
 import { join } from 'node:path';
 import { createRestAPIClient } from 'masto';
 import sharp from 'sharp';
@@ -11,13 +12,15 @@ import { download, formOf, postImages, sample, upload } from '../../../support/i
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
+import { tempDir } from '../../../support/temp-dir.ts';
+import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 
 let system: WholeSystem;
 let url: string, other: string, token: string;
 let video: Buffer, slow: Buffer;
 beforeAll(async () => {
   if (ffmpegMissing) return;
-  system = await startWholeSystem({ ffmpeg });
+  system = await startWholeSystem({ ffmpeg, operators: 'ada' });
   [url, other] = system.urls;
   ({ token } = await register(url, 'ada'));
   [video, slow] = await Promise.all([generateClip('mp4', `${pattern('64x48', 4)} ${tone(4)} -movflags +faststart`), slowClip()]);
@@ -208,4 +211,53 @@ test('limits the size of unused uploads', async () => {
   await Promise.all([upload(url, cy.token), upload(url, cy.token)]);
   await sql('update starling.uploads set bytes = $2 where owner = $1', cy.userId, limits.uploadsUnusedBytesMax / 2);
   expect((await start(video, cy.token)).error.message).toContain('too many large files');
+});
+
+test('an abandoned upload frees its place in the queue', async () => {
+  const headers = { authorization: `Bearer ${token}`, 'content-type': 'multipart/form-data; boundary=b' };
+  const incoming = join(system.node.directory.path, 'media/incoming');
+  for (let count = 0; count <= limits.clipsWaitingPerUserMax; count++) {
+    const sending = request(`${url}/media`, { method: 'POST', headers }).on('error', () => undefined);
+    sending.write('--b\r\nContent-Disposition: form-data; name="file"; filename="a"\r\n\r\n');
+    sending.write(video);
+    const received = async () => (await readFile(join(incoming, `${(await readdir(incoming))[0]}/sent`)).catch(() => '')).length > 0;
+    await eventually(received, 'the file is being received');
+    sending.destroy();
+    await noTemporaryFiles();
+  }
+});
+
+test('a video is exported and imported, kept as evidence, and swept after its deletion', async () => {
+  const dora = await register(url, 'dora');
+  const { id } = await upload(url, dora.token, formOf(video, { description: 'Bars' }));
+  const { post } = await postImages(url, dora.token, [{ id }]);
+  const mutate = (field: string, as: string) => gql(url, `mutation { ${field} { position } }`, {}, as).then(() => system.caughtUp());
+  const quiet = { signal: new AbortController().signal, report: () => undefined };
+  const file = join(await tempDir('clips'), 'dora.zip');
+  await system.caughtUp();
+  await system.runJob({ job: 'export-user', arguments: { handle: 'dora', file } }, quiet);
+  const target = await startWholeSystem({ ffmpeg });
+  onTestFinished(() => target.stop());
+  await target.runJob({ job: 'import', arguments: { posts: file } }, quiet);
+  await target.caughtUp();
+  expect(await (await fetch(`${target.urls[0]}/rest/tweet/dora`)).json()).toMatchObject([
+    { media: [{ description: 'Bars', playback: { type: 'VIDEO' } }] },
+  ]);
+
+  async function sweepTwoDays(): Promise<void> {
+    for (let day = 0; day < 2; day++) {
+      await sql(`update starling.uploads set lease_ends = lease_ends - interval '25 hours' where id = $1`, id);
+      await sweep({ ...system.services, log: system.node.log });
+    }
+  }
+  await mutate(`report(input: { postId: "${post.id}", reason: "abuse" })`, token);
+  await mutate(`deletePost(input: { id: "${post.id}" })`, dora.token);
+  await sweepTwoDays();
+  const { moderation } = await gql(url, '{ moderation { cases(first: 1) { post { pictures { url playback { url } } } } } }', {}, token);
+  const [evidence] = moderation.cases[0].post.pictures;
+  expect((await download(evidence.url)).headers['content-type']).toBe('image/webp');
+  expect((await download(evidence.playback.url)).headers['content-type']).toBe('video/mp4');
+  await mutate(`decide(input: { handle: "dora", postId: "${post.id}", measures: [] })`, token);
+  await sweepTwoDays();
+  expect(await system.services.images.storage!.store.get(`${id}.original`)).toBeUndefined();
 });

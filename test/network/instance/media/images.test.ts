@@ -93,6 +93,7 @@ describe('an upload is rejected', () => {
     ['text', 422, 'unreadable', 'not an image', file('not-a-picture.jpg')],
     ['SVG', 422, 'type-unsupported', 'SVG files', file('drawing.svg')],
     ['TIFF', 422, 'type-unsupported', 'TIFF files', async () => formOf(await plain(8, 8).tiff().toBuffer())],
+    ['a video without ffmpeg', 422, 'type-unsupported', 'installing ffmpeg', () => formOf(Buffer.from('\0\0\0\x14ftypqt  '))],
     ['an empty file', 422, 'unreadable', 'not an image', () => formOf(Buffer.alloc(0))],
     ['128 megapixels', 422, 'too-large', '70', file('too-many-pixels.png')],
     [
@@ -294,4 +295,14 @@ describe('posts and profiles', () => {
     expect(seen).toEqual({ post: null, hashtagTimeline: { edges: [] } });
     expect([await statusOf(unsigned(url)), await statusOf(url)]).toEqual([404, 200]);
   });
+});
+
+test('without ffmpeg, GraphQL and the instance document offer no video or audio', async () => {
+  expect((await gql(system.url, '{ uploadLimits { video { bytesMax } audio { bytesMax } } }')).uploadLimits).toEqual({
+    video: null,
+    audio: null,
+  });
+  const instance = (await download(`${system.url}/api/v2/instance`)).bytes.toString();
+  expect(instance).toContain('"video_size_limit":0');
+  expect(instance).not.toMatch(/"(video|audio)\//);
 });

@@ -51,14 +51,23 @@ export function Player({ clip: { playback, previewUrl, description }, isHidden, 
           {!isVideo && <img src={previewUrl} alt="" loading="lazy" />}
           {isVideo ? <video {...shared} poster={previewUrl} playsInline /> : <audio {...shared} />}
           {state !== 'started' && (
-            <button class="gallery-cover" type="button" aria-label={isVideo ? t('clips.playVideo') : t('clips.playAudio')} onClick={play}>
+            <button
+              class="gallery-cover"
+              type="button"
+              aria-label={`${isVideo ? t('clips.playVideo') : t('clips.playAudio')} (${formatDuration(seconds)})`}
+              onClick={play}
+            >
               <span class="image-overlay player-start" dir="ltr">
                 <Icon name="play" />
                 {formatDuration(seconds)}
               </span>
             </button>
           )}
-          {state === 'failed' && <p class="player-error" role="alert">{t('clips.loadFailed')}</p>}
+          {state === 'failed' && (
+            <p class="player-error" role="alert">
+              {t('clips.loadFailed')}
+            </p>
+          )}
           {description && (
             <details class="player-description">
               <summary>{t('clips.description')}</summary>
@@ -77,5 +86,8 @@ function pauseOthers({ target }: Event): void {
 
 /** Returns `0:07`, `12:34` or `1:02:03`. */
 function formatDuration(seconds: number): string {
-  return new Date(Math.max(1, Math.round(seconds)) * 1_000).toISOString().slice(11, 19).replace(/^(00:)?0?/, '');
+  return new Date(Math.max(1, Math.round(seconds)) * 1_000)
+    .toISOString()
+    .slice(11, 19)
+    .replace(/^(00:)?0?/, '');
 }
