@@ -15,6 +15,8 @@ import type { WholeSystem } from '../../../support/whole-system.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 
+const quiet = { signal: new AbortController().signal, report: () => undefined };
+
 let system: WholeSystem;
 let url: string, other: string, token: string;
 let video: Buffer, slow: Buffer;
@@ -22,7 +24,8 @@ beforeAll(async () => {
   if (ffmpegMissing) return;
   system = await startWholeSystem({ ffmpeg, operators: 'ada' });
   [url, other] = system.urls;
-  ({ token } = await register(url, 'ada'));
+  await system.runJob({ job: 'create-user', arguments: { handle: 'ada', password: 'correct horse' } }, quiet);
+  ({ token } = (await gql(url, `mutation { login(input: { handle: "ada", password: "correct horse" }) { token } }`)).login);
   [video, slow] = await Promise.all([generateClip('mp4', `${pattern('64x48', 4)} ${tone(4)} -movflags +faststart`), slowClip()]);
 });
 afterAll(() => system?.stop());
@@ -231,8 +234,8 @@ test('a video is exported and imported, kept as evidence, and swept after its de
   const dora = await register(url, 'dora');
   const { id } = await upload(url, dora.token, formOf(video, { description: 'Bars' }));
   const { post } = await postImages(url, dora.token, [{ id }]);
-  const mutate = (field: string, as: string) => gql(url, `mutation { ${field} { position } }`, {}, as).then(() => system.caughtUp());
-  const quiet = { signal: new AbortController().signal, report: () => undefined };
+  const mutate = (field: string, as: string) =>
+    gql(url, `mutation { ${field} { userErrors { code } } }`, {}, as).then(() => system.caughtUp());
   const file = join(await tempDir('clips'), 'dora.zip');
   await system.caughtUp();
   await system.runJob({ job: 'export-user', arguments: { handle: 'dora', file } }, quiet);
@@ -257,7 +260,7 @@ test('a video is exported and imported, kept as evidence, and swept after its de
   const [evidence] = moderation.cases[0].post.pictures;
   expect((await download(evidence.url)).headers['content-type']).toBe('image/webp');
   expect((await download(evidence.playback.url)).headers['content-type']).toBe('video/mp4');
-  await mutate(`decide(input: { handle: "dora", postId: "${post.id}", measures: [] })`, token);
+  await mutate(`decide(input: { handle: "dora", postId: "${post.id}", measures: [], words: "" })`, token);
   await sweepTwoDays();
   expect(await system.services.images.storage!.store.get(`${id}.original`)).toBeUndefined();
 });

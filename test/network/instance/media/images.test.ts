@@ -12,6 +12,7 @@ import { eventually } from '../../../support/wait-for.ts';
 import { startMediaSystem } from './system.ts';
 import type { MediaUser, MediaSystem } from './system.ts';
 import sharp from 'sharp';
+import { gql } from '../../../support/graphql-client.ts';
 
 let system: MediaSystem;
 let ada: MediaUser;

@@ -54,7 +54,7 @@ export function Player({ clip: { playback, previewUrl, description }, isHidden, 
             <button
               class="gallery-cover"
               type="button"
-              aria-label={`${isVideo ? t('clips.playVideo') : t('clips.playAudio')} (${formatDuration(seconds)})`}
+              aria-label={`${isVideo ? t('clips.playVideo') : t('clips.playAudio')} ${formatDuration(seconds)}`}
               onClick={play}
             >
               <span class="image-overlay player-start" dir="ltr">
