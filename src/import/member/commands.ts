@@ -81,7 +81,7 @@ export class MemberCommands {
   /** Returns the command to send, or the reason to skip it. */
   async #screen(context: Context, unchecked: Command): Promise<Command | SkipReason> {
     if (allowed[unchecked.type] === undefined) return unchecked.type === 'EditPost' ? 'edits' : 'other';
-    const command = definitionOf(unchecked, decider).parse({ ...unchecked }) as Command | undefined;
+    const command = definitionOf(unchecked, decider).parse({ ...unchecked });
     if (command === undefined) return 'invalid';
     if (command.type === 'ImportPost') return this.#screenPost(context, command);
     if (command.type !== 'FollowUser') return command;

@@ -53,7 +53,9 @@ test('every message is used', () => {
 test.for(['en', 'de', 'es', 'fr', 'ja', 'ar'] as const)(
   'in %s, no message hard-codes the site name or uses Eastern Arabic digits',
   (language) => {
-    expect(Object.entries(translationsOf(language)).filter(([, text]) => /Starling|[٠-٩]/.test(JSON.stringify(text)))).toEqual([]);
+    // These two name the software that an archive comes from.
+    const texts = Object.entries(translationsOf(language)).filter(([id]) => !['import.intro', 'error.importUnrecognized'].includes(id));
+    expect(texts.filter(([, text]) => /Starling|[٠-٩]/.test(JSON.stringify(text)))).toEqual([]);
   },
 );
 
@@ -82,7 +84,7 @@ interface Syntax {
 }
 
 const textAttributes = /^(aria-label|alt|title|placeholder|label|text|hint|submit|description|empty)$/;
-const sameEverywhere = /^(Starling|API)$/;
+const sameEverywhere = /^(Starling|API|mastodon\.social)$/;
 
 /** `isShown` is true if the value of this syntax node is displayed to users. */
 function untranslatedIn(syntax: unknown, isShown = false): string[] {

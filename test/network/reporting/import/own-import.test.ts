@@ -44,7 +44,8 @@ beforeAll(async () => {
 });
 afterEach(async () => {
   vi.unstubAllGlobals();
-  await expect.poll(() => readdir(join((system.node.media as { folder: string }).folder, 'incoming')), { timeout: 10_000 }).toEqual([]);
+  const incoming = join((system.node.media as { folder: string }).folder, 'incoming');
+  await eventually(async () => (await readdir(incoming)).length === 0, 'the temporary files are removed');
 });
 afterAll(async () => {
   await system?.stop();
