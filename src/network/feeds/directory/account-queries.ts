@@ -46,6 +46,10 @@ const roleConditions = {
   NONE: (operators: string) => `id <> all(${operators}::uuid[] || ${moderatorIds})`,
 };
 
+/** `offset 0` makes PostgreSQL start from the matches, instead of scanning all users in the order of the page. */
+const usersNamed = (query: string): string => `(select id, place, created_at from ${live}.users
+  where id = any(array(select user_id from ${live}.user_words where ${userWordsSql} @@ ${query}::tsquery)) offset 0) users`;
+
 const rows: Rows<ModeratedAccount, AccountRow> = {
   columns: `page.place, ${moderatedAccountColumns}`,
   from: `join ${live}.users using (id)`,
@@ -57,9 +61,9 @@ export function searchAccounts(db: Queryable, logId: LogId, search: AccountSearc
   const values: unknown[] = [];
   // `readPage` uses the first two parameters.
   const bind = (value: unknown) => `$${values.push(value) + 2}`;
+  const source = words ? usersNamed(bind(prefixQuery(words))) : `${live}.users`;
   const conditions = [
     `not ${isDeleted('users.id')}`,
-    words && `id in (select user_id from ${live}.user_words where ${userWordsSql} @@ ${bind(prefixQuery(words))}::tsquery)`,
     state && stateConditions[state],
     role && roleConditions[role](bind(plainArray(operators))),
     joinedAfter != null && `created_at >= ${bind(joinedAfter)}`,
@@ -69,9 +73,9 @@ export function searchAccounts(db: Queryable, logId: LogId, search: AccountSearc
   ].filter(Boolean);
   const list: List = {
     // Each combination of filters is a statement of its own, so that it can use the best index.
-    name: `accounts ${hash('sha256', conditions.join()).slice(0, 16)}`,
+    name: `accounts ${hash('sha256', [source, ...conditions].join()).slice(0, 16)}`,
     schema: live,
-    entries: (condition) => `select id, place from ${live}.users where ${[...conditions, condition].join(' and ')}`,
+    entries: (condition) => `select id, place from ${source} where ${[...conditions, condition].join(' and ')}`,
   };
   return readPage(db, logId, list, rows, range, values);
 }
