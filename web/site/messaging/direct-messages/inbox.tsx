@@ -36,7 +36,7 @@ export function Inbox() {
           {t('messages.new')}
         </button>
       </PageHeader>
-      <div class="tabs" role="group" aria-label={t('messages.title')}>
+      <div class="tabs inbox-tabs" role="group" aria-label={t('messages.title')}>
         <button type="button" aria-pressed={folder === 'inbox'} onClick={() => setFolder('inbox')}>
           {t('messages.conversations')} <Unread count={counts.conversations} />
         </button>
