@@ -73,6 +73,7 @@ const needsLogin = [
   'makeLoginLink',
   'makeRecoveryCode',
   'proveByPassword',
+  'redeemSetupLink',
   'removeEmail',
   'removePasskey',
   'removePassword',

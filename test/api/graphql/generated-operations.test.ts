@@ -135,7 +135,7 @@ const open = new Set(
   staff userTimeline throughput threadChanges postChanges
   about registrationOpen invitationValid register login loginByLink recoverAccount beginPasskeyLogin loginByPasskey
   appRequest identityProvider beginProviderLogin loginByProvider joinByProvider
-  sendsMail accountLink confirmEmail undoEmailChange requestPasswordReset resetPassword`.split(/\s+/),
+  setupLink redeemSetupLink sendsMail accountLink confirmEmail undoEmailChange requestPasswordReset resetPassword`.split(/\s+/),
 );
 
 test.each(['query', 'mutation', 'subscription'] as const)(

@@ -619,7 +619,7 @@ const version1: Record<
     recordedOf({ type: 'CommandNoted' }),
   ],
   EmailDigestsChosen: written('["EmailDigestsChosen",1,true]', { type: 'EmailDigestsChosen', enabled: true }),
-  OperatorsChanged: written(`["OperatorsChanged",1,"${otherId}"]`, { type: 'OperatorsChanged', operatorIds: [otherId] }),
+  OperatorsChanged: written(`["OperatorsChanged",1,["${otherId}"]]`, { type: 'OperatorsChanged', operatorIds: [otherId] }),
   SiteLogoChanged: written('["SiteLogoChanged",1,null]', { type: 'SiteLogoChanged', logo: null }),
   SiteDescribed: [
     `[1,"site",3,8,1763700000123,null,[["SiteDescribed",1,"9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21","Be kind","7b","A class","Room 4","None","de"]]]`,

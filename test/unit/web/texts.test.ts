@@ -84,7 +84,7 @@ interface Syntax {
 }
 
 const textAttributes = /^(aria-label|alt|title|placeholder|label|text|hint|submit|description|empty)$/;
-const sameEverywhere = /^(Starling|API|mastodon\.social)$/;
+const sameEverywhere = /^(Starling|API|--public-url|npx starling setup|mastodon\.social)$/;
 
 /** `isShown` is true if the value of this syntax node is displayed to users. */
 function untranslatedIn(syntax: unknown, isShown = false): string[] {

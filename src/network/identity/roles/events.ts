@@ -12,13 +12,13 @@ export type RoleGiven = { readonly type: 'RoleGiven'; readonly by: UserId };
 export type RoleTaken = { readonly type: 'RoleTaken'; readonly by: UserId };
 
 export const roleEvents = {
-  OperatorsChanged: defineEvent<OperatorsChanged, UserId[]>({
+  OperatorsChanged: defineEvent<OperatorsChanged, [readonly UserId[]]>({
     version: 1,
     generation: 5,
     personal: [],
-    toFields: ({ operatorIds }) => [...operatorIds],
-    fits: (fields) => fields.every(isId),
-    fromFields: (operatorIds) => ({ type: 'OperatorsChanged', operatorIds }),
+    toFields: ({ operatorIds }) => [operatorIds],
+    fits: ([ids, ...rest]) => Array.isArray(ids) && ids.every(isId) && rest.length === 0,
+    fromFields: ([operatorIds]) => ({ type: 'OperatorsChanged', operatorIds }),
   }),
   RoleGiven: defineIdEvent<RoleGiven>('RoleGiven', 'by', 4),
   RoleTaken: defineIdEvent<RoleTaken>('RoleTaken', 'by', 4),
