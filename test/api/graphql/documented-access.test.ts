@@ -73,7 +73,6 @@ const needsLogin = [
   'makeLoginLink',
   'makeRecoveryCode',
   'proveByPassword',
-  'redeemSetupLink',
   'removeEmail',
   'removePasskey',
   'removePassword',

@@ -29,10 +29,10 @@ export function getSetupLinkState({ services }: Context, token: string): Promise
 /** Makes a new account, or else the viewer, an operator. A failure leaves the link valid. */
 export async function redeemSetupLink(context: Context, input: RedeemInput): Promise<RedeemResult> {
   const { database, cluster } = context.services;
-  forbidDelegatedSession(context);
   // Checked before the lock too, so that someone without a link cannot hold it.
   const failure = await requireValidLink(context, input.token);
   if (failure) return failure;
+  forbidDelegatedSession(context);
   if (!cluster.understands?.(roleEvents.OperatorsChanged.generation))
     throw apiError('OVERLOADED', serverMessage('error.upgradeRequired'), { retryAfterMs });
   const result = await trySetupLock(database, async () => (await requireValidLink(context, input.token)) ?? appoint(context, input)).catch(
