@@ -154,6 +154,7 @@ class Generator {
     if (type === 'Float') return oneOf([0, -1, 0.5, 1e300], random);
     if (type === 'Boolean') return random.float() < 0.5;
     if (random.float() < 0.2) return oneOf(hostile, random);
+    if (type === 'DateTime') return oneOf(['0001-01-01T00:00:00Z', '2031-01-01T00:00:00+02:00', '9999-12-31T23:59:59Z'], random);
     if (type === 'Position') return oneOf(known.positions, random);
     if (argument === 'commandId') return oneOf(['same', `c${random.float()}`], random);
     if (type === 'ID') return oneOf(known.ids, random);

@@ -15,7 +15,7 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
     'Message.likeCount',
   ),
   ...because('limits.trackersPerUserMax', 'Query.trackers'),
-  ...because('limits.scheduledPostsMax', ...v1('scheduled_statuses')),
+  ...because('limits.scheduledPostsMax', ...v1('scheduled_statuses', 'scheduled_statuses/:id')),
   ...because(
     'limits.trendSamplePostsMax and limits.trendsMax',
     'Query.trendingHashtags',

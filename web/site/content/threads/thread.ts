@@ -13,7 +13,8 @@ import type { Post } from '../../model/fragments.generated.ts';
 import type { ThreadLine } from './operations.generated.ts';
 import { threadQuery, threadChangesSubscription, moreRepliesQuery } from './operations.generated.ts';
 
-const pageSize = 100;
+/** Together with the ancestors, a page of 100 would exceed the limit on query complexity. */
+const pageSize = 50;
 
 /** A post's position in a thread. The post itself is in the post cache. */
 export interface Line extends Partial<Omit<ThreadLine, 'post'>> {
