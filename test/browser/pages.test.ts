@@ -48,7 +48,7 @@ const allowedLatin = [
   ...['that stays', 'that its author deletes', 'by somebody who leaves'].map((end) => `Something rude ${end}`),
   ...['pretends to be me', 'rude', 'spam', 'Perch', 'icecubesapp', 'node'],
   ...['Starling', 'JavaScript', 'API', 'UTC', 'HTTPS', 'localhost', 'ZIP', 'Firefox', 'Linux'],
-  ...['Mastodon', 'Twitter/X', 'CSV'],
+  ...['Mastodon', 'Twitter/X', 'CSV', 'IP'],
   ...['English', 'Deutsch', 'Español', 'Français'],
 ].toSorted((a, b) => b.length - a.length);
 const isEnglish = (text: string) =>
