@@ -157,6 +157,8 @@ async function logInAll(url: string): Promise<Record<string, string>> {
 function normalize(outcome: object, available: readonly Need[]): object {
   return JSON.parse(JSON.stringify(outcome), (key, value) => {
     if (key === 'cursor' && !available.includes('place')) return undefined;
+    // That release did not group notifications.
+    if (key === 'group_key') return undefined;
     if (key === 'sessions') return (value as { id: string }[]).toSorted((a, b) => a.id.localeCompare(b.id));
     if (key === 'runs') return (value.edges as { node: { id: string } }[]).filter(({ node }) => recordedRuns.includes(node.id));
     return typeof value === 'string' ? value.replace(/(?<=\/media\/\w+\/\w+)\?.+/, '?SIGNED') : value;
