@@ -39,6 +39,7 @@ export async function markSite(site: Site): Promise<MarkedSite> {
       handle,
       mark,
       markPermanent: (label) => markers.add(account, `${handle}: ${label}`),
+      trackImage: (id) => void imageIds[content].push(id),
       async upload(label, purpose = 'post') {
         const { id, error } = await upload(site.url, token, formOf(sample('location.jpg'), { purpose, description: mark(label) }));
         expect(error).toBeUndefined();

@@ -11,6 +11,8 @@ export interface MarkedUser extends Client {
   mark(label: string): string;
   /** Returns a marker for content that lasts as long as the account. */
   markPermanent(label: string): string;
+  /** Records an image that the server has stored for this user. */
+  readonly trackImage: (id: string) => void;
   /** Uploads an image with marked alt text, and returns its id. */
   upload(label: string, purpose?: string): Promise<string>;
 }
@@ -55,10 +57,11 @@ export const writers: Readonly<Record<string, Writer>> = {
     return () => send('cancelScheduledPost', scheduledPost);
   },
 
-  async linkPreview({ send, query, mark }, { env }) {
+  async linkPreview({ send, query, mark, trackImage }, { env }) {
     const input = { text: `${env['STARLING_PREVIEW_ORIGINS']}/${mark('link preview')}` };
     const { id } = (await send('createPost', input, 'post { id } position')).post;
-    await eventually(async () => (await query(`post(id: "${id}") { linkPreview { title } }`)).post.linkPreview, 'the post has a preview');
+    const readPreview = async () => (await query(`post(id: "${id}") { linkPreview { image { id } } }`)).post.linkPreview;
+    trackImage((await eventually(readPreview, 'the post has a preview')).image.id);
     return () => send('deletePost', { id });
   },
 

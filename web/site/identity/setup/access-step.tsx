@@ -1,7 +1,7 @@
 import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import { Query } from '../../components/query.tsx';
-import { LinkPreviewsField, saveLinkPreviews } from '../../instance/link-previews/setting.tsx';
+import { LinkPreviewsField, saveLinkPreviews } from '../../instance/about/link-previews.tsx';
 import { saveMembersOnly } from '../../instance/members-only/save.ts';
 import { mutateOnce } from '../../model/mutate.ts';
 import { useHistoryState } from '../../navigation/use-history-state.ts';

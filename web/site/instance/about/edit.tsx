@@ -7,7 +7,7 @@ import { PageHeader } from '../../components/page-header.tsx';
 import { navigate } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
 import { Contact, Paragraph, Rules } from './about.tsx';
-import { LinkPreviewsSetting } from '../link-previews/setting.tsx';
+import { LinkPreviewsSetting } from './link-previews.tsx';
 import { LogoField } from './logo-field.tsx';
 import { Query } from '../../components/query.tsx';
 import { identity } from '../../../base/site.ts';

@@ -1,4 +1,4 @@
-// Generated from operations.graphql by `npm run generate`. Do not edit.
+// Generated from link-previews.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
 import type { UserError } from '../../model/operations.generated.ts';
 import { userErrorFragment } from '../../model/operations.generated.ts';

@@ -4,7 +4,7 @@ import { t } from '../../../base/texts.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import { Query } from '../../components/query.tsx';
 import { mutateOnce } from '../../model/mutate.ts';
-import { linkPreviewsSettingQuery, setLinkPreviewsMutation } from './operations.generated.ts';
+import { linkPreviewsSettingQuery, setLinkPreviewsMutation } from './link-previews.generated.ts';
 
 interface FieldProps {
   readonly checked: boolean;
