@@ -83,8 +83,10 @@ function scaleFilter(pixelsMax: number): string {
 function toneMappingFilters(transfer: string, hasZscale: boolean): string[] {
   if (!hasZscale) return ['colorspace=iall=bt2020:all=bt709:format=yuv420p'];
   return [
+    // `zscale` fails if the file omits one of these.
+    `setparams=color_trc=${transfer}:color_primaries=bt2020:colorspace=bt2020nc`,
     // Reference white is 203 nits (ITU-R BT.2408).
-    `zscale=tin=${transfer}:pin=bt2020:min=bt2020nc:t=linear:npl=203`,
+    'zscale=t=linear:npl=203',
     'format=gbrpf32le',
     'zscale=p=bt709',
     'tonemap=mobius:desat=0',

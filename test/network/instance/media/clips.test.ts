@@ -78,6 +78,7 @@ describe('transcoding', () => {
     ['a WebM with odd sides and no duration', 'webm', `${pattern('65x49')} ${tone()} -live 1`, { width: 64, height: 48 }],
     ['a single frame', 'mp4', pattern('64x48', 0.1), { nb_frames: '1' }],
     ['non-square pixels', 'mkv', `${pattern()} -vf setsar=2`, { width: 128, height: 48 }],
+    ['HDR without color primaries', 'mp4', `${pattern()} -vf setparams=color_trc=arib-std-b67`, { color_transfer: 'bt709' }],
     ['slow motion', 'mov', pattern('64x48', 0.5, 240), { r_frame_rate: '60/1' }],
     ['4K', 'mp4', '-f lavfi -i color=s=3840x2160:d=0.08 -preset ultrafast', { width: 1920, height: 1080 }],
   ])('accepts %s', async (_, extension, options, expected) => {
