@@ -67,7 +67,10 @@ function addRoute(app: FastifyInstance, route: Route, services: NetworkServices,
 
   const hasCredentials = async (request: FastifyRequest) => (await findScopedSession(services.sessions, authorizationOf(request))) !== null;
   const isUpload = onFile !== undefined || readsBody;
-  const options = { config: { hasCredentials, ...(isUpload && { slowBody: true }) }, ...(!isUpload && !isLongLived && { onRequest: admit }) };
+  const options = {
+    config: { hasCredentials, ...(isUpload && { slowBody: true }) },
+    ...(!isUpload && !isLongLived && { onRequest: admit }),
+  };
   for (const url of pathVariants(route)) app.route({ method, url, handler, exposeHeadRoute: false, ...options });
 }
 

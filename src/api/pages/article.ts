@@ -31,8 +31,10 @@ async function renderArticle(context: Context, language: Language, post: PostRow
     words && html`<p class="text" dir="auto">${isolateMentions(words)}</p>`,
     quoted && html`<p>❝ <a href="${quoted}" dir="ltr">${quoted}</a></p>`,
   ];
-  const images = media.map(
-    (each) => each.playback ? renderPlayer(context, each) : html`<a href="${imageUrl(context, each, 'original')}">${renderImage(context, each, 'small', t('media.undescribed'))}</a>`,
+  const images = media.map((each) =>
+    each.playback
+      ? renderPlayer(context, each)
+      : html`<a href="${imageUrl(context, each, 'original')}">${renderImage(context, each, 'small', t('media.undescribed'))}</a>`,
   );
   const warning = contentWarning ?? (post.sensitive && media.length > 0 ? t('posts.sensitive') : null);
   // Links in the page are relative.

@@ -57,7 +57,11 @@ function uploadPath(site: string): object {
       summary: upload.description,
       security: [{ token: [] }],
       requestBody: { required: true, content: { 'multipart/form-data': { schema } } },
-      responses: { 200: response('Success.', inferSchema(mediaExample)), 202: response('The file is still being transcoded.', inferSchema({ id: mediaExample.id, progress: 0.4 })), default: response('An error.', inferSchema(upload.errorExample)) },
+      responses: {
+        200: response('Success.', inferSchema(mediaExample)),
+        202: response('The file is still being transcoded.', inferSchema({ id: mediaExample.id, progress: 0.4 })),
+        default: response('An error.', inferSchema(upload.errorExample)),
+      },
     },
   };
 }

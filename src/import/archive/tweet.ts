@@ -57,12 +57,15 @@ export function versionsOf({ edit_info: info }: JsonRecord): string[] {
 function parseMedia(id: string, entities: unknown, { names }: Folder): PostImages {
   const folder = names.includes('tweet_media') ? 'tweet_media' : 'tweets_media';
   return toPostImages(
-    getRecords(entities, 'media').flatMap(({ type, media_url_https: secure, media_url: plain, ext_alt_text: description, video_info: video }) => {
-      const [best] = getRecords(video, 'variants').toSorted((a, b) => Number(b['bitrate'] ?? -1) - Number(a['bitrate'] ?? -1));
-      const file = asString(best?.['url'] ?? secure ?? plain)
-        ?.replace(/\?.*/, '').split('/')
-        .at(-1);
-      return file === undefined ? [] : { name: type === 'photo' || best ? `${folder}/${id}-${file}` : undefined, description };
-    }),
+    getRecords(entities, 'media').flatMap(
+      ({ type, media_url_https: secure, media_url: plain, ext_alt_text: description, video_info: video }) => {
+        const [best] = getRecords(video, 'variants').toSorted((a, b) => Number(b['bitrate'] ?? -1) - Number(a['bitrate'] ?? -1));
+        const file = asString(best?.['url'] ?? secure ?? plain)
+          ?.replace(/\?.*/, '')
+          .split('/')
+          .at(-1);
+        return file === undefined ? [] : { name: type === 'photo' || best ? `${folder}/${id}-${file}` : undefined, description };
+      },
+    ),
   );
 }

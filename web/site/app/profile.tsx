@@ -129,8 +129,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
       </h2>
       <p class="profile-handle">
         <bdi>@{handle}</bdi> {profile.staffRole && <RoleBadge of={profile.staffRole} />}{' '}
-        {profile.bot && <span>{t('profileFields.bot')}</span>}{' '}
-        {followsViewer && <span>{t('profile.followsYou')}</span>}
+        {profile.bot && <span>{t('profileFields.bot')}</span>} {followsViewer && <span>{t('profile.followsYou')}</span>}
       </p>
       {profile.locked && (
         <p class="profile-muted">

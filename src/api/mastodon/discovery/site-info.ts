@@ -21,5 +21,15 @@ export async function readSiteInfo(context: Context) {
   ]);
   version ??= readVersion().version;
   const registration = { isOpen: mode === 'OPEN' || mode === 'APPROVAL', needsApproval: mode === 'APPROVAL' };
-  return { about, logoUrl, counts, pushKey, uploadLimits, version, root: clientInfo.publicUrl, isMembersOnly: services.membersOnly.isOn, ...registration };
+  return {
+    about,
+    logoUrl,
+    counts,
+    pushKey,
+    uploadLimits,
+    version,
+    root: clientInfo.publicUrl,
+    isMembersOnly: services.membersOnly.isOn,
+    ...registration,
+  };
 }

@@ -50,7 +50,13 @@ export async function toAccount(user: UserRow, context: Context): Promise<Accoun
     // Operators can change while the rows stay the same.
     const role = visibleRoleOf(context, user.id, summary);
     const cached = cache.get(user.id);
-    if (cached?.user === user && cached.summary === summary && cached.root === root && cached.role === role && cached.urlVersion === urlVersion)
+    if (
+      cached?.user === user &&
+      cached.summary === summary &&
+      cached.root === root &&
+      cached.role === role &&
+      cached.urlVersion === urlVersion
+    )
       return cached.account;
     const account = serialize(user, summary, role, context);
     if (context.loaders.cache) cache.set(user.id, { user, summary, root, urlVersion, role, account });

@@ -102,4 +102,10 @@ export function rowAfterEdit(before: PostRow, { text, details, number, history }
 }
 
 /** The events after which clients need to reload a post. */
-export const postChangeEventTypes: readonly EventType[] = ['PostEdited', 'QuoteRevoked', 'QuotePolicyChanged', 'PollEnded', 'LinkPreviewAttached'];
+export const postChangeEventTypes: readonly EventType[] = [
+  'PostEdited',
+  'QuoteRevoked',
+  'QuotePolicyChanged',
+  'PollEnded',
+  'LinkPreviewAttached',
+];

@@ -24,7 +24,11 @@ declare module '../../model/graphql/sources.ts' {
 }
 
 export function toCreatePostInput(input: SchemaInput): CreatePostInput {
-  return { replyRule: input.whoMayAnswer && replyRuleByName[input.whoMayAnswer], ...input, quotePolicy: input.quotePolicy && fromEnum(input.quotePolicy) };
+  return {
+    replyRule: input.whoMayAnswer && replyRuleByName[input.whoMayAnswer],
+    ...input,
+    quotePolicy: input.quotePolicy && fromEnum(input.quotePolicy),
+  };
 }
 
 export const resolvers = {

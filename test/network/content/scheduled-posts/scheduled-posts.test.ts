@@ -90,7 +90,7 @@ describe('publishing', () => {
 
     const file = join(await tempDir('scheduled'), 'export.zip');
     await system.runJob({ job: 'export-user', arguments: { handle: author.handle, file } }, quiet);
-    expect(JSON.parse(await readZip(file, 'scheduled_posts.json'))).toMatchObject([{ text: 'later', media: [{ type: 'Image' }] }]);
+    expect(JSON.parse(readZip(file, 'scheduled_posts.json'))).toMatchObject([{ text: 'later', media: [{ type: 'Image' }] }]);
 
     await publishAt(1);
     expect((await download(unsigned)).status).toBe(200);

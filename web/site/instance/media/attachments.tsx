@@ -70,7 +70,11 @@ export function Attachments({ pictures, onChange }: AttachmentsProps) {
                 />
               </>
             )}
-            <Tool icon="close" label={t(image.isClip ? 'clips.remove' : 'media.remove', { number: index + 1 })} onClick={() => onChange(pictures.toSpliced(index, 1))} />
+            <Tool
+              icon="close"
+              label={t(image.isClip ? 'clips.remove' : 'media.remove', { number: index + 1 })}
+              onClick={() => onChange(pictures.toSpliced(index, 1))}
+            />
           </div>
         </li>
       ))}
@@ -94,8 +98,14 @@ export function Thumbnail({ image: { key, isClip }, number }: { readonly image: 
       ) : (
         <Icon name={upload.state === 'refused' ? 'warning' : isClip ? 'play' : 'image'} />
       )}
-      {isShown && isClip && <span class="image-overlay"><Icon name="play" /></span>}
-      {'part' in upload && <progress class="progress" aria-label={isClip ? describeProgress(upload) : t('media.uploading', { number })} value={upload.part} />}
+      {isShown && isClip && (
+        <span class="image-overlay">
+          <Icon name="play" />
+        </span>
+      )}
+      {'part' in upload && (
+        <progress class="progress" aria-label={isClip ? describeProgress(upload) : t('media.uploading', { number })} value={upload.part} />
+      )}
     </div>
   );
 }

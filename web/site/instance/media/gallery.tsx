@@ -33,7 +33,16 @@ export function Gallery(props: GalleryProps) {
       {props.media.map(
         (clip, index) =>
           clip.playback && (
-            <div key={index} class="gallery of-1" style={{ '--aspect-ratio': String(clip.playback.type === 'AUDIO' ? 2 : Math.min(2, Math.max(aspectRatioMin, clip.width / clip.height))), '--width': '100vw' }}>
+            <div
+              key={index}
+              class="gallery of-1"
+              style={{
+                '--aspect-ratio': String(
+                  clip.playback.type === 'AUDIO' ? 2 : Math.min(2, Math.max(aspectRatioMin, clip.width / clip.height)),
+                ),
+                '--width': '100vw',
+              }}
+            >
               <div class="gallery-tile">
                 <Blur hash={clip.blurhash} />
                 <Player clip={clip} isHidden={props.isHidden} onShow={props.onShow} />

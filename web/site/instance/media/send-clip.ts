@@ -51,10 +51,14 @@ async function start(file: Blob, signal: AbortSignal, onProgress: OnProgress): P
   if (limits === null) throw new ApiError(t('error.clipsDisabled'), 'UNSUPPORTED');
   if (file.size > limits.bytesMax) throw new ApiError(t('error.clipFileTooLarge', { max: limits.bytesMax / 2 ** 20 }), 'TOO_LARGE');
   // Sending a file that was moved or deleted would look like a network error.
-  await file.slice(0, 1).arrayBuffer().catch(() => Promise.reject(new ApiError(t('media.unreadable'), 'UNREADABLE')));
+  await file
+    .slice(0, 1)
+    .arrayBuffer()
+    .catch(() => Promise.reject(new ApiError(t('media.unreadable'), 'UNREADABLE')));
   return sendFile(file, { signal, onProgress: (part) => onProgress({ state: 'sending', part }) }).catch((error: ApiError) => {
     // The server treats any file that it does not recognize as an image.
-    if (error.messageId === 'error.imageUnreadable' || error.messageId === 'error.imageFileTooLarge') throw new ApiError(t('error.clipUnsupported'), error.code);
+    if (error.messageId === 'error.imageUnreadable' || error.messageId === 'error.imageFileTooLarge')
+      throw new ApiError(t('error.clipUnsupported'), error.code);
     // Sending a large file to a busy server over and over could use up a data plan, so the user decides when to retry.
     throw error.code === 'OVERLOADED' ? new ApiError(error.message, 'BUSY') : error;
   });

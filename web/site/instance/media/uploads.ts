@@ -8,7 +8,9 @@ import { isClip, sendImage } from './send-image.ts';
 // An image is uploaded as soon as it is attached, and retried until the server accepts or rejects it. Uploads run one at a time, so that a
 // dropped connection loses the progress of only one image. Video and audio take minutes, so they have a queue of their own.
 
-type Outcome = { readonly state: 'done'; readonly id: string; readonly previewUrl?: string } | { readonly state: 'refused'; readonly why: string };
+type Outcome =
+  | { readonly state: 'done'; readonly id: string; readonly previewUrl?: string }
+  | { readonly state: 'refused'; readonly why: string };
 type Progress = { readonly state: 'sending' | 'processing'; readonly part: number } | { readonly state: 'waiting'; readonly why: string };
 export type Upload = Outcome | Progress;
 

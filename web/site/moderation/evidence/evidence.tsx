@@ -80,7 +80,11 @@ export function PostEvidence({ post }: { readonly post: Evidence }) {
           <summary>{t('moderation.imageCount', { count: post.pictures.length })}</summary>
           {post.pictures.map(({ url, description, playback }) => (
             <figure key={url}>
-              {playback ? <video src={playback.url} poster={url} controls playsInline preload="none" /> : <img src={url} alt="" loading="lazy" />}
+              {playback ? (
+                <video src={playback.url} poster={url} controls playsInline preload="none" />
+              ) : (
+                <img src={url} alt="" loading="lazy" />
+              )}
               <figcaption dir="auto">{description}</figcaption>
             </figure>
           ))}
