@@ -117,7 +117,7 @@ it('pauses an import longer after a batch than after one command, even if the re
   const sleep = vi.fn<(ms: number) => Promise<void>>(async () => undefined);
   const sendAll: CommandClient['sendAll'] = async (_, requests) => requests.map(() => ({ outcome: 'accepted' }) as CommandReply);
   const commands = throttledCommands({
-    commands: { sendAll } as CommandClient,
+    commands: { sendAll },
     readSide: undefined,
     throttle: { isThrottling: () => true, pauseMsAfter: (ms) => 60 * ms },
     clock: { ...createManualClock(), sleep },
@@ -142,7 +142,7 @@ it("reduces an import's batch size once users are being served", async () => {
   await runPhase(
     { name: 'posts', total: 73, items: items(), userOf: () => 1, toCommand: (request) => request },
     {
-      commands: { sendAll } as CommandClient,
+      commands: { sendAll },
       clock,
       throttle,
       signal: new AbortController().signal,

@@ -8,6 +8,7 @@ import { gql, gqlResponse } from '../../support/graphql-client.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
+import { appAt } from '../../support/mastodon-app.ts';
 
 let system: WholeSystem;
 let url: string;
@@ -53,6 +54,13 @@ describe('a token without read:statuses', () => {
     expect(await sender.refusal('GET', `notifications/${id}`)).toMatch(/^404/);
     expect(await recipient.get(`notifications/${id}`)).toMatchObject({ id, type: 'mention' });
   });
+});
+
+it('the lists that version 0.2.0 left empty stay empty for callers without access', async () => {
+  await bea.say('later', { scheduled_at: new Date(Date.now() + 86_400_000).toISOString() });
+  for (const app of [await bea.withScopes('write'), appAt(url, 'expired')])
+    for (const path of ['announcements', 'directory', 'notifications/requests', 'scheduled_statuses', 'trends', 'trends/statuses'])
+      expect(await app.get(path)).toEqual([]);
 });
 
 describe('a request with too many fields', () => {
