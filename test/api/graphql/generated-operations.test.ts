@@ -132,7 +132,7 @@ test(`any query and mutation, as anybody ${again}`, async () => {
 const open = new Set(
   `node viewer viewerRole user post posts postByUrl publicTimeline search hashtagTimeline followsTag suggestions trendingHashtags trendingPosts
     statistics cluster
-  staff userTimeline throughput threadChanges postChanges
+  uploadLimits staff userTimeline throughput threadChanges postChanges
   about registrationOpen invitationValid register login loginByLink recoverAccount beginPasskeyLogin loginByPasskey
   appRequest identityProvider beginProviderLogin loginByProvider joinByProvider
   setupLink redeemSetupLink sendsMail accountLink confirmEmail undoEmailChange requestPasswordReset resetPassword`.split(/\s+/),
