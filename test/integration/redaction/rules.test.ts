@@ -95,13 +95,14 @@ test('only threads, messages, moderation and decisions about followers still lin
     deleted.has(stream) ? events.filter((event) => /-[\da-f]{12}"/.test(JSON.stringify(event))) : [],
   );
   const ownContent =
-    /^(Post(Created|Edited|Deleted|Pinned|Unpinned)|PollEnded|LinkPreview|AnswerRuleChanged|Message(Sent|Deleted)|List(?!Member))/;
+    /^(Post(Created|Edited|Deleted|Pinned|Unpinned|Scheduled)|ScheduledPost|QuotePolicy|PollEnded|LinkPreview|AnswerRuleChanged|Message(Sent|Deleted)|List(?!Member))/;
   const affectsOthers = /^(User(Blocked|Unblocked)|Follower|QuoteRevoked)/;
   const moderation = /^(Report|Moderation|Measures|Appeal|Note|Role|ResetLink|Admission)/;
   const unexpected = withIds
     .map(({ type }) => type)
     .filter((type) => ![ownContent, affectsOthers, moderation].some((kept) => kept.test(type)));
   expect([...new Set(unexpected)]).toEqual([]);
+  expect(withIds.filter((event) => 'parentId' in event), 'an unpublished reply is part of no thread').toEqual([]);
 });
 
 test('a report holds a profile but not its password hash, and is named only if it kept something', async () => {

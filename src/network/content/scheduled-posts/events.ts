@@ -33,7 +33,7 @@ export const scheduledPostEvents = {
     redaction: {
       ends: scheduleKey,
       rules: [
-        { fields: ['text', 'details'], until: scheduleKey, redact: ({ details, ...post }) => ({ ...post, ...eraseContent(details) }) },
+        { fields: ['text', 'details'], until: scheduleKey, redact: ({ details, parentId: _parentId, ...post }) => ({ ...post, ...eraseContent(details) }) },
       ],
     },
     toFields: (post) => [post.scheduleId, post.revision, post.scheduledAt, post.text, post.parentId ?? null, post.details ?? null],
