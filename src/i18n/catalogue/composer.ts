@@ -192,12 +192,12 @@ export const composerTexts = {
     ar: 'يمكن أيضًا لمن ترد عليهم أو تشير إليهم رؤية هذا المنشور.',
   },
   'composer.failed': {
-    en: 'Your post was not sent. Your draft has been saved.',
-    de: 'Dein Beitrag wurde nicht gesendet. Der Entwurf ist gespeichert.',
-    es: 'No se envió tu publicación. El borrador está guardado.',
-    fr: 'Ta publication n’a pas été envoyée. Le brouillon est enregistré.',
-    ja: '投稿できませんでした。下書きは保存されています。',
-    ar: 'لم يُرسل منشورك. حُفظت المسودة.',
+    en: 'Your post was not sent. Your draft has been saved on Home.',
+    de: 'Dein Beitrag wurde nicht gesendet. Du findest den Entwurf auf der Startseite.',
+    es: 'No se envió tu publicación. El borrador está guardado en Inicio.',
+    fr: 'Ta publication n’a pas été envoyée. Le brouillon est enregistré dans Accueil.',
+    ja: '投稿できませんでした。下書きはホームに保存されています。',
+    ar: 'لم يُرسل منشورك. حُفظت المسودة في الرئيسية.',
   },
   'composer.posted': { en: 'Posted.', de: 'Veröffentlicht.', es: 'Publicado.', fr: 'Publié.', ja: '投稿しました。', ar: 'تم النشر.' },
 } as const satisfies Texts;

@@ -10,12 +10,12 @@ export const exportTexts = {
     ar: 'تصدير بياناتك',
   },
   'export.intro': {
-    en: 'Download a ZIP archive of your posts, images and lists. It contains pages that you can open in a browser, and files for importing into other networks.',
-    de: 'Lade ein ZIP-Archiv mit deinen Beiträgen, Bildern und Listen herunter: als Seiten für deinen Browser und als Dateien für andere Netzwerke.',
-    es: 'Descarga un ZIP con tus publicaciones, imágenes y listas: como páginas para tu navegador y como archivos para otras redes.',
-    fr: 'Télécharge un ZIP avec tes publications, images et listes : en pages pour ton navigateur et en fichiers pour d’autres réseaux.',
-    ja: '投稿、画像、各種一覧をZIPにまとめます。ブラウザーで読めるページと、他のネットワーク用のファイルが入っています。',
-    ar: 'نزّل ملف ZIP فيه منشوراتك وصورك وقوائمك: صفحات لمتصفحك وملفات للشبكات الأخرى.',
+    en: 'Download a ZIP archive of your posts, images, videos and lists. It contains pages that you can open in a browser, and files for importing into other networks.',
+    de: 'Lade ein ZIP-Archiv mit deinen Beiträgen, Bildern, Videos und Listen herunter: als Seiten für deinen Browser und als Dateien für andere Netzwerke.',
+    es: 'Descarga un ZIP con tus publicaciones, imágenes, vídeos y listas: como páginas para tu navegador y como archivos para otras redes.',
+    fr: 'Télécharge un ZIP avec tes publications, images, vidéos et listes : en pages pour ton navigateur et en fichiers pour d’autres réseaux.',
+    ja: '投稿、画像、動画、各種一覧をZIPにまとめます。ブラウザーで読めるページと、他のネットワーク用のファイルが入っています。',
+    ar: 'نزّل ملف ZIP فيه منشوراتك وصورك ومقاطعك وقوائمك: صفحات لمتصفحك وملفات للشبكات الأخرى.',
   },
   'export.start': {
     en: 'Export my data',

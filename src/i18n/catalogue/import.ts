@@ -228,12 +228,12 @@ export const importTexts = {
     ar: 'الملف الشخصي والقوائم وإعدادات أخرى',
   },
   'import.skip.existing': {
-    en: 'Already here, or deleted here',
-    de: 'Schon vorhanden oder hier gelöscht',
-    es: 'Ya está aquí o se eliminó aquí',
-    fr: 'Déjà présent ou supprimé ici',
-    ja: 'すでに存在する、またはここで削除済み',
-    ar: 'موجود هنا أو حُذف هنا',
+    en: 'Posts and follows that you already have or have removed',
+    de: 'Beiträge und gefolgte Konten, die du schon hast oder entfernt hast',
+    es: 'Publicaciones y seguimientos que ya tienes o eliminaste',
+    fr: 'Publications et abonnements déjà présents ou supprimés',
+    ja: 'すでにある、または削除済みの投稿とフォロー',
+    ar: 'منشورات ومتابعات موجودة لديك أو سبق أن حذفتها',
   },
   'import.skip.reactions': {
     en: 'Reposts, likes, bookmarks and votes',

@@ -189,7 +189,7 @@ export const postErrorTexts = {
     en: 'The author has limited who can quote this post. Remove the quote and try again.',
     de: 'Dieser Beitrag darf nicht von allen zitiert werden. Entferne das Zitat und versuche es erneut.',
     es: 'El autor ha limitado quién puede citar esta publicación. Quita la cita e inténtalo de nuevo.',
-    fr: 'L’auteur a limité les citations de cette publication. Retirez la citation et réessayez.',
+    fr: 'L’auteur a limité les citations de cette publication. Retire la citation et réessaie.',
     ja: '投稿者が引用できる人を制限しています。引用を外してもう一度お試しください。',
     ar: 'قيّد الكاتب من يمكنه اقتباس هذا المنشور. أزل الاقتباس وحاول مرة أخرى.',
   },

@@ -149,7 +149,7 @@ export const relationshipErrorTexts = {
     en: 'You do not follow this account. Follow it first.',
     de: 'Du folgst diesem Konto nicht. Folge ihm zuerst.',
     es: 'No sigues a esta cuenta. Síguela primero.',
-    fr: 'Vous ne suivez pas ce compte. Suivez-le d’abord.',
+    fr: 'Tu ne suis pas ce compte. Suis-le d’abord.',
     ja: 'このアカウントをフォローしていません。先にフォローしてください。',
     ar: 'أنت لا تتابع هذا الحساب. تابعه أولًا.',
   },

@@ -23,6 +23,8 @@ import {
   hashtagPostsSubscription,
   bookmarkedPostsQuery,
 } from './operations.generated.ts';
+import { role } from '../../identity/roles/role.ts';
+import { siteUrl } from '../../../base/urls.ts';
 
 const UnreadAnnouncements = lazy(async () => (await import('../../moderation/announcements/card.tsx')).UnreadAnnouncements, {
   hideSpinner: true,
@@ -42,6 +44,11 @@ export function Home() {
       <Outbox />
       {showsEmptyState && (
         <Empty title={t('timelines.homeEmpty')} text={t('timelines.homeEmptyHint')}>
+          {role.value === 'OPERATOR' && (
+            <a class="button" href={siteUrl('/settings/joining')}>
+              {t('setup.inviteTitle')}
+            </a>
+          )}
           <SuggestedUsers />
         </Empty>
       )}

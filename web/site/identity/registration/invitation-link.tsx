@@ -23,6 +23,7 @@ export function ShareButtons({ url }: { readonly url: string }) {
 /** Warns about a link that nobody else can open. */
 export function LocalLinkNote({ url }: { readonly url: string }) {
   if (!/^(?:(?:.+\.)?localhost|127\.[\d.]+|0\.0\.0\.0|\[::1\])$/.test(new URL(url).hostname)) return null;
+  const command = 'npm start -- --host 0.0.0.0 --public-url http://192.168.1.20:8080';
   return (
     <div class="registration-note">
       <p>
@@ -34,6 +35,8 @@ export function LocalLinkNote({ url }: { readonly url: string }) {
           ),
         })}
       </p>
+      <p>{t('invitations.localNetwork')}</p>
+      <code dir="ltr">{command}</code>
     </div>
   );
 }

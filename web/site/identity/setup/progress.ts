@@ -7,7 +7,7 @@ interface Progress {
   /** The secret of the setup link, until it is used. */
   readonly token?: string;
   /** Input that is not saved yet. */
-  readonly draft?: { readonly name?: string; readonly description?: string } | undefined;
+  readonly draft?: { readonly name?: string; readonly description?: string; readonly contact?: string } | undefined;
   /** Set from using the link until access has been chosen. */
   readonly suggestsAccess?: boolean;
 }

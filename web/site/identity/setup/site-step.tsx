@@ -21,11 +21,11 @@ export function SiteStep() {
 
 function SiteForm({ about }: { readonly about: About }) {
   const { draft } = progress.value;
-  const { name = about.version === 0 ? '' : about.name, description = about.description } = draft ?? {};
+  const { name = about.version === 0 ? '' : about.name, description = about.description, contact = about.contact } = draft ?? {};
   const onInput = ({ currentTarget }: { readonly currentTarget: HTMLInputElement | HTMLTextAreaElement }) =>
     updateProgress({ draft: { ...draft, [currentTarget.name]: currentTarget.value } });
   return (
-    <Form submit={t('common.continue')} onSubmit={() => save(name, description)}>
+    <Form submit={t('common.continue')} onSubmit={() => save(name, description, contact)}>
       <label class="field">
         <span>{t('common.name')}</span>
         <input class="input" name="name" dir="auto" autocomplete="off" required value={name} onInput={onInput} />
@@ -34,15 +34,20 @@ function SiteForm({ about }: { readonly about: About }) {
         <span>{t('about.description')}</span>
         <textarea class="input" name="description" dir="auto" rows={3} value={description} onInput={onInput} />
       </label>
+      <label class="field">
+        <span>{t('about.contact')}</span>
+        <input class="input" name="contact" dir="auto" value={contact} onInput={onInput} />
+        <small>{t('about.contactHint')}</small>
+      </label>
       <LogoField />
     </Form>
   );
 }
 
-async function save(name: string, description: string): Promise<void> {
+async function save(name: string, description: string, contact: string): Promise<void> {
   // The mutation replaces all fields, so those that this form lacks must be current.
   const { about } = await execute(aboutQuery);
-  const { rules, contact, privacy, version } = about;
+  const { rules, privacy, version } = about;
   const input = { name, description, rules, contact, privacy, version, language: version === 0 ? language : about.language };
   identity.value = (await mutateOnce(describeSiteMutation, { input })).about;
   updateProgress({ draft: undefined });

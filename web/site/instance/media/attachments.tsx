@@ -117,9 +117,11 @@ function State({ image: { key, description, isClip } }: { readonly image: Attach
     return (
       <p class="error">
         {upload.why}{' '}
-        <button type="button" onClick={() => uploadAgain(key)}>
-          {t('common.retry')}
-        </button>
+        {!upload.isPermanent && (
+          <button type="button" onClick={() => uploadAgain(key)}>
+            {t('common.retry')}
+          </button>
+        )}
       </p>
     );
   }

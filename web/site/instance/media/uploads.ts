@@ -8,9 +8,12 @@ import { isClip, sendImage } from './send-image.ts';
 // An image is uploaded as soon as it is attached, and retried until the server accepts or rejects it. Uploads run one at a time, so that a
 // dropped connection loses the progress of only one image. Video and audio take minutes, so they have a queue of their own.
 
+/** The error codes for which sending the same file again cannot help. */
+const unusableFile = /^media-(type-unsupported|unreadable|too-long|file-too-large)$/;
+
 type Outcome =
   | { readonly state: 'done'; readonly id: string; readonly previewUrl?: string }
-  | { readonly state: 'refused'; readonly why: string };
+  | { readonly state: 'refused'; readonly why: string; readonly isPermanent: boolean };
 type Progress = { readonly state: 'sending' | 'processing'; readonly part: number } | { readonly state: 'waiting'; readonly why: string };
 export type Upload = Outcome | Progress;
 
@@ -70,8 +73,8 @@ async function sendWithRetries(key: string, stopped: AbortSignal): Promise<void>
       end({ state: 'done', ...sent });
     } catch (error) {
       if (stopped.aborted) return;
-      const { isTransient, message: why, retryAfterMs = retryMs } = error as ApiError;
-      if (!isTransient) return end({ state: 'refused', why });
+      const { code, isTransient, message: why, retryAfterMs = retryMs } = error as ApiError;
+      if (!isTransient) return end({ state: 'refused', why, isPermanent: unusableFile.test(code) });
       setProgress({ state: 'waiting', why });
       await new Promise((resolve) => setTimeout(resolve, retryAfterMs));
     }
