@@ -6,7 +6,7 @@ import { createRequire } from 'node:module';
 import { dirname, extname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build as buildPages } from 'vite';
-import { commitOfSource, hashOfSource, recordBuild } from './built-from.mjs';
+import { commitOfSource, hashOfSource, isBuilt, recordBuild } from './built-from.mjs';
 import { bundleModules, bundleScript } from './bundle.mjs';
 import { compressPages } from './compress-pages.mjs';
 import { copyGraphiql, licensesOf, packagesOf } from './third-party.mjs';
@@ -16,6 +16,9 @@ const dist = join(root, 'dist');
 const bundle = join(dist, 'bundle');
 const copied = new Set(['', '.sql', '.graphql', '.html']);
 const tsc = join(dirname(createRequire(import.meta.url).resolve('typescript/package.json')), 'bin', 'tsc');
+
+// In a checkout, `npx starling` runs the `prepare` script. Rebuilding would delete the files of a running server.
+if (process.env.npm_command === 'exec' && process.env.npm_lifecycle_event === 'prepare' && isBuilt()) process.exit();
 
 const source = hashOfSource();
 rmSync(dist, { recursive: true, force: true });

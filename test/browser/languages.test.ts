@@ -183,6 +183,7 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
     await expect.poll(shown).toEqual([['a_friend te mencionó', url]]);
     expect(await worker.evaluate('self.badge')).toBe(1);
     await expect.poll(() => window.evaluate('window.badge')).toBe(1);
+    await window.follow(`${proxy.url}/settings`);
     await window.getByRole('button', { name: t('sessions.logOut'), exact: true }).click();
     await expect.poll(shown).toEqual([]);
     expect([await window.evaluate('window.badge'), window.complaints]).toEqual([0, []]);

@@ -117,7 +117,8 @@ async function inspect(system: WholeSystem, token: string | undefined) {
   const { faults, looked } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 10, seed: 1 } }, quiet);
   expect(looked).toHaveProperty('read models');
   const query = `{ about { name } email { address } emailDigests mutedWords { word } filters { title keywords { keyword } } followedTags lists { title } standing { history { kind words } }
-    user(handle: "${friend}") { privateNote viewerFollowOptions { notify hideReposts } }
+    user(handle: "${friend}") { privateNote }
+    followed: user(handle: "${friend}") { viewerFollowOptions { notify hideReposts } }
     defaultQuotePolicy
     scheduledPosts { text scheduledAt failure { code } }
     announcements { text viewerDismissed }

@@ -65,7 +65,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   sharp: ['src/media/encode.ts'],
   blurhash: ['src/media/encode.ts'],
   aws4fetch: ['src/media/store'],
-  graphql: ['src/gateway', 'src/network/model/graphql', 'src/api/graphql', 'src/operations/load'],
+  graphql: ['src/gateway', 'src/network/model/graphql', 'src/api/graphql', 'src/api/access', 'src/operations/load'],
   dataloader: ['src/gateway', 'src/network', 'src/api'],
   'lru-cache': ['src'],
   'cli-progress': ['src/cli/terminal'],

@@ -50,7 +50,8 @@ export async function readSettings(url: string, token: string) {
   return {
     ...others,
     mutedWords: mutedWords.map(({ word }: { word: string }) => word).toSorted(),
-    preferences: await app.get('preferences'),
+    // Version 0.2.0 has no quote policies.
+    preferences: { ...(await app.get('preferences')), 'posting:default:quote_policy': undefined },
     filters: await app.get('/api/v2/filters'),
   };
 }

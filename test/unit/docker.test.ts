@@ -177,7 +177,9 @@ describe.each(engines)('the cluster with %s', (engine, compose) => {
 
   it('refers only to existing files, named volumes and services', () => {
     for (const [name, { volumes }] of services) {
-      for (const [source = ''] of (volumes ?? []).map((volume) => volume.split(':'))) {
+      for (const [source = '', target] of (volumes ?? []).map((volume) => volume.split(':'))) {
+        // An anonymous volume has no source.
+        if (target === undefined) continue;
         const found = source.startsWith('.') ? existsSync(join(folder, source)) : source in compose.volumes;
         expect(found, `${name}: ${source}`).toBe(true);
       }

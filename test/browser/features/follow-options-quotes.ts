@@ -52,7 +52,7 @@ export function followOptionsAndQuotes(stage: () => Stage): void {
     await button('More').click();
     expect(await policy()).toEqual(['followers']);
     await window.getByRole('menuitem', { name: 'Who can quote' }).click();
-    await window.getByRole('radio', { name: 'Everyone' }).check();
+    await window.getByRole('radio', { name: 'Anyone' }).check();
     await button('Save').click();
     await window.getByRole('dialog').waitFor({ state: 'detached' });
     expect(await policy()).toEqual(['public']);

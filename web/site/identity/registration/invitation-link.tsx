@@ -36,7 +36,7 @@ export function LocalLinkNote({ url }: { readonly url: string }) {
         })}
       </p>
       <p>{t('invitations.localNetwork')}</p>
-      <code dir="ltr">{command}</code>
+      <samp dir="ltr">{command}</samp>
     </div>
   );
 }
