@@ -86,9 +86,9 @@ const followRows = ({ people }: SeedSize) => `
     from (select id, n, degree, generate_series(0, degree - 1) as stratum from people order by id) strata) drawn`;
 
 const userRows = `
-  (id, place, created_at, post_count, follower_count, following_count, handle, name, bio, password_hash, sessions_from)
+  (id, place, created_at, post_count, follower_count, following_count, handle, name, bio, bot, password_hash, sessions_from)
   select id, n, 1794000000000, coalesce(posted.count, 0), coalesce(followers.count, 0), degree, handle,
-    initcap(given || ' ' || family), '', repeat('x', 97), 0
+    initcap(given || ' ' || family), '', false, repeat('x', 97), 0
   from people left join (select followee as id, count(*) from schema.follows group by 1) followers using (id)
     left join (select author as id, count(*) from written group by 1) posted using (id)`;
 

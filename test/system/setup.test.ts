@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { runShell } from '../support/code-blocks.ts';
 import { freshData } from '../support/fresh-data.ts';
@@ -23,7 +24,10 @@ test('the start output offers a link, then a command once there are users, and n
 
   const inUse = await start(data, '--cores', '4');
   expect(secretsIn(inUse.output())).toEqual([]);
+  const builtAt = () => statSync(new URL('../../dist/build.json', import.meta.url)).mtimeMs;
+  const before = builtAt();
   const [secret] = secretsIn(await runShell(/another terminal:\n(.+)/.exec(inUse.output())![1]!));
+  expect(builtAt(), 'npx must not rebuild the program while it runs').toBe(before);
   await gql(inUse.url, `mutation { redeemSetupLink(input: { token: "${secret}" }) { position } }`, {}, token);
   const readRoles = () =>
     Promise.all(Array.from({ length: 8 }, async () => (await gql(inUse.url, '{ viewerRole }', {}, token)).viewerRole));
