@@ -39,8 +39,8 @@ test('the random histories use every command and every personal field', async ()
     Object.entries(event).flatMap(([field, value]) => (markersIn(value).length > 0 ? `${event.type}.${field}` : [])),
   );
   const personal = Object.entries(eventTypes).flatMap(([type, definition]) => definition.personal.map((field) => `${type}.${field}`));
-  // Numbers and ids cannot hold a marker, so rules.test.ts covers votes, and inviter.test.ts the uses of invitations.
-  expect(new Set([...marked, 'PollVoted.choices', 'InvitationUsed.userIds'])).toEqual(new Set(personal));
+  // Numbers and ids cannot hold a marker, so rules.test.ts covers votes and parents, and inviter.test.ts the uses of invitations.
+  expect(new Set([...marked, 'PollVoted.choices', 'InvitationUsed.userIds', 'PostScheduled.parentId'])).toEqual(new Set(personal));
 });
 
 test.each(seedsToRun(seedCount))('erasure removes all deleted text and changes nothing else (seed %i)', { timeout }, async (seed) => {

@@ -20,7 +20,7 @@ export interface PersonalValue {
 }
 
 /** These values are too short for a search, or are user ids. */
-const unmarkable = new Set(['PollVoted.choices', 'InvitationUsed.userIds', 'DefaultLanguageChosen.language']);
+const unmarkable = new Set(['PollVoted.choices', 'InvitationUsed.userIds', 'PostScheduled.parentId', 'DefaultLanguageChosen.language']);
 
 /** Reads the values of all `personal` fields from the site's log. */
 export async function readPersonalValues({ directory }: Site): Promise<PersonalValue[]> {

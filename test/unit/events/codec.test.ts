@@ -890,7 +890,7 @@ describe('the codec', () => {
       ListMemberAdded: [],
       ListMemberRemoved: [],
       BookmarkRemoved: [],
-      PostScheduled: ['text', 'details'],
+      PostScheduled: ['text', 'parentId', 'details'],
       ScheduledPostCanceled: [],
       ScheduledPostPublished: [],
       ScheduledPostFailed: [],

@@ -29,11 +29,15 @@ export const scheduledPostEvents = {
   PostScheduled: defineEvent<PostScheduled, [ScheduleId, number, number, string, PostId | null, PostDetails | null]>({
     version: 1,
     generation: 5,
-    personal: ['text', 'details'],
+    personal: ['text', 'parentId', 'details'],
     redaction: {
       ends: scheduleKey,
       rules: [
-        { fields: ['text', 'details'], until: scheduleKey, redact: ({ details, parentId: _parentId, ...post }) => ({ ...post, ...eraseContent(details) }) },
+        {
+          fields: ['text', 'parentId', 'details'],
+          until: scheduleKey,
+          redact: ({ details, parentId: _parentId, ...post }) => ({ ...post, ...eraseContent(details) }),
+        },
       ],
     },
     toFields: (post) => [post.scheduleId, post.revision, post.scheduledAt, post.text, post.parentId ?? null, post.details ?? null],
