@@ -97,7 +97,7 @@ it('limits the read model lag of an import only while users are being served', a
   const at = (commit: number) => ({ logId: 'log' as LogId, commit, index: 0 });
   let sent = 0;
   const sendAll: CommandClient['sendAll'] = async () => [{ outcome: 'accepted', position: at(++sent) } as CommandReply];
-  const commands = throttledCommands({ commands: { sendAll }, readSide: { caughtUp }, throttle, clock });
+  const commands = throttledCommands({ commands: { sendAll } as CommandClient, readSide: { caughtUp }, throttle, clock });
   const send = () => Promise.all(Array.from({ length: 500 }, () => commands.sendAll('user' as UserId, [{} as CommandRequest])));
   await send();
 
@@ -117,7 +117,7 @@ it('pauses an import longer after a batch than after one command, even if the re
   const sleep = vi.fn<(ms: number) => Promise<void>>(async () => undefined);
   const sendAll: CommandClient['sendAll'] = async (_, requests) => requests.map(() => ({ outcome: 'accepted' }) as CommandReply);
   const commands = throttledCommands({
-    commands: { sendAll },
+    commands: { sendAll } as CommandClient,
     readSide: undefined,
     throttle: { isThrottling: () => true, pauseMsAfter: (ms) => 60 * ms },
     clock: { ...createManualClock(), sleep },
