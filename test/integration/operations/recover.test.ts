@@ -135,7 +135,11 @@ test('every event that a later event can erase has an entry in repairs.ts', () =
     redaction?.rules?.some((rule) => 'until' in rule && !rule.endsItself),
   );
   // Votes are erased along with their post, and uses along with their invitation. An erased default language means that there is none.
-  expect(erasable.map(([type]) => type).filter((type) => !(type in repairs))).toEqual(['PollVoted', 'DefaultLanguageChosen', 'InvitationUsed']);
+  expect(erasable.map(([type]) => type).filter((type) => !(type in repairs))).toEqual([
+    'PollVoted',
+    'DefaultLanguageChosen',
+    'InvitationUsed',
+  ]);
 });
 
 test("a recovered directory rejects settings that could be its original's", async () => {

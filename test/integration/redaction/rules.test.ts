@@ -102,7 +102,10 @@ test('only threads, messages, moderation and decisions about followers still lin
     .map(({ type }) => type)
     .filter((type) => ![ownContent, affectsOthers, moderation].some((kept) => kept.test(type)));
   expect([...new Set(unexpected)]).toEqual([]);
-  expect(withIds.filter((event) => 'parentId' in event), 'an unpublished reply is part of no thread').toEqual([]);
+  expect(
+    withIds.filter((event) => 'parentId' in event),
+    'an unpublished reply is part of no thread',
+  ).toEqual([]);
 });
 
 test('a report holds a profile but not its password hash, and is named only if it kept something', async () => {
