@@ -36,7 +36,17 @@ export function LocalLinkNote({ url }: { readonly url: string }) {
         })}
       </p>
       <p>{t('invitations.localNetwork')}</p>
-      <samp dir="ltr">{command}</samp>
+      <samp dir="ltr">
+        {command.split(/( )/).map((word, index) =>
+          word === ' ' ? (
+            word
+          ) : (
+            <span class="command" key={index}>
+              {word}
+            </span>
+          ),
+        )}
+      </samp>
     </div>
   );
 }
