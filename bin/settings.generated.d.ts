@@ -38,7 +38,11 @@ export interface StarlingSettings {
   readonly pushServices?: string | readonly string[] | undefined;
   /** Comma-separated origins on your private network whose pages may get link previews, such as http://wiki.internal:8090 (default: only public sites). */
   readonly previewOrigins?: string | readonly string[] | undefined;
-  /** The features that may contact public hosts that users choose: push, previews, or none. It does not affect pushServices and previewOrigins (default: push,previews; --demo excludes previews). */
+  /** Exchange posts with Mastodon and other ActivityPub servers; requires a publicUrl that will never change. */
+  readonly federation?: boolean | undefined;
+  /** Comma-separated ActivityPub servers to allow on your private network or over plain HTTP, such as http://127.0.0.1:4001 (default: only public HTTPS servers). */
+  readonly federationOrigins?: string | readonly string[] | undefined;
+  /** The features that may contact public hosts that users choose: push, previews, federation, or none. It does not affect pushServices, previewOrigins and federationOrigins (default: all three; with --demo, only push). */
   readonly internetAccess?: string | readonly string[] | undefined;
   /** Comma-separated origins that may call the API from a browser (CORS), such as https://app.example.org, or * for any origin. */
   readonly origins?: string | readonly string[] | undefined;

@@ -9,6 +9,10 @@ export const expectedSkips: readonly { readonly pattern: RegExp; readonly reason
     pattern: /mastodon-openapi/,
     reason: "Mastodon's OpenAPI schema is not in the repository. Set STARLING_TEST_DATA to a folder with mastodon-openapi.json.gz.",
   },
+  {
+    pattern: /the federation samples/,
+    reason: 'Requests and documents of other servers are not in the repository. Set STARLING_TEST_DATA to a folder with them.',
+  },
   { pattern: /a kernel with Landlock/, reason: 'Landlock cannot be installed: the kernel must be built and started with it.' },
   { pattern: /PostgreSQL before 17/, reason: 'This limit exists only since PostgreSQL 17.' },
   { pattern: /\/bench\.test\.ts > .*runs at a small scale|> storms >/, reason: 'These run in "npm run soak".' },

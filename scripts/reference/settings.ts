@@ -14,6 +14,8 @@ const groups: Readonly<Record<string, readonly SettingName[]>> = {
     'suggest',
     'pushServices',
     'previewOrigins',
+    'federation',
+    'federationOrigins',
     'internetAccess',
     'extension',
   ],

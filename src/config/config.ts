@@ -53,6 +53,7 @@ import {
   parseSpace,
   parseSwitch,
 } from './parse-settings.ts';
+import { findFederationObstacle } from './federation.ts';
 
 /** The parsed settings. Only this file reads the environment. */
 export interface Config {
@@ -101,6 +102,8 @@ export interface Config {
   readonly origins: readonly string[];
   readonly pushServices: readonly string[];
   readonly previewOrigins: readonly string[];
+  readonly federation: boolean;
+  readonly federationOrigins: readonly string[];
   readonly internetAccess: readonly InternetFeature[];
   /** The site's public URL, without a trailing slash. Defaults to the address that the gateway listens on. */
   readonly publicUrl: string | undefined;
@@ -230,6 +233,8 @@ export function readConfig(
     oidc: read('oidc', parseProviderAddress),
     pushServices: read('pushServices', parsePrivateOrigins) ?? [],
     previewOrigins: read('previewOrigins', parsePrivateOrigins) ?? [],
+    federation: read('federation', parseSwitch) ?? false,
+    federationOrigins: read('federationOrigins', parsePrivateOrigins) ?? [],
     internetAccess: read('internetAccess', parseInternetAccess) ?? internetFeatures,
     origins: read('origins', parseOrigins) ?? [],
     publicUrl: read('publicUrl', parsePublicUrl),
@@ -261,6 +266,8 @@ export function readConfig(
     reject('log', 'eventstoredb requires EVENTSTOREDB_URL to be set');
   if ((config.natsFiles.certFile === undefined) !== (config.natsFiles.keyFile === undefined))
     reject('natsCert', 'this setting and NATS_KEY_FILE must be set together');
+  const obstacle = config.federation && findFederationObstacle(config);
+  if (obstacle) reject('federation', obstacle);
   // If both the log and the database are external, there may be other gateways, which could not read this gateway's files.
   const isOnlyGateway = config.logEngine === 'lmdb' || config.databaseUrl === undefined;
   if (!isOnlyGateway) return config;

@@ -3,6 +3,7 @@ import { backendLimits } from './limits/backend.ts';
 import { contentLimits } from './limits/content.ts';
 import { discoveryLimits } from './limits/discovery.ts';
 import { engineLimits } from './limits/engine.ts';
+import { federationLimits } from './limits/federation.ts';
 import { operationsLimits } from './limits/operations.ts';
 
 /**
@@ -13,6 +14,7 @@ import { operationsLimits } from './limits/operations.ts';
 export const limits = {
   ...contentLimits,
   ...discoveryLimits,
+  ...federationLimits,
   ...apiLimits,
   ...backendLimits,
   ...engineLimits,

@@ -128,12 +128,24 @@ export const settings = {
     description:
       'comma-separated origins on your private network whose pages may get link previews, such as http://wiki.internal:8090 (default: only public sites)',
   },
+  federation: {
+    environment: 'STARLING_FEDERATION',
+    flag: 'federation',
+    description: 'exchange posts with Mastodon and other ActivityPub servers; requires a --public-url that will never change',
+  },
+  federationOrigins: {
+    environment: 'STARLING_FEDERATION_ORIGINS',
+    flag: 'federation-origins',
+    placeholder: 'URLS',
+    description:
+      'comma-separated ActivityPub servers to allow on your private network or over plain HTTP, such as http://127.0.0.1:4001 (default: only public HTTPS servers)',
+  },
   internetAccess: {
     environment: 'STARLING_INTERNET_ACCESS',
     flag: 'internet-access',
     placeholder: 'LIST',
     description:
-      'the features that may contact public hosts that users choose: push, previews, or none. It does not affect --push-services and --preview-origins (default: push,previews; --demo excludes previews)',
+      'the features that may contact public hosts that users choose: push, previews, federation, or none. It does not affect --push-services, --preview-origins and --federation-origins (default: all three; with --demo, only push)',
   },
   origins: {
     environment: 'STARLING_ORIGINS',

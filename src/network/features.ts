@@ -67,6 +67,8 @@ export { timelinesFeature } from './feeds/timelines/feature.ts';
 export { trendsFeature } from './feeds/trends/feature.ts';
 export { webPushFeature } from './feeds/web-push/feature.ts';
 
+export { serverIdentityFeature } from './federation/server/feature.ts';
+
 export { dashboardFeature } from './reporting/dashboard/feature.ts';
 export { eventFeedFeature } from './reporting/event-feed/feature.ts';
 export { exportFeature } from './reporting/export/feature.ts';

@@ -198,6 +198,10 @@ async function start(
     const { startWebhook } = await import('../network/reporting/webhooks/worker.ts');
     stack.push('webhook', await startWebhook({ ...ports, outbound, eventFeed, health, projections }, config.webhook));
   }
+  if (config.federation) {
+    const { startFederation } = await import('./start-federation.ts');
+    await startFederation(services, { ...ports, outbound, internet: internetFor('federation') }, config, stack);
+  }
   if (siblings.isFirst) {
     await applyOperatorChanges(services);
     stack.push('expiry of invitations', startInvitationExpiry(services));

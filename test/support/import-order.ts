@@ -11,6 +11,7 @@ export const areas = [
   'messaging',
   'moderation',
   'feeds',
+  'federation',
   'reporting',
   'extension',
 ];

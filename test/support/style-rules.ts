@@ -78,6 +78,8 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'web-push': ['src/network/feeds/web-push/send.ts'],
   yauzl: ['src/import/folders'],
   htmlparser2: ['src/network/content/link-previews', 'src/network/reporting/trackers/sources'],
+  'http-message-signatures': ['src/network/federation/protocol/signatures/'],
+  'structured-headers': ['src/network/federation/protocol/signatures/'],
   yazl: ['src/network/reporting/export/zip.ts'],
   tar: ['src/operations/backup'],
   '@opentelemetry/api': ['src/platform/tracing'],

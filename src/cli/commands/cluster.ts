@@ -33,6 +33,8 @@ const gatewayVariables: readonly SettingName[] = [
   'webhookSecret',
   'webhookTypes',
   'previewOrigins',
+  'federation',
+  'federationOrigins',
   'internetAccess',
 ];
 

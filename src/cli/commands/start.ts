@@ -19,6 +19,8 @@ export const spec: CommandSpec = {
     'origins',
     'pushServices',
     'previewOrigins',
+    'federation',
+    'federationOrigins',
     'internetAccess',
     'publicUrl',
     'keepAlive',

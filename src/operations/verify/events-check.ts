@@ -20,6 +20,7 @@ import type { Check } from './log-walk.ts';
 import { createSorter } from './sorter.ts';
 import type { Group, SortContext } from './sorter.ts';
 import { erasureStreams, isErasureEvent } from '../../network/instance/erasure/events.ts';
+import { serverIdentityStream } from '../../network/federation/server/events.ts';
 
 // Events are checked in two passes. The first groups them by user, and tracks less state than an actor does. Checks that involve other
 // users are forwarded to the second pass, which groups by entity: a post, message, report or account.
@@ -60,6 +61,7 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
     if (event.type === 'SiteLogoChanged') return stream !== logoStream && 'is outside the logo stream';
     if (event.type === 'SiteDescribed') return stream !== siteStream && 'is outside the site stream';
     if (event.type === 'RegistrationModeChanged') return stream !== registrationStream && 'is outside the registration stream';
+    if (event.type === 'ServerKeyCreated') return stream !== serverIdentityStream && 'is outside the server-identity stream';
     if (event.type === 'MembersOnlyEnabled' || event.type === 'MembersOnlyDisabled')
       return stream !== membersOnlyStream && 'is outside the members-only stream';
     if (event.type === 'AnnouncementSaved' || event.type === 'AnnouncementRemoved')

@@ -37,7 +37,7 @@ export function createNetworkModel(namespace: string, findings: Findings): Netwo
         if (event.type === 'WebhookCheckpointed' || event.type === 'SiteDescribed' || event.type === 'RegistrationModeChanged') continue;
         if (event.type === 'RequiredExtensionChanged') continue;
         if (event.type === 'OutboundBlocked' || event.type === 'OutboundAllowed') continue;
-        if (event.type === 'LinkPreviewsSet') continue;
+        if (event.type === 'LinkPreviewsSet' || event.type === 'ServerKeyCreated') continue;
         if (event.type === 'AppAuthorized' || 'invitationId' in event) continue;
         if (event.type === 'MembersOnlyEnabled' || event.type === 'MembersOnlyDisabled') continue;
         // The statistics model checks these.

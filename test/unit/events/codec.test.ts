@@ -20,6 +20,7 @@ import { limits } from '../../../src/config/limits.ts';
 import { outboundStream } from '../../../src/network/instance/outbound/events.ts';
 import type { ConversationId, MessageId } from '../../../src/network/messaging/direct-messages/events.ts';
 import { erasureStreams } from '../../../src/network/instance/erasure/events.ts';
+import { serverIdentityStream } from '../../../src/network/federation/server/events.ts';
 
 const userId = '5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10' as UserId;
 const otherId = '9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21' as UserId;
@@ -221,6 +222,10 @@ const version1: Record<
   LinkPreviewsSet: [
     `[1,"link-previews",3,8,1763700000123,null,[["LinkPreviewsSet",1,true]]]`,
     { ...recordedOf({ type: 'LinkPreviewsSet', enabled: true }), stream: linkPreviewsStream },
+  ],
+  ServerKeyCreated: [
+    `[1,"server-identity",3,8,1763700000123,null,[["ServerKeyCreated",1,"https://social.example","v1.abc"]]]`,
+    { ...recordedOf({ type: 'ServerKeyCreated', origin: 'https://social.example', sealedKey: 'v1.abc' }), stream: serverIdentityStream },
   ],
   MembersOnlyEnabled: [
     `[1,"members-only",3,8,1763700000123,null,[["MembersOnlyEnabled",1]]]`,
@@ -854,6 +859,7 @@ describe('the codec', () => {
       RegistrationModeChanged: [],
       RequiredExtensionChanged: [],
       OutboundBlocked: [],
+      ServerKeyCreated: [],
       MembersOnlyEnabled: [],
       MembersOnlyDisabled: [],
       OutboundAllowed: [],

@@ -1,0 +1,37 @@
+import { createPublicKey } from 'node:crypto';
+import type { KeyObject } from 'node:crypto';
+import { documentsOf, haveSameOrigin, stringOf, uriOf } from './document.ts';
+import type { Document } from './document.ts';
+
+export interface PublicKey {
+  readonly id: string;
+  readonly pem: string;
+}
+
+const keysMax = 4;
+/** Fits an RSA key of 8,192 bits. Larger keys make verification expensive. */
+const pemLengthMax = 1_600;
+const rsaBitsMin = 2_048;
+
+/** The keys that an actor lists as its own. */
+export function readKeys(actor: Document): PublicKey[] {
+  const owner = uriOf(actor['id']);
+  return documentsOf(actor['publicKey'])
+    .slice(0, keysMax)
+    .flatMap((key) => {
+      const [id, pem = ''] = [uriOf(key['id']), stringOf(key['publicKeyPem'])];
+      const isOwn = id !== undefined && owner !== undefined && haveSameOrigin(id, owner) && (uriOf(key['owner']) ?? owner) === owner;
+      return isOwn && pem.length <= pemLengthMax && /^[ -~\r\n]+$/.test(pem) ? { id, pem } : [];
+    });
+}
+
+/** Returns undefined for a malformed, weak or unsupported key. */
+export function importKey(pem: string): KeyObject | undefined {
+  try {
+    const key = createPublicKey(pem);
+    const isStrongRsa = key.asymmetricKeyType === 'rsa' && (key.asymmetricKeyDetails?.modulusLength ?? 0) >= rsaBitsMin;
+    return isStrongRsa || key.asymmetricKeyType === 'ed25519' ? key : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,27 @@
+import type { Handle } from '../../../platform/handle.ts';
+import { isTimedId, parseHandle } from '../../../events/ids.ts';
+
+// Other servers store these URIs forever, so their form must never change.
+
+export const actorUri = (origin: string, handle: string): string => `${origin}/users/${handle}`;
+
+/** The actor that represents the server itself. It signs fetches and forwarded reports. */
+export const serverActorUri = (origin: string): string => `${origin}/actor`;
+
+export const keyUri = (actor: string): string => `${actor}#main-key`;
+
+/** The URI of a post or a direct message. */
+export const objectUri = (origin: string, id: string): string => `${origin}/objects/${id}`;
+
+export const isLocalUri = (origin: string, uri: string): boolean => new URL(uri).origin === origin;
+
+export function parseActorUri(origin: string, uri: string): Handle | undefined {
+  const prefix = actorUri(origin, '');
+  return uri.startsWith(prefix) ? parseHandle(uri.slice(prefix.length)) : undefined;
+}
+
+export function parseObjectUri(origin: string, uri: string): string | undefined {
+  const prefix = objectUri(origin, '');
+  const id = uri.slice(prefix.length);
+  return uri.startsWith(prefix) && isTimedId(id) ? id : undefined;
+}

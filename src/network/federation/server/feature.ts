@@ -1,0 +1,13 @@
+import type { Feature } from '../../model/feature.ts';
+import { serverIdentityEvents } from './events.ts';
+
+export const serverIdentityFeature: Feature<'serverIdentity'> = {
+  events: serverIdentityEvents,
+  export: { noneBecause: 'it stores nothing about users' },
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    serverIdentity: { events: typeof serverIdentityEvents };
+  }
+}

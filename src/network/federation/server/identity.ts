@@ -1,0 +1,41 @@
+import { createPrivateKey, generateKeyPair } from 'node:crypto';
+import type { KeyObject } from 'node:crypto';
+import { promisify } from 'node:util';
+import { ConfigError } from '../../../config/config.ts';
+import type { ExpectedVersion } from '../../../events/event-log.ts';
+import type { SiteKey } from '../../../platform/site-key.ts';
+import type { NetworkServices } from '../../model/context.ts';
+import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
+import type { SystemStreamPorts } from '../../model/system-stream.ts';
+import { serverIdentityEvents, serverIdentityStream } from './events.ts';
+
+const purpose = 'federation key';
+
+/**
+ * Returns the key with which all local actors sign. The first call creates it, and binds the system to `origin` permanently.
+ * @throws {ConfigError}
+ */
+export async function loadServerKey({ systemStreams, siteKey, cluster }: NetworkServices, origin: string): Promise<KeyObject> {
+  if (siteKey === undefined) throw new ConfigError('--federation: set STARLING_SITE_KEY to the same value on every gateway');
+  for (;;) {
+    const { head, event } = await readLastEvent(systemStreams.log, serverIdentityStream, 'ServerKeyCreated');
+    if (event === undefined) {
+      if (!cluster.understands?.(serverIdentityEvents.ServerKeyCreated.generation))
+        throw new ConfigError('--federation: a node in the cluster runs an older version: upgrade all nodes first');
+      await createServerKey(systemStreams, siteKey, origin, head);
+      continue;
+    }
+    if (event.origin !== origin)
+      throw new ConfigError(`--public-url: other servers know this site as ${event.origin}: use that URL, or start without --federation`);
+    const pem = siteKey.open(purpose, event.sealedKey);
+    if (pem === undefined)
+      throw new ConfigError('--federation: the signing key was encrypted with another site key: restore site.key or STARLING_SITE_KEY');
+    return createPrivateKey(pem);
+  }
+}
+
+async function createServerKey(ports: SystemStreamPorts, siteKey: SiteKey, origin: string, head: ExpectedVersion): Promise<void> {
+  const { privateKey } = await promisify(generateKeyPair)('rsa', { modulusLength: 2_048 });
+  const sealedKey = siteKey.seal(purpose, privateKey.export({ type: 'pkcs8', format: 'pem' }).toString());
+  await appendSystemEvent(ports, serverIdentityStream, head, { type: 'ServerKeyCreated', origin, sealedKey });
+}

@@ -1,0 +1,31 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { Context, NetworkServices } from '../../model/context.ts';
+import type { FederationClient } from '../protocol/client.ts';
+
+/** The long-lived parts of federation in one gateway process. Features add theirs with `declare module`. */
+export interface Federation {
+  /** Use this for ids, never a request's `Host` header. */
+  readonly origin: string;
+  readonly publicKeyPem: string;
+  readonly client: FederationClient;
+}
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    /** Undefined without `--federation`. Use `isFederating`. */
+    readonly federation?: Federation;
+  }
+}
+
+export type FederatingServices = NetworkServices & { readonly federation: Federation };
+
+/** False while the site is members-only, which can change at any time. */
+export function isFederating(services: NetworkServices): services is FederatingServices {
+  return services.federation !== undefined && !services.membersOnly.isOn;
+}
+
+/** The context for calling use cases as a user who has no session, or as an anonymous reader. */
+export function contextFor(services: FederatingServices, viewerId: UserId | null): Context {
+  const clientInfo = { address: '', publicUrl: services.federation.origin };
+  return { services, session: null, hasServerKey: false, viewerId, clientInfo, loaders: new services.Loaders(services, viewerId) };
+}
