@@ -6,11 +6,7 @@ import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSyn
 import { join } from 'node:path';
 import { findNatsServer, natsServerCache } from '../src/operations/cluster/nats-server-binary.ts';
 import { versionMin, versionMinReplicated } from '../src/events/jetstream/server-version.ts';
-
-/** Stable Debian releases do not get newer versions. */
-const suite = 'testing';
-
-const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
+import { fetchPackages } from './debian-packages.ts';
 
 function main(): void {
   const isChosen = Boolean(process.env['STARLING_NATS_SERVER']);
@@ -19,65 +15,16 @@ function main(): void {
   if (isChosen) return fail(found.problem);
   console.log(`nats-server: ${found.problem}; fetching Debian's newest package ...`);
   try {
-    fetchPackage(mirror());
+    fetchPackages(['nats-server'], natsServerCache, (unpacked) => {
+      chmodSync(join(unpacked, 'usr/sbin/nats-server'), 0o755);
+      renameSync(join(unpacked, 'usr/sbin/nats-server'), join(natsServerCache, 'nats-server'));
+    });
   } catch (cause) {
     return fail(`${found.problem}, and Debian's package could not be fetched: ${cause instanceof Error ? cause.message : String(cause)}`);
   }
   const fetched = findNatsServer(process.env);
   if ('problem' in fetched) return fail(fetched.problem);
   console.log(`nats-server: ready in ${fetched.path}`);
-}
-
-/** Returns the machine's Debian mirror. `--print-uris` works even if no package list was ever downloaded. */
-function mirror(): string {
-  const release = existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : '';
-  const own = /^VERSION_CODENAME="?(\w+)/m.exec(release)?.[1];
-  if (!/^ID="?debian/m.test(release) || own === undefined) throw new Error('this machine does not run Debian');
-  const uri = new RegExp(`^'([^']+)/dists/${own}/InRelease'`, 'm').exec(run('apt-get', ['--print-uris', 'update']))?.[1];
-  if (uri === undefined) throw new Error(`apt has no mirror for Debian ${own}`);
-  return uri;
-}
-
-/** Uses private directories for apt's lists and cache, so it does not need root. apt verifies the archive's signature. */
-function fetchPackage(uri: string): void {
-  mkdirSync(natsServerCache, { recursive: true });
-  const work = mkdtempSync(join(natsServerCache, 'fetching-'));
-  try {
-    for (const folder of ['lists/partial', 'cache/archives/partial']) mkdirSync(join(work, folder), { recursive: true });
-    const signed = existsSync(keyring) ? ` [signed-by=${keyring}]` : '';
-    writeFileSync(join(work, 'sources.list'), `deb${signed} ${uri} ${suite} main\n`);
-    const own = {
-      'Dir::Etc::SourceList': join(work, 'sources.list'),
-      'Dir::Etc::SourceParts': '-',
-      'Dir::State::Lists': join(work, 'lists'),
-      'Dir::Cache': join(work, 'cache'),
-      'Acquire::Languages': 'none',
-      'Acquire::IndexTargets::deb::DEP-11::DefaultEnabled': 'false',
-      'Acquire::Retries': '3',
-      // The user who runs this owns the folders. apt's own user could not read them.
-      'APT::Sandbox::User': '',
-      'APT::Update::Post-Invoke-Success': '',
-    };
-    const options = Object.entries(own).flatMap(([name, value]) => ['-o', `${name}=${value}`]);
-    run('apt-get', [...options, 'update'], work);
-    run('apt-get', [...options, 'download', 'nats-server'], work);
-    const file = readdirSync(work).find((name) => name.endsWith('.deb'));
-    if (file === undefined) throw new Error('apt-get download produced no package');
-    run('dpkg-deb', ['-x', join(work, file), join(work, 'package')]);
-    chmodSync(join(work, 'package/usr/sbin/nats-server'), 0o755);
-    renameSync(join(work, 'package/usr/sbin/nats-server'), join(natsServerCache, 'nats-server'));
-  } finally {
-    rmSync(work, { recursive: true, force: true });
-  }
-}
-
-function run(command: string, args: string[], cwd?: string): string {
-  try {
-    return execFileSync(command, args, { cwd, encoding: 'utf8', timeout: 180_000, stdio: ['ignore', 'pipe', 'pipe'] });
-  } catch (cause) {
-    const stderr = cause instanceof Error && 'stderr' in cause ? ((cause.stderr as string | null) ?? '').trim() : '';
-    throw new Error(`${command} failed: ${stderr || String(cause)}`, { cause });
-  }
 }
 
 function fail(problem: string): void {

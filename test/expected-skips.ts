@@ -13,6 +13,7 @@ export const expectedSkips: readonly { readonly pattern: RegExp; readonly reason
     pattern: /the federation samples/,
     reason: 'Requests and documents of other servers are not in the repository. Set STARLING_TEST_DATA to a folder with them.',
   },
+  { pattern: /with snac2/, reason: 'snac2 is not installed. "npx tsx scripts/snac.ts" downloads it on Debian.' },
   { pattern: /a kernel with Landlock/, reason: 'Landlock cannot be installed: the kernel must be built and started with it.' },
   { pattern: /PostgreSQL before 17/, reason: 'This limit exists only since PostgreSQL 17.' },
   { pattern: /\/bench\.test\.ts > .*runs at a small scale|> storms >/, reason: 'These run in "npm run soak".' },

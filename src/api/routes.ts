@@ -17,6 +17,7 @@ import { pushRoutes } from './mastodon/endpoints/push.ts';
 import { eventStreamRoutes } from './mastodon/streaming/event-stream.ts';
 import { mastodonRoutes } from './mastodon/routes.ts';
 import { mediaRoutes } from './media/routes.ts';
+import type { FederatingServices } from '../network/federation/server/services.ts';
 
 /** All routes other than the GraphQL endpoint. `site` is the folder of the built web client. */
 export function networkRoutes(services: NetworkServices, site?: string, mediaUrl?: string): Routes {
@@ -35,6 +36,10 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
     await app.register(unsubscribeRoutes(services, gateway));
     await addRestRoutes(app, services, gateway);
     await app.register(mediaRoutes(services, clientInfoOf));
+    if (services.federation) {
+      const { addActivityPubRoutes } = await import('./activitypub/routes.ts');
+      await addActivityPubRoutes(app, services as FederatingServices, gateway);
+    }
     if (!services.backendOnly) {
       const extraRoutes = [
         ...oauthRoutes,

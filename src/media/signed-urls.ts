@@ -19,6 +19,8 @@ export function createUrlSigner(secret: string, clock: Clock) {
   const cache = new LRUCache<string, { readonly lastDay: number; readonly signature: string }>({ max: cachedSignaturesMax });
   return {
     sign: (id: string): string => signatureOf(id, today() + 1),
+    /** For other servers, which may keep the URL instead of a copy. It works until the image is deleted. */
+    signPermanently: (id: string): string => signatureOf(id, 9_999_999),
     /** Changes when the results of `signForPeriod` do. */
     period,
     /** Like `sign`, but constant for `limits.memberMediaUrlDays`, and valid for one more such period. */

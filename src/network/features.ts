@@ -67,6 +67,12 @@ export { timelinesFeature } from './feeds/timelines/feature.ts';
 export { trendsFeature } from './feeds/trends/feature.ts';
 export { webPushFeature } from './feeds/web-push/feature.ts';
 
+export { remoteActorsFeature } from './federation/actors/feature.ts';
+export { domainsFeature } from './federation/domains/feature.ts';
+export { ledgerFeature } from './federation/ledger/feature.ts';
+export { remoteObjectsFeature } from './federation/objects/feature.ts';
+export { federationOutboxFeature } from './federation/outbox/feature.ts';
+export { federationTasksFeature } from './federation/tasks/feature.ts';
 export { serverIdentityFeature } from './federation/server/feature.ts';
 
 export { dashboardFeature } from './reporting/dashboard/feature.ts';

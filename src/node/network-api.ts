@@ -64,6 +64,7 @@ import type { ApiModule, GatewayPorts, StartedApi } from './application.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import { actAs } from '../network/identity/external-users/service/sessions.ts';
 import { guardFields } from '../api/access/fields.ts';
+import { noteFederationOff } from '../network/federation/outbox/checkpoint.ts';
 
 /** The build output of the web client. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
@@ -201,7 +202,7 @@ async function start(
   if (config.federation) {
     const { startFederation } = await import('./start-federation.ts');
     await startFederation(services, { ...ports, outbound, internet: internetFor('federation') }, config, stack);
-  }
+  } else await noteFederationOff(database);
   if (siblings.isFirst) {
     await applyOperatorChanges(services);
     stack.push('expiry of invitations', startInvitationExpiry(services));

@@ -77,7 +77,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'openid-client': ['src/network/identity/oidc/provider.ts'],
   'web-push': ['src/network/feeds/web-push/send.ts'],
   yauzl: ['src/import/folders'],
-  htmlparser2: ['src/network/content/link-previews', 'src/network/reporting/trackers/sources'],
+  htmlparser2: ['src/network/content/link-previews', 'src/network/model'],
   'http-message-signatures': ['src/network/federation/protocol/signatures'],
   'structured-headers': ['src/network/federation/protocol/signatures'],
   yazl: ['src/network/reporting/export/zip.ts'],

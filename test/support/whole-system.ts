@@ -39,7 +39,7 @@ export async function startWholeSystem({
 }: NonNullable<Parameters<typeof readConfig>[0]> & { readonly livedIn?: boolean; readonly logger?: Logger } = {}): Promise<WholeSystem> {
   const folder = await createTempDir('whole');
   const data = settings.data ?? (await (livedIn ? createLivedInData : createFreshData)(join(folder.path, 'data')));
-  const config = readConfig({ internetAccess: 'none', ...settings, data, port: '0' }, {}, false);
+  const config = readConfig({ internetAccess: 'none', port: '0', ...settings, data }, {}, false);
   const { node, runJob, stop } = await runNode(config, config.roles, logger);
   const readSide = node.readSide!;
   const stack = createShutdownStack(silentLogger);
@@ -57,7 +57,7 @@ export async function startWholeSystem({
   const second = await startGateway(
     { ...apiModule, start: async (...parts) => (started = await apiModule.start!(...parts)) },
     { nodeId: node.id, ...node, ...readSide, space: node.log.id, meters, cluster, ready },
-    config,
+    { ...config, port: 0 },
     stack,
   );
   return {

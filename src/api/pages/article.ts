@@ -10,6 +10,7 @@ import { html } from '../../platform/html.ts';
 import type { Html } from '../../platform/html.ts';
 import { renderAvatar, renderImage, renderPlayer } from './images.ts';
 import { isolatedName, isolateMentions } from './text.ts';
+import { writtenAt } from '../../network/model/post-row.ts';
 
 /** Renders the posts concurrently, so that their reads are batched. */
 export function renderArticles(context: Context, language: Language, posts: readonly PostRow[]): Promise<Html[]> {
@@ -23,7 +24,7 @@ async function renderArticle(context: Context, language: Language, post: PostRow
     getQuote(context, post),
     entry?.repostedBy && context.loaders.shownUser(entry.repostedBy),
   ]);
-  const createdAt = new Date(postTime(post.id, post.createdAt));
+  const createdAt = new Date(writtenAt(post));
   const media = attachmentsOf(post);
   const words = [displayTextOf(post, t), ...(post.poll?.options ?? [])].join('\n○ ');
   const quoted = quote?.post && postUrl(context, quote.post);

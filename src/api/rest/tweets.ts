@@ -4,6 +4,7 @@ import { postTime } from '../../network/model/post-id.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
 import { formatMedia, mediaExample } from './media.ts';
 import { formatUser, userExample } from './users.ts';
+import { writtenAt } from '../../network/model/post-row.ts';
 
 export const tweetExample = {
   tweet_id: '0196a2…',
@@ -18,7 +19,7 @@ export function formatTweet(context: Context, post: PostRow): object {
     tweet_id: post.id,
     ...formatUser(context, post.author),
     tweet: post.text,
-    created_at: new Date(postTime(post.id, post.createdAt)).toISOString(),
+    created_at: new Date(writtenAt(post)).toISOString(),
     media: attachmentsOf(post).map((image) => formatMedia(context, image)),
     ...(visibilityOf(post) === 'FOLLOWERS' && { visibility: 'followers' }),
   };

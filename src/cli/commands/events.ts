@@ -4,7 +4,7 @@ import type { EventLog } from '../../events/event-log.ts';
 import { parseUserId, userIdOf, userStreamOf, streamOwner } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
 import { openEventFeed } from '../../network/event-feed.ts';
-import { parseHandleInput } from '../../network/model/lookups.ts';
+import { parseAccountInput } from '../../network/model/lookups.ts';
 import { FeedError } from '../../network/reporting/event-feed/feed-error.ts';
 import { configuredLog, openLogToRead } from '../../operations/log-copy/log-address.ts';
 import { createLogger } from '../../platform/logger.ts';
@@ -59,7 +59,7 @@ export async function run(args: Arguments, { clock, interrupts: { signal } }: Co
 }
 
 async function findUser(log: EventLog, text: string, signal: AbortSignal): Promise<UserId> {
-  const handle = parseHandleInput(text);
+  const handle = parseAccountInput(text);
   const userId = parseUserId(text) ?? (handle && userIdOf(handle, log.namespace));
   if (userId && (await log.head(userStreamOf(userId))) !== 'no-stream') return userId;
   const linkedId = await findLinkedUser(log, text, signal);

@@ -18,4 +18,34 @@ export const federationLimits = {
   inboxUnverifiedPerMinuteMax: 600,
   /** Public keys that one gateway process fetches at the same time. One IP address can use an eighth of them. */
   inboxKeyFetchesMax: 64,
+  /** New accounts per minute from one server, for each gateway process. */
+  remoteAccountsPerMinuteMax: 300,
+  /** Length of a remote user's display name. Longer remote text is always shortened, never refused. */
+  remoteNameLengthMax: 200,
+  /** Length of a remote user's bio. */
+  remoteBioLengthMax: 5_000,
+  /** Fields in a remote profile. */
+  remoteProfileFieldsMax: 16,
+  /** Custom emoji in a remote profile or post. */
+  remoteEmojisMax: 50,
+  /** Length of a remote post or direct message. */
+  remotePostLengthMax: 20_000,
+  /** Attachments in a remote post. */
+  remoteAttachmentsMax: 20,
+  /** Mentions in a remote post. */
+  remoteMentionsMax: 50,
+  /** Options in a remote poll. A larger poll is shown as a link. */
+  remotePollOptionsMax: 30,
+  /** Time for which a delivery is retried. A server that fails for this long gets no more posts until it contacts this one. */
+  federationRetryMs: 7 * 24 * 3_600_000,
+  /** Servers to which one node delivers at the same time. An eighth of them can be failing ones. */
+  federationHostsAtOnceMax: 256,
+  /** Concurrent deliveries to one server. */
+  federationDeliveriesPerHostMax: 8,
+  /** Background fetches that can wait for one server. */
+  federationTasksPerHostMax: 10_000,
+  /** Domain rules. */
+  domainRulesMax: 50_000,
+  /** Length of a domain rule's comment. A longer one is shortened. */
+  domainCommentLengthMax: 300,
 } as const;

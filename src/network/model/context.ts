@@ -30,4 +30,6 @@ export interface NetworkServices extends GatewayServices {
 export interface Context extends GatewayContext {
   readonly services: NetworkServices;
   readonly loaders: Loaders;
+  /** The viewer is a remote user, for whom the inbox acts. */
+  readonly isRemoteViewer?: true;
 }

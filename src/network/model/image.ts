@@ -15,6 +15,8 @@ export interface Image extends Caption {
   readonly animated: boolean;
   readonly blurhash: string;
   readonly playback?: Playback;
+  /** The URL of an image on another server. It has no files here, and is served by the media proxy. */
+  readonly source?: string;
 }
 
 /** The metadata that the author supplies: alt text (`description`) and a focal point. */
@@ -35,14 +37,21 @@ export type Purpose = keyof typeof crops;
 
 export const isImageId = (id: unknown): boolean => typeof id === 'string' && /^[\da-f]{32}$/.test(id);
 
+/** The id tells remote images from uploads, because nothing else remains of an erased image. */
+export const remoteImageIdPrefix = 'fed1fed1fed1';
+export const isRemoteImage = ({ id }: Pick<Image, 'id'>): boolean => id.startsWith(remoteImageIdPrefix);
+export const uploadsAmong = (images: readonly Image[] = []): Image[] => images.filter((image) => !isRemoteImage(image));
+
 export function isImage(value: unknown): value is Image {
   if (!isRecord(value)) return false;
-  const { id, width, height, animated, blurhash, description, focus, playback, ...unknown } = value;
+  const { id, width, height, animated, blurhash, description, focus, playback, source = '', ...unknown } = value;
   return (
     isImageId(id) &&
     [width, height].every((side) => Number.isInteger(side) && (side as number) > 0) &&
     typeof animated === 'boolean' &&
     typeof blurhash === 'string' &&
+    typeof source === 'string' &&
+    isStorable(source) &&
     (description === undefined || (typeof description === 'string' && isStorable(description))) &&
     (focus === undefined || isFocus(focus)) &&
     (playback === undefined || isPlayback(playback)) &&

@@ -6,17 +6,25 @@ import { userIdOf } from '../../events/ids.ts';
 import type { PostRow } from './post-row.ts';
 import type { Context } from './context.ts';
 import { loadOrWait } from './read-your-writes.ts';
+import { normalizeAddress } from '../../text/addresses.ts';
 
-/** Parses a handle leniently, in the forms that users type or paste. */
+/** Parses a local handle leniently, in the forms that users type or paste. */
 export function parseHandleInput(input: string): Handle | undefined {
   return normalizeHandle(input) as Handle | undefined;
+}
+
+/** Also accepts `name@host`. Never use it to log in or to sign up. */
+export function parseAccountInput(input: string, publicUrl?: string): Handle | undefined {
+  const handle = normalizeHandle(input) ?? normalizeAddress(input);
+  const [name, host] = handle?.split('@') ?? [];
+  return host && publicUrl && host === new URL(publicUrl).host ? parseHandleInput(name!) : (handle as Handle | undefined);
 }
 
 // An actor has no data about other users, so the gateway looks up a command's target before sending the command.
 
 /** Returns undefined if no active account has the handle. */
 export async function findUserId(input: string, context: Context): Promise<UserId | undefined> {
-  const handle = parseHandleInput(input);
+  const handle = parseAccountInput(input, context.services.publicUrl);
   const userId = handle && userIdOf(handle, context.services.namespace);
   return userId && (await loadOrWait(context, context.loaders.users, userId))?.id;
 }

@@ -37,3 +37,6 @@ export function isValidPoll({ options, imported }: Pick<Poll, 'options' | 'impor
 
 /** Omits `endsAt`, which differs between retries of the same command. */
 export const pollFingerprintFields = ({ options, seconds = 0, multiple, hidesTotals }: Poll) => [options, seconds, !multiple, !hidesTotals];
+
+/** The `endsAt` of a remote poll that has no end. */
+export const endlessPollTime = Date.UTC(9999, 0, 1);

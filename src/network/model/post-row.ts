@@ -11,6 +11,8 @@ import type { UserRow, UserColumns, UserCounts } from './user-row.ts';
 import { column, selectList } from './selection.ts';
 import type { Complete, Selected } from './selection.ts';
 import type { QuoteRestriction } from './quote-policy.ts';
+import { postTime } from './post-id.ts';
+import type { RemoteContent } from './remote.ts';
 
 /** A post with its author. If you add a field, the compiler points at each function that has to set it. */
 export interface PostRow extends PostCounts {
@@ -40,6 +42,9 @@ export interface PostRow extends PostCounts {
   readonly poll?: Poll;
   readonly data?: DataJson;
   readonly linkPreview?: LinkPreview;
+  /** As in `PostDetails`. */
+  readonly mentions?: readonly string[];
+  readonly remote?: RemoteContent;
   /** The author's account is limited. Set only in rows that are read for subscriptions. */
   readonly limited?: true;
   /** The repost, like or bookmark that put the post into the list that was read. */
@@ -61,6 +66,9 @@ export interface PostAndAuthorCounts {
 export function isReply({ inReplyTo, history }: PostRow): boolean {
   return inReplyTo !== null || history?.parentUnavailable === true;
 }
+
+/** The time to show. A remote post is ordered by its arrival, but shows its own date. */
+export const writtenAt = ({ id, createdAt, remote }: PostRow): number => remote?.publishedAt ?? postTime(id, createdAt);
 
 const countSelection = {
   reply_count: column<string>('post.reply_count'),
@@ -88,6 +96,8 @@ const selection = {
   poll: column<string | null>('post.poll'),
   data: column<DataJson | null>('post.data'),
   link_preview: column<string | null>('post.link_preview'),
+  listed_mentions: column<string | null>('post.listed_mentions'),
+  remote: column<string | null>('post.remote'),
   history: column<boolean>('post.history'),
   parent_unavailable: column<boolean>('post.parent_unavailable'),
   ...countSelection,
@@ -126,6 +136,8 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     ...(found.poll !== null && { poll: JSON.parse(found.poll) as Poll }),
     ...(found.data !== null && { data: found.data }),
     ...(found.link_preview !== null && { linkPreview: JSON.parse(found.link_preview) as LinkPreview }),
+    ...(found.listed_mentions !== null && { mentions: JSON.parse(found.listed_mentions) as string[] }),
+    ...(found.remote !== null && { remote: JSON.parse(found.remote) as RemoteContent }),
     ...(found.media !== null && { media: JSON.parse(found.media) as Image[] }),
   } satisfies PostRow;
   return row satisfies Complete<typeof row, Omit<PostRow, 'limited' | 'entry'>>;
@@ -154,6 +166,8 @@ export function rowWithCounts(row: PostRow, { replyCount, repostCount, likeCount
     poll: row.poll,
     data: row.data,
     linkPreview: row.linkPreview,
+    mentions: row.mentions,
+    remote: row.remote,
     limited: row.limited,
     entry: row.entry,
     replyCount,
@@ -168,6 +182,8 @@ export function rowWithCounts(row: PostRow, { replyCount, repostCount, likeCount
  * and search. It is never new in a timeline and notifies nobody.
  */
 export interface PostHistory {
+  /** The date of a remote post that was fetched instead of delivered, which is history too. Its id carries no time. */
+  readonly publishedAt?: number;
   /** When it was last edited before the import, in milliseconds since the epoch. */
   readonly editedAt?: number;
   /** It replies to a post that is not on this server. Never set together with `inReplyTo`. */

@@ -3,6 +3,7 @@ import type { UserId } from '../../events/ids.ts';
 import type { Image } from './image.ts';
 import { column, selectList } from './selection.ts';
 import type { Complete, Selected } from './selection.ts';
+import type { RemoteProfile } from './remote.ts';
 
 /** A labeled line of plain text in a profile, such as a website or pronouns. */
 export type ProfileField = { readonly name: string; readonly value: string };
@@ -16,6 +17,8 @@ export interface UserRow extends UserCounts {
   readonly header?: Image | null;
   readonly fields?: readonly ProfileField[];
   readonly bot?: boolean;
+  /** Set if the account is on another server. */
+  readonly remote?: RemoteProfile;
   readonly createdAt: number;
 }
 
@@ -40,6 +43,7 @@ const selection = {
   header: column<string | null>('users.header'),
   profile_fields: column<string | null>('users.profile_fields'),
   bot: column<boolean>('users.bot'),
+  user_remote: column<string | null>('users.remote_profile'),
   user_created_at: column<string>('users.created_at'),
   ...countSelection,
 };
@@ -70,6 +74,7 @@ export function userRow(found: UserColumns): UserRow {
     ...(found.header !== null && { header: JSON.parse(found.header) as Image }),
     ...(found.profile_fields !== null && { fields: JSON.parse(found.profile_fields) as ProfileField[] }),
     ...(found.bot && { bot: true }),
+    ...(found.user_remote !== null && { remote: JSON.parse(found.user_remote) as RemoteProfile }),
   };
   return row satisfies Complete<typeof row, UserRow>;
 }

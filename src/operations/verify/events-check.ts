@@ -21,6 +21,7 @@ import { createSorter } from './sorter.ts';
 import type { Group, SortContext } from './sorter.ts';
 import { erasureStreams, isErasureEvent } from '../../network/instance/erasure/events.ts';
 import { serverIdentityStream } from '../../network/federation/server/events.ts';
+import { domainRulesStream } from '../../network/federation/domains/events.ts';
 
 // Events are checked in two passes. The first groups them by user, and tracks less state than an actor does. Checks that involve other
 // users are forwarded to the second pass, which groups by entity: a post, message, report or account.
@@ -61,6 +62,8 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
     if (event.type === 'SiteLogoChanged') return stream !== logoStream && 'is outside the logo stream';
     if (event.type === 'SiteDescribed') return stream !== siteStream && 'is outside the site stream';
     if (event.type === 'RegistrationModeChanged') return stream !== registrationStream && 'is outside the registration stream';
+    if (['DomainRuleSet', 'DomainRuleRemoved', 'AllowListEnabled', 'AllowListDisabled'].includes(event.type))
+      return stream !== domainRulesStream && 'is outside the domain-rules stream';
     if (event.type === 'ServerKeyCreated') return stream !== serverIdentityStream && 'is outside the server-identity stream';
     if (event.type === 'MembersOnlyEnabled' || event.type === 'MembersOnlyDisabled')
       return stream !== membersOnlyStream && 'is outside the members-only stream';

@@ -2,7 +2,7 @@ import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { userIdOf, streamOwner } from '../../events/ids.ts';
 import type { Handle } from '../../platform/handle.ts';
 import type { UserId } from '../../events/ids.ts';
-import { isPublicOrUnlisted } from '../../network/content/posts/details.ts';
+import { isPublicOrUnlisted, mentionedHandles } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import { comparePositions, packPosition, packEventPosition, unpackPosition } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
@@ -150,7 +150,7 @@ function recipientsOf(event: DomainEvent, namespace: string): UserId[] {
   if (event.type === 'UserFollowed') return [event.followeeId];
   if (event.type === 'PostLiked' || event.type === 'PostReposted') return [event.authorId];
   if (event.type !== 'PostCreated' || event.history) return [];
-  const mentioned = extractEntities(event.text).handles.map((handle) => userIdOf(handle as Handle, namespace));
+  const mentioned = mentionedHandles(event).map((handle) => userIdOf(handle as Handle, namespace));
   return [event.inReplyTo?.authorId, event.details?.quote?.authorId, ...(event.details?.to ?? []), ...mentioned].filter(
     (id) => id !== undefined,
   );

@@ -5,7 +5,6 @@ import { mailtoOf } from '../../../text/contact.ts';
 import type { About } from '../../../network/instance/about/about.ts';
 import { pollSecondsMax, pollSecondsMin } from '../../../network/model/poll.ts';
 import type { Account } from '../entities/account.ts';
-import { textToHtml } from '../entities/html.ts';
 import { formatTime } from '../entities/time.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
@@ -13,6 +12,7 @@ import { loadContactAccount } from './contact.ts';
 import { readSiteInfo } from './site-info.ts';
 import type { SiteInfo } from './site-info.ts';
 import { linkLengthMax } from '../../../text/text-length.ts';
+import { textToHtml } from '../../../network/model/text-html.ts';
 
 /** The Mastodon version that we report. Apps enable features by both numbers, such as quotes from API version 7. */
 const reported = { version: '4.5.0', api: 7 };

@@ -3,8 +3,13 @@ import { html } from '../../../platform/html.ts';
 import { route } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
 import { readSiteInfo } from './site-info.ts';
+import { serverActorName } from '../../../network/federation/documents/actor.ts';
+import { activityMediaType } from '../../../network/federation/protocol/document.ts';
+import { actorUri, serverActorUri } from '../../../network/federation/protocol/local-uris.ts';
+import { isFederating } from '../../../network/federation/server/services.ts';
+import { isLocalOnly } from '../../../network/identity/privacy/reach.ts';
 
-/** Server and account discovery: NodeInfo, host-meta and WebFinger. There are no ActivityPub links, because Starling does not federate. */
+/** Server and account discovery: NodeInfo, host-meta and WebFinger. */
 export const wellKnownRoutes = [
   route('GET /health', null, ({ reply }) => reply.type('text/plain; charset=utf-8').send('OK')),
 
@@ -17,7 +22,7 @@ export const wellKnownRoutes = [
     return {
       version: '2.0',
       software: { name: 'starling', version },
-      protocols: [],
+      protocols: isFederating(context.services) ? ['activitypub'] : [],
       services: { inbound: [], outbound: [] },
       usage: { users: { total: counts.users, activeMonth: counts.activeUsers }, localPosts: counts.posts },
       openRegistrations: isOpen,
@@ -36,18 +41,27 @@ export const wellKnownRoutes = [
   route('GET /.well-known/webfinger', null, async ({ context, params, reply }) => {
     const root = context.clientInfo.publicUrl;
     const requested = parseResourceHandle(params.required('resource'), root) ?? '';
-    const { handle } = orNotFound(await getUser(context, { handle: requested }));
-    return reply.type('application/jrd+json; charset=utf-8').send({
-      subject: `acct:${handle}@${new URL(root).host}`,
-      aliases: [`${root}/@${handle}`, `${root}/users/${handle}`],
-      links: [{ rel: 'http://webfinger.net/rel/profile-page', type: 'text/html', href: `${root}/@${handle}` }],
-    });
+    const federates = isFederating(context.services);
+    const send = (name: string, aliases: string[], links: object[]) =>
+      reply.type('application/jrd+json; charset=utf-8').send({ subject: `acct:${name}@${new URL(root).host}`, aliases, links });
+    if (federates && requested === serverActorName) return send(requested, [serverActorUri(root)], [actorLink(serverActorUri(root))]);
+
+    const { id, handle } = orNotFound(await getUser(context, { handle: requested }));
+    const [page, actor] = [`${root}/@${handle}`, actorUri(root, handle)];
+    const actorLinks =
+      federates && !(await isLocalOnly(context.services, id))
+        ? [actorLink(actor), { rel: 'http://ostatus.org/schema/1.0/subscribe', template: `${root}/search?q={uri}` }]
+        : [];
+    return send(handle, [page, actor], [{ rel: 'http://webfinger.net/rel/profile-page', type: 'text/html', href: page }, ...actorLinks]);
   }),
 ];
 
+const actorLink = (href: string): object => ({ rel: 'self', type: activityMediaType, href });
+
 /** Extracts the handle from `acct:ada@HOST` or a profile URL. */
 function parseResourceHandle(resource: string, root: string): string | undefined {
+  if (resource === serverActorUri(root)) return serverActorName;
   if (resource.startsWith(root)) return /^\/(?:@|users\/)(\w+)$/.exec(resource.slice(root.length))?.[1];
-  const [, name, host] = /^(?:acct:)?@?(\w+)@(.+)$/.exec(resource.toLowerCase()) ?? [];
+  const [, name, host] = /^(?:acct:)?@?([\w.]+)@(.+)$/.exec(resource.toLowerCase()) ?? [];
   return host === new URL(root).host ? name : undefined;
 }

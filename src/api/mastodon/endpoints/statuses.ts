@@ -5,7 +5,6 @@ import type { Context } from '../../../network/model/context.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import { toAttachment } from '../entities/attachment.ts';
 import { toDirectStatus } from '../entities/direct.ts';
-import { textToHtml } from '../entities/html.ts';
 import { formatTime } from '../entities/time.ts';
 import { findMessageByNumericId } from '../messages.ts';
 import { toPostStatus, toStatus, statusTextOf } from '../entities/status.ts';
@@ -25,6 +24,7 @@ import { listQuotes } from '../../../network/content/quotes/service.ts';
 import { undoRepost } from '../../../network/content/reactions/service.ts';
 import { getLine, listAncestors, listDescendants } from '../../../network/content/threads/service/read.ts';
 import { attachmentsForRedraft } from './media.ts';
+import { textToHtml } from '../../../network/model/text-html.ts';
 
 /** The most ancestors and descendants. Mastodon has the same limits for logged-out users, and allows 4,096 of each otherwise. */
 const threadMax = { loggedIn: [limits.contextAncestorsMax, limits.contextDescendantsMax], loggedOut: [40, 60] } as const;

@@ -12,9 +12,9 @@ import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
 import { packedPositionToNumericId } from '../ids.ts';
 import { toRoleBadges } from './role.ts';
-import { lineToHtml, textToHtml } from './html.ts';
 import { formatDay } from './time.ts';
 import { when } from '../../../platform/maybe-promise.ts';
+import { lineToHtml, textToHtml } from '../../../network/model/text-html.ts';
 
 export type Account = ReturnType<typeof serialize>;
 

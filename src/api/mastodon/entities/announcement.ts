@@ -4,10 +4,10 @@ import type { Announcement } from '../../../network/moderation/announcements/que
 import type { Handle } from '../../../platform/handle.ts';
 import { extractEntities } from '../../../text/entities.ts';
 import { awaitNonNull } from '../pagination.ts';
-import { textToHtml } from './html.ts';
 import { toMentions } from './status.ts';
 import { toTagLink } from './tag.ts';
 import { formatTime, formatTimeOrNull } from './time.ts';
+import { textToHtml } from '../../../network/model/text-html.ts';
 
 export async function toAnnouncement({ place, text, publishedAt, updatedAt, endsAt, viewerDismissed }: Announcement, context: Context) {
   const { loaders, services, clientInfo } = context;
@@ -16,7 +16,7 @@ export async function toAnnouncement({ place, text, publishedAt, updatedAt, ends
   return {
     // The masto library parses the payload of `announcement.delete` as a number, which would round one of our 18-digit ids.
     id: place,
-    content: textToHtml(text, clientInfo.publicUrl, (handle) => users.some((user) => user.handle === handle)),
+    content: textToHtml(text, clientInfo.publicUrl, users),
     // Mastodon sets both ends of the period, or neither.
     starts_at: endsAt === null ? null : formatTime(publishedAt),
     ends_at: formatTimeOrNull(endsAt),

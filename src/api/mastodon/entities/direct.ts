@@ -11,10 +11,10 @@ import { awaitNonNull } from '../pagination.ts';
 import { orNotFound } from '../transport/errors.ts';
 import { toAccount, toUnavailableAccount } from './account.ts';
 import { toAttachment } from './attachment.ts';
-import { textToHtml } from './html.ts';
 import { toMentions } from './status.ts';
 import { formatTime } from './time.ts';
 import { toQuoteApproval } from '../quote-policy.ts';
+import { textToHtml } from '../../../network/model/text-html.ts';
 
 /** A message as a status. It mentions the conversation's current members, because apps address a reply to the mentioned users. */
 export async function toDirectStatus(message: MessageRow, context: Context, conversation?: ConversationRow) {
@@ -26,14 +26,15 @@ export async function toDirectStatus(message: MessageRow, context: Context, conv
   ]);
   const parentAuthor = parent && (await context.loaders.users.load(parent.authorId));
   const recipients = [viewerOf(context), ...otherIds].filter((user) => user !== message.sender.id);
-  const mentions = await toMentions(await awaitNonNull(recipients.map((user) => context.loaders.users.load(user))), context);
+  const mentioned = await awaitNonNull(recipients.map((user) => context.loaders.users.load(user)));
+  const mentions = await toMentions(mentioned, context);
   const [id, url] = [toNumericId(message.position), `${root}/messages/${message.conversationId}`];
   return {
     id,
     created_at: formatTime(message.createdAt),
     edited_at: null,
     account,
-    content: textToHtml(message.text, root, (handle) => mentions.some(({ acct }) => acct === handle)),
+    content: textToHtml(message.text, root, mentioned),
     reblog: null,
     in_reply_to_id: parent && packedPositionToNumericId(parent.place, context),
     in_reply_to_account_id: parentAuthor && (await toAccount(parentAuthor, context)).id,

@@ -10,7 +10,6 @@ import { toAccount } from './account.ts';
 import { toAttachment } from './attachment.ts';
 import { toFilterResult } from './filter.ts';
 import { toCard } from './card.ts';
-import { textToHtml, renderQuoteLink } from './html.ts';
 import { toPoll } from './poll.ts';
 import { formatTime, formatTimeOrNull } from './time.ts';
 import { renderText } from './text.ts';
@@ -22,6 +21,8 @@ import { getPostPositions } from '../../../network/content/posts/service/positio
 import { getRepostTime } from '../../../network/content/reactions/service.ts';
 import { canQuote, quotePolicyOf } from '../../../network/content/quotes/policy.ts';
 import { toQuoteApproval } from '../quote-policy.ts';
+import { writtenAt } from '../../../network/model/post-row.ts';
+import { renderQuoteLink, textToHtml } from '../../../network/model/text-html.ts';
 
 /** Serializes a visible post, or the repost in its `entry`. Returns null if the reposter is inactive. Queries are batched across a page. */
 export function toStatus(row: PostRow, context: Context): Promise<object | null> {
@@ -38,11 +39,11 @@ export function statusTextOf(post: Pick<PostRow, 'text' | 'data' | 'media'>): st
 export async function toPostStatus(post: PostRow, context: Context, isQuoted = false) {
   const { viewerId, clientInfo } = context;
   const { hasHandles, html, tags } = renderText(statusTextOf(post), context);
-  const [account, summary, parent, mentions, filters, poll, quoted] = await Promise.all([
+  const [account, summary, parent, mentioned, filters, poll, quoted] = await Promise.all([
     toAccount(post.author, context),
     getPostSummary(context, post),
     post.inReplyTo && getPostPositions(context, post.inReplyTo),
-    hasHandles ? when(listMentionedUsers(context, post), (users) => toMentions(users, context)) : [],
+    hasHandles || post.mentions?.length ? listMentionedUsers(context, post) : [],
     matchingFilters(post, context),
     post.poll ? toPoll(post, context) : null,
     post.quotedId ? toQuote(post, context, isQuoted) : null,
@@ -50,13 +51,13 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
   const isQuotable = post.quotePolicy ? await canQuote(context, post) : !post.followersOnly;
   const viewerState = viewerId && summary;
   const id = toNumericId(post.position);
-  const isMentioned = (handle: string) => mentions.some(({ acct }) => acct === handle);
+  const mentions = mentioned.length === 0 ? [] : await toMentions(mentioned, context);
   return {
     id,
-    created_at: formatTime(postTime(post.id, post.createdAt)),
+    created_at: formatTime(writtenAt(post)),
     edited_at: formatTimeOrNull(post.edited?.at),
     account,
-    content: (mentions.length === 0 ? html : textToHtml(post.text, clientInfo.publicUrl, isMentioned)) + (quoted?.line ?? ''),
+    content: (mentions.length === 0 ? html : textToHtml(post.text, clientInfo.publicUrl, mentioned)) + (quoted?.line ?? ''),
     reblog: null,
     in_reply_to_id: parent && toNumericId(parent.post),
     in_reply_to_account_id: parent && toNumericId(parent.author),

@@ -1,8 +1,8 @@
 import { LRUCache } from 'lru-cache';
 import type { Context } from '../../../network/model/context.ts';
 import { extractEntities } from '../../../text/entities.ts';
-import { textToHtml } from './html.ts';
 import { toTagLink } from './tag.ts';
+import { textToHtml } from '../../../network/model/text-html.ts';
 
 /** What a status derives from its text. */
 export interface RenderedText {
@@ -29,7 +29,7 @@ export function renderText(text: string, context: Context): RenderedText {
   if (cached?.root === root) return cached;
   const { handles, hashtags } = extractEntities(text);
   const tags = hashtags.map(({ name }) => toTagLink(name, context));
-  const rendered = { root, hasHandles: handles.length > 0, html: textToHtml(text, root, () => false), tags };
+  const rendered = { root, hasHandles: handles.length > 0, html: textToHtml(text, root, []), tags };
   cache.set(text, rendered);
   return rendered;
 }

@@ -3,7 +3,7 @@ import type { EventHandlers, CommandDefinition } from '../../../actors/decider.t
 import { limits } from '../../../config/limits.ts';
 import type { PollsState } from '../polls/commands.ts';
 import { parseDetails } from '../posts/commands.ts';
-import { hasOtherContent, isPublicOrUnlisted } from '../posts/details.ts';
+import { hasOtherContent, isPublicOrUnlisted, isFederated } from '../posts/details.ts';
 import { importedTextRejection, postTextRejection } from '../posts/text-rules.ts';
 import { isLinkPreview } from '../../model/link-preview.ts';
 import type { LinkPreview } from '../../model/link-preview.ts';
@@ -55,10 +55,10 @@ const rejections = [
 
 const editPost: CommandDefinition<EditPost, EditsState & PostsState & PollsState, (typeof rejections)[number]> = {
   type: 'EditPost',
-  rateLimit: { charges: ({ text, formerHandles }, author, namespace) => postCharges({ text, formerHandles }, author, namespace) },
+  rateLimit: { charges: postCharges },
   format: 6,
   requiredFormat: ({ details, history, changesData, refused }) =>
-    (details.poll ?? details.data ?? history ?? changesData ?? refused) || hasClips(details.media) ? 7 : undefined,
+    (details.poll ?? details.data ?? history ?? changesData ?? refused) || isFederated(details) || hasClips(details.media) ? 7 : undefined,
   parse(body) {
     const { number, asked, formerHandles, history, preview } = body;
     if (history !== undefined && !isPostHistory(history)) return undefined;
@@ -94,9 +94,9 @@ const editPost: CommandDefinition<EditPost, EditsState & PostsState & PollsState
     if (number !== (state.editCounts?.[postId] ?? 0) + 1) return reject('edited-meanwhile');
     if (changesNothing) return accept();
     if (details.poll && (isPollOver || !state.openPolls?.has(postId))) return reject('poll-ended');
-    const rejection = history || keepsText ? importedTextRejection(text) : postTextRejection(text);
+    const rejection = history || keepsText || details.remote ? importedTextRejection(text) : postTextRejection(text);
     if (rejection !== undefined && !(rejection === 'post-empty' && hasOtherContent(details))) return reject(rejection);
-    if (number > (changesData ? limits.dataEditsMax : limits.editsMax)) return reject('too-many-edits');
+    if (number > (changesData || details.remote ? limits.dataEditsMax : limits.editsMax)) return reject('too-many-edits');
     if (refused) return reject('post-rejected');
     const edited: PostEdited = { type: 'PostEdited', postId, number, text, details, formerHandles, ...(history && { history }) };
     if (preview === undefined) return accept(edited);

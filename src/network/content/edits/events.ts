@@ -4,8 +4,8 @@ import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { extractEntities } from '../../../text/entities.ts';
-import { isPostDetails } from '../posts/details.ts';
-import { isPostHistory } from '../posts/history.ts';
+import { isPostDetails, isFederated, mentionedHandles } from '../posts/details.ts';
+import { isPostHistory, editedElsewhereAt } from '../posts/history.ts';
 import type { PostDetails } from '../posts/details.ts';
 import type { PostHistory, PostRow } from '../../model/post-row.ts';
 import type { PostId } from '../../model/post-id.ts';
@@ -20,7 +20,10 @@ export type PostEdited = {
   readonly number: number;
   readonly text: string;
   /** `visibility` never changes, but is repeated to save consumers a lookup. `poll` is present only if this edit changes it. */
-  readonly details?: Pick<PostDetails, 'contentWarning' | 'sensitive' | 'language' | 'media' | 'visibility' | 'poll' | 'data'>;
+  readonly details?: Pick<
+    PostDetails,
+    'contentWarning' | 'sensitive' | 'language' | 'media' | 'visibility' | 'poll' | 'data' | 'mentions' | 'remote'
+  >;
   /** The handles that the previous version mentioned. These users are not notified again. */
   readonly formerHandles?: readonly string[];
   /** The edit was imported from a personal archive, and notifies nobody. */
@@ -33,7 +36,7 @@ export const editEvents = {
     generation: 5,
     // Version 1 could not change a poll, and had no history or data.
     oldest: ({ details, history }) =>
-      (details?.poll ?? details?.data ?? history) || hasClips(details?.media)
+      (details?.poll ?? details?.data ?? history) || isFederated(details) || hasClips(details?.media)
         ? { version: 2, generation: 5 }
         : { version: 1, generation: 4 },
     upcasters: { 1: (fields) => fields },
@@ -71,23 +74,25 @@ export const editEvents = {
   }),
 };
 
-type Texts = Pick<PostEdited, 'text' | 'formerHandles' | 'history'>;
+type Texts = Pick<PostEdited, 'text' | 'details' | 'formerHandles' | 'history'>;
 
 /** The handles that the edit adds or removes. */
-export function changedHandles({ text, formerHandles = [] }: Texts): string[] {
-  const { handles } = extractEntities(text);
+export function changedHandles({ text, details, formerHandles = [] }: Texts): string[] {
+  const handles = mentionedHandles({ text, details });
   return [...handles.filter((each) => !formerHandles.includes(each)), ...formerHandles.filter((each) => !handles.includes(each))];
 }
 
-export function newlyMentioned({ text, formerHandles = [], history }: Texts, namespace: string): UserId[] {
+export function newlyMentioned({ text, details, formerHandles = [], history }: Texts, namespace: string): UserId[] {
   if (history) return [];
-  return extractEntities(text).handles.flatMap((handle) => (formerHandles.includes(handle) ? [] : userIdOf(handle as Handle, namespace)));
+  return mentionedHandles({ text, details }).flatMap((handle) =>
+    formerHandles.includes(handle) ? [] : userIdOf(handle as Handle, namespace),
+  );
 }
 
 /** Applies an edit to a row in memory, with the same result as the projection. */
 export function rowAfterEdit(before: PostRow, { text, details, number, history }: PostEdited, time: number): PostRow {
-  const { media: _media, data: _data, linkPreview: _preview, ...row } = before;
-  const { contentWarning = null, sensitive = false, language = null, media, poll, data } = details ?? {};
+  const { media: _media, data: _data, linkPreview: _preview, mentions: _mentions, ...row } = before;
+  const { contentWarning = null, sensitive = false, language = null, media, poll, data, mentions, remote } = details ?? {};
   return {
     ...row,
     text,
@@ -97,7 +102,9 @@ export function rowAfterEdit(before: PostRow, { text, details, number, history }
     ...(media && { media }),
     ...(poll && { poll }),
     ...(data && { data }),
-    edited: { at: history?.editedAt ?? time, count: number },
+    ...(mentions && { mentions }),
+    ...(remote && { remote }),
+    edited: { at: editedElsewhereAt({ details, history }, time) ?? time, count: number },
   };
 }
 

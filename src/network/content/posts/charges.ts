@@ -6,6 +6,7 @@ import { extractEntities } from '../../../text/entities.ts';
 import { bystanderCharge, createCharge, directCharge } from '../../instance/rate-limits/charges.ts';
 import type { Charge } from '../../instance/rate-limits/charges.ts';
 import type { PostDetails } from './details.ts';
+import { mentionedHandles } from './details.ts';
 
 interface ChargedPost {
   readonly text: string;
@@ -18,7 +19,7 @@ interface ChargedPost {
 /** The rate limit charges for a post: one for the post itself, and one for each user it notifies. */
 export function postCharges({ text, inReplyTo, details, formerHandles = [] }: ChargedPost, author: UserId, namespace: string): Charge[] {
   // A longer text is rejected anyway.
-  const { handles } = extractEntities(text.slice(0, limits.postBytesMax));
+  const handles = mentionedHandles({ text: text.slice(0, limits.postBytesMax), details });
   const addressed = new Set(handles.map((handle) => userIdOf(handle as Handle, namespace)));
   for (const handle of formerHandles) addressed.delete(userIdOf(handle as Handle, namespace));
   for (const other of [inReplyTo, details?.quote]) if (other?.authorId) addressed.add(other.authorId);

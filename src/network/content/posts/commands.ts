@@ -1,5 +1,5 @@
 import { isDataJson } from '../../model/data.ts';
-import { hasOtherContent, isPostDetails, isPublicOrUnlisted } from './details.ts';
+import { hasOtherContent, isPostDetails, isPublicOrUnlisted, isFederated } from './details.ts';
 import { isPostHistory } from './history.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { parseUserId } from '../../../events/ids.ts';
@@ -69,7 +69,7 @@ export const createPost: PostCommandDefinition<CreatePost> = {
   format: 3,
   requiredFormat({ details, closed, refused, quotePolicy }) {
     if (isQuoteRestriction(quotePolicy)) return 7;
-    if (refused || details?.data || hasClips(details?.media)) return 7;
+    if (refused || details?.data || isFederated(details) || hasClips(details?.media)) return 7;
     if (closed || !isPublicOrUnlisted(details)) return 6;
     return details && (details.media || details.to || details.answers || details.quote || details.poll ? 6 : 4);
   },
@@ -95,8 +95,12 @@ export const createPost: PostCommandDefinition<CreatePost> = {
   },
   fingerprintFields({ text, inReplyTo, details, quotePolicy }) {
     const baseFields = [text, inReplyTo?.postId ?? null, ...(isQuoteRestriction(quotePolicy) ? [quotePolicy] : [])];
-    // `to` comes from a lookup, and may differ in a retry.
-    if (details === undefined || Object.keys(details).join() === 'to') return baseFields;
+    // `to` and `mentions` come from lookups, and may differ in a retry.
+    if (
+      details === undefined ||
+      (Object.keys(details).every((name) => name === 'to' || name === 'mentions') && Object.keys(details).length > 0)
+    )
+      return baseFields;
     const { contentWarning = null, sensitive = null, language = null, visibility = null } = details;
     const images = details.media?.map(({ id, description = null, focus }) => [id, description, focus?.x ?? null, focus?.y ?? null]) ?? [];
     const optionalFields = [
@@ -138,7 +142,7 @@ function decidePost(
   const policy = quotePolicy ?? requestedDetails?.quotePolicy ?? state.defaultQuotePolicy;
   const details = isQuoteRestriction(policy) && isPublicOrUnlisted(withAudience) ? { ...withAudience, quotePolicy: policy } : withAudience;
   if (inReplyTo !== undefined && inReplyTo.authorId === undefined) return reject('post-not-found');
-  const rejection = history ? importedTextRejection(text) : postTextRejection(text);
+  const rejection = history || details?.remote ? importedTextRejection(text) : postTextRejection(text);
   if (rejection !== undefined && !(rejection === 'post-empty' && hasOtherContent(details))) return reject(rejection);
   // A restarted import sends the same post ids again, possibly after the actor's deduplication window has passed.
   if (state.posts?.has(postId) || state.deletedPosts?.has(postId)) return accept();
@@ -184,6 +188,8 @@ function parseParent(body: unknown): CreatePost['inReplyTo'] {
 export function parseDetails(details: unknown): PostDetails | undefined {
   if (!isPostDetails(details) || !isSupported(details)) return undefined;
   const { contentWarning = '', language = '', media, to = [], quote, poll, data } = details;
+  // The gateway has shortened a remote post to the limits for remote content.
+  if (details.remote) return details;
   if (data !== undefined && !isDataJson(data)) return undefined;
   if ((quote && !parseParent(quote)) || (poll && !isValidPoll(poll))) return undefined;
   if (to.length > limits.addresseesMax || !to.every((id) => parseUserId(id))) return undefined;

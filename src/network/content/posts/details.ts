@@ -8,6 +8,9 @@ import type { Poll } from '../../model/poll.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { isQuoteRestriction } from '../../model/quote-policy.ts';
 import type { QuoteRestriction } from '../../model/quote-policy.ts';
+import { extractEntities } from '../../../text/entities.ts';
+import { isRemoteOrigin } from '../../model/remote.ts';
+import type { RemoteContent } from '../../model/remote.ts';
 
 /** The optional parts of a post. A field is absent if it has its default value. */
 export interface PostDetails {
@@ -25,6 +28,9 @@ export interface PostDetails {
   readonly data?: DataJson;
   /** Participants of the thread who are notified although the text does not mention them. */
   readonly to?: readonly UserId[];
+  /** Replaces the mentions in the text. Only remote posts and posts that mention remote users have it. Use `mentionedHandles`. */
+  readonly mentions?: readonly string[];
+  readonly remote?: RemoteContent;
   /** Reply controls. Absent if everyone can reply. */
   readonly answers?: 'followed' | 'mentioned' | 'nobody';
 }
@@ -37,6 +43,16 @@ export const isPublicOrUnlisted = (details: PostDetails | undefined): boolean =>
 /** Returns the name that the APIs use for a stored visibility. */
 export function visibilityNameOf(details: PostDetails | undefined): 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' {
   return isPublic(details) ? 'PUBLIC' : isPublicOrUnlisted(details) ? 'UNLISTED' : 'FOLLOWERS';
+}
+
+/** Federation needs event generation 5 and message format 7. */
+export const isFederated = (details: PostDetails | undefined): boolean => (details?.mentions ?? details?.remote) !== undefined;
+
+/** The handles that a post mentions, from its event, command or row. In a remote post, `@ada` need not be our Ada. */
+export function mentionedHandles(
+  post: { readonly text: string; readonly details?: PostDetails | undefined } & Pick<PostDetails, 'mentions'>,
+): readonly string[] {
+  return post.details?.mentions ?? post.mentions ?? extractEntities(post.text).handles;
 }
 
 /** Whether the post may have an empty text. */
@@ -54,6 +70,8 @@ const detailChecks: { readonly [Name in keyof PostDetails]-?: (value: unknown) =
   quotePolicy: isQuoteRestriction,
   poll: (poll) => isRecord(poll) && isListOf(poll['options'], isText) && Number.isSafeInteger(poll['endsAt']),
   data: isText,
+  mentions: (handles) => Array.isArray(handles) && handles.every(isId),
+  remote: isRemoteOrigin,
   to: (to) => isListOf(to, isId),
   answers: (answers) => answers === 'followed' || answers === 'mentioned' || answers === 'nobody',
 };

@@ -4,7 +4,7 @@ import type { OperatorFlag } from '../../model/operator-flag.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostHistory } from '../../model/post-row.ts';
-import { isPublicOrUnlisted, isPostDetails } from './details.ts';
+import { isPublicOrUnlisted, isPostDetails, isFederated } from './details.ts';
 import type { PostDetails } from './details.ts';
 import { isPostHistory } from './history.ts';
 import { eraseContent, postKey, removedImagesRule, votesKey } from './redaction.ts';
@@ -43,7 +43,7 @@ export const postEvents = {
     },
     oldest({ details, history }) {
       if (history !== undefined || details?.data !== undefined) return { version: 4, generation: 5 };
-      if (details?.quotePolicy || hasClips(details?.media)) return { version: 4, generation: 5 };
+      if (details?.quotePolicy || isFederated(details) || hasClips(details?.media)) return { version: 4, generation: 5 };
       if (details === undefined) return { version: 1, generation: 1 };
       const { media, quote, poll, to, answers } = details;
       return isPublicOrUnlisted(details) && !(media ?? quote ?? poll ?? to ?? answers)

@@ -3,15 +3,26 @@ import { undatedPostTime } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostHistory } from '../../model/post-row.ts';
 import { idTimestamp } from '../../model/post-id.ts';
+import type { PostDetails } from './details.ts';
 
 export function isPostHistory(history: unknown): history is PostHistory {
   if (!isRecord(history)) return false;
-  const { editedAt = 0, parentUnavailable = true, ...unknown } = history;
+  const { editedAt = 0, publishedAt = 0, parentUnavailable = true, ...unknown } = history;
   const isTime = typeof editedAt === 'number' && new Date(editedAt).getTime() === editedAt;
-  return isTime && parentUnavailable === true && Object.keys(unknown).length === 0;
+  return isTime && Number.isSafeInteger(publishedAt) && parentUnavailable === true && Object.keys(unknown).length === 0;
 }
 
 /** The creation time that read models store: the commit time, or the original date for imported history. */
 export function createdAtOf(postId: PostId, history: PostHistory | undefined, committedAt: number): number {
+  if (history?.publishedAt !== undefined) return Math.min(history.publishedAt, committedAt);
   return history && idTimestamp(postId) !== undatedPostTime ? Math.min(idTimestamp(postId), committedAt) : committedAt;
+}
+
+/** The time of the edit that produced this version elsewhere: before an import, or on another server. */
+export function editedElsewhereAt(
+  { details, history }: { readonly details?: PostDetails | undefined; readonly history?: PostHistory | undefined },
+  committedAt: number,
+): number | undefined {
+  const updatedAt = details?.remote?.updatedAt;
+  return updatedAt === undefined ? history?.editedAt : Math.min(updatedAt, committedAt);
 }

@@ -4,6 +4,7 @@ import type { PostRow } from '../../model/post-row.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import { isPublicOrUnlisted, isPublic } from './details.ts';
 import type { Complete } from '../../model/selection.ts';
+import { editedElsewhereAt } from './history.ts';
 
 /**
  * Builds the row that the read model will have for a new post, with zero counts. It does not support imported posts, which are always read
@@ -15,6 +16,7 @@ export function toNewPostRow(
   position: Position,
   time: number,
 ): PostRow {
+  const editedAt = editedElsewhereAt({ details }, time);
   const row = {
     id: postId,
     text,
@@ -36,6 +38,9 @@ export function toNewPostRow(
     ...(details?.quotePolicy && { quotePolicy: details.quotePolicy }),
     ...(details?.poll && { poll: details.poll }),
     ...(details?.data && { data: details.data }),
+    ...(details?.mentions && { mentions: details.mentions }),
+    ...(details?.remote && { remote: details.remote }),
+    ...(editedAt !== undefined && { edited: { at: editedAt, count: 0 } }),
   } satisfies PostRow;
-  return row satisfies Complete<typeof row, Omit<PostRow, 'history' | 'edited' | 'linkPreview' | 'limited' | 'entry'>>;
+  return row satisfies Complete<typeof row, Omit<PostRow, 'history' | 'linkPreview' | 'limited' | 'entry'>>;
 }

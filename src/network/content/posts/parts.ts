@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { extractEntities } from '../../../text/entities.ts';
-import { isPublic } from './details.ts';
+import { isPublic, mentionedHandles } from './details.ts';
 import type { PostCreated } from './events.ts';
 
 // Most features need only one part of a new post. These helpers skip the posts that lack it.
@@ -12,7 +12,7 @@ const postParts = {
   poll: ({ details }: PostCreated) => details?.poll,
   replyRule: ({ details }: PostCreated) => details?.answers,
   addressees: ({ details }: PostCreated) => details?.to,
-  mention: ({ text }: PostCreated) => extractEntities(text).handles[0],
+  mention: (post: PostCreated) => mentionedHandles(post)[0],
 };
 
 type Part = keyof typeof postParts;

@@ -15,6 +15,7 @@ import { getPost, getPostByUrl, getPosts, listMentionedUsers } from './service/r
 import type { CreatePostInput } from './service/create.ts';
 import type { CreatePostInput as SchemaInput } from '../../model/graphql/schema.generated.ts';
 import { fromEnum } from '../../model/graphql/enums.ts';
+import { writtenAt } from '../../model/post-row.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -45,7 +46,7 @@ export const resolvers = {
 
   Post: {
     url: (post, _, context) => postUrl(context, post),
-    createdAt: ({ id, createdAt }) => postTime(id, createdAt),
+    createdAt: writtenAt,
     visibility: visibilityOf,
     data: ({ data }) => decodeData(data),
     media: attachmentsOf,

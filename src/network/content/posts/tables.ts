@@ -1,13 +1,14 @@
 import { readModelTable } from '../../model/table.ts';
 import { profileImageKinds } from '../../identity/accounts/events.ts';
-import { createdAtOf } from './history.ts';
-import { isPublicOrUnlisted, isPublic } from './details.ts';
+import { createdAtOf, editedElsewhereAt } from './history.ts';
+import { isPublicOrUnlisted, isPublic, mentionedHandles } from './details.ts';
 import type { PostContent } from './events.ts';
 import { isErasedPreview } from '../link-previews/events.ts';
 import { logoOwner } from '../../instance/about/events.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
 import { changedHandles } from '../edits/events.ts';
 import { extractEntities } from '../../../text/entities.ts';
+import { isRemoteImage, uploadsAmong } from '../../model/image.ts';
 
 /** The current version of every post that has not been deleted. */
 export const posts = readModelTable({
@@ -32,11 +33,13 @@ export const posts = readModelTable({
     // Imported from a personal archive: see `PostHistory`.
     history: 'boolean not null',
     parent_unavailable: 'boolean not null',
-    // `media`, `poll`, `data` and `link_preview` contain JSON.
+    // The next six columns contain JSON.
     media: 'text',
     poll: 'text',
     data: 'text',
     link_preview: 'text',
+    listed_mentions: 'text',
+    remote: 'text',
     quoted_id: 'uuid',
     // Null unless the author has restricted quotes.
     quote_policy: 'text',
@@ -55,8 +58,9 @@ export const posts = readModelTable({
   indexes: {
     posts_by_author: '(author_id, place)',
     // Without these two indexes, a timeline query would have to skip over an imported archive row by row.
-    regular_posts_by_place: '(place) where not history',
+    regular_posts_by_place: '(place) where not history and remote is null',
     regular_posts_by_author: '(author_id, place) where not history',
+    remote_posts_by_place: '(place) where remote is not null',
     history_by_author: '(author_id, created_at, place) where history',
     // Lists a profile without skipping over its replies to other users.
     profile_posts_by_author: '(author_id, place) where not history and (in_reply_to is null or parent_author_id = author_id)',
@@ -80,10 +84,12 @@ export const posts = readModelTable({
       poll: details?.poll ? JSON.stringify(details.poll) : null,
       data: details?.data ?? null,
       link_preview: null,
+      listed_mentions: details?.mentions ? JSON.stringify(details.mentions) : null,
+      remote: details?.remote ? JSON.stringify(details.remote) : null,
       quoted_id: details?.quote?.postId ?? null,
       quote_policy: details?.quotePolicy ?? null,
-      edited_at: history?.editedAt ?? null,
-      edit_count: history?.editedAt === undefined ? null : 0,
+      edited_at: editedElsewhereAt({ details, history }, time) ?? null,
+      edit_count: (history?.editedAt ?? details?.remote?.updatedAt) === undefined ? null : 0,
     }),
   },
   changedBy: {
@@ -99,7 +105,9 @@ export const posts = readModelTable({
       media: details?.media ? JSON.stringify(details.media) : null,
       data: details?.data ?? null,
       link_preview: null,
-      edited_at: history?.editedAt ?? time,
+      listed_mentions: details?.mentions ? JSON.stringify(details.mentions) : null,
+      remote: details?.remote ? JSON.stringify(details.remote) : null,
+      edited_at: editedElsewhereAt({ details, history }, time) ?? time,
       edit_count: number,
       ...(details?.poll && { poll: JSON.stringify(details.poll) }),
     }),
@@ -123,14 +131,14 @@ export const historyDates = readModelTable({
 });
 
 const toImageRows = ({ postId, details }: PostContent, { user }: EventContext) =>
-  details?.media?.map(({ id }) => ({
+  uploadsAmong(details?.media).map(({ id }) => ({
     id,
     ended: null,
     owner: user,
     shown_by: postId,
     purpose: 'post',
     open: isPublicOrUnlisted(details),
-  })) ?? [];
+  }));
 
 /** Where each image is or was used. This determines who may download its files, and when they are deleted. */
 export const imageUses = readModelTable({
@@ -159,10 +167,12 @@ export const imageUses = readModelTable({
       image ? { id: image.id, ended: null, owner: user, shown_by: postId, purpose: 'post', open: !followersOnly } : [],
     ProfileChanged: (event, { user }) =>
       profileImageKinds.flatMap((purpose) =>
-        event[purpose] ? { id: event[purpose].id, ended: null, owner: user, shown_by: user, purpose, open: true } : [],
+        event[purpose] && !isRemoteImage(event[purpose])
+          ? { id: event[purpose].id, ended: null, owner: user, shown_by: user, purpose, open: true }
+          : [],
       ),
     MessageSent: ({ messageId, media = [] }, { user }) =>
-      media.map(({ id }) => ({ id, ended: null, owner: user, shown_by: messageId, purpose: 'message', open: false })),
+      uploadsAmong(media).map(({ id }) => ({ id, ended: null, owner: user, shown_by: messageId, purpose: 'message', open: false })),
   },
   removedBy: {
     PostScheduled: ({ scheduleId }, { user }) => ({ shown_by: scheduleId, owner: user }),
@@ -202,8 +212,7 @@ export const hashtags = readModelTable({
   onAccountDeletion: 'in-batches',
 });
 
-const toMentionRows = ({ postId, text }: PostContent) =>
-  extractEntities(text).handles.map((handle, number) => ({ post_id: postId, handle, number }));
+const toMentionRows = (post: PostContent) => mentionedHandles(post).map((handle, number) => ({ post_id: post.postId, handle, number }));
 
 const toNewMentionRows = (post: PostContent) => toMentionRows(post).map((mention) => ({ silent: post.history !== undefined, ...mention }));
 

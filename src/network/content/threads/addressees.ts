@@ -9,6 +9,7 @@ import { live } from '../../model/live-schema.ts';
 import { isInAudience } from '../../visibility/sql.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { createPostLoader } from '../../model/post-loader.ts';
+import { mentionedHandles } from '../posts/details.ts';
 
 // Everyone who was notified about a post is also notified about replies to it. Users who left the thread stay listed, so that leaving is private.
 
@@ -38,8 +39,9 @@ const loadNotified = createPostLoader<{ readonly ids: readonly UserId[] }>(
 );
 
 /** The users whom the viewer's reply would notify, besides the post's author. */
-export async function findOtherParticipants({ id, author, inReplyTo, text }: PostRow, context: Context): Promise<UserId[]> {
-  if (inReplyTo === null && extractEntities(text).handles.length === 0) return [];
+export async function findOtherParticipants(post: PostRow, context: Context): Promise<UserId[]> {
+  const { id, author, inReplyTo } = post;
+  if (inReplyTo === null && mentionedHandles(post).length === 0) return [];
   const { ids } = await loadNotified(id, context);
   return ids.filter((user) => user !== author.id && user !== context.viewerId).slice(0, limits.addresseesMax);
 }

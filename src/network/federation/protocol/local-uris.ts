@@ -25,3 +25,6 @@ export function parseObjectUri(origin: string, uri: string): string | undefined 
   const id = uri.slice(prefix.length);
   return uri.startsWith(prefix) && isTimedId(id) ? id : undefined;
 }
+
+/** It starts with the actor, so that a response which names only this id can be matched to them. */
+export const activityUri = (actor: string, key: string): string => `${actor}/activities/${key}`;

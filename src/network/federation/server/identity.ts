@@ -15,7 +15,10 @@ const purpose = 'federation key';
  * Returns the key with which all local actors sign. The first call creates it, and binds the system to `origin` permanently.
  * @throws {ConfigError}
  */
-export async function loadServerKey({ systemStreams, siteKey, cluster }: NetworkServices, origin: string): Promise<KeyObject> {
+export async function loadServerKey(
+  { systemStreams, siteKey, cluster }: NetworkServices,
+  origin: string,
+): Promise<{ privateKey: KeyObject; commit: number }> {
   if (siteKey === undefined) throw new ConfigError('--federation: set STARLING_SITE_KEY to the same value on every gateway');
   for (;;) {
     const { head, event } = await readLastEvent(systemStreams.log, serverIdentityStream, 'ServerKeyCreated');
@@ -30,7 +33,7 @@ export async function loadServerKey({ systemStreams, siteKey, cluster }: Network
     const pem = siteKey.open(purpose, event.sealedKey);
     if (pem === undefined)
       throw new ConfigError('--federation: the signing key was encrypted with another site key: restore site.key or STARLING_SITE_KEY');
-    return createPrivateKey(pem);
+    return { privateKey: createPrivateKey(pem), commit: event.commit };
   }
 }
 

@@ -7,6 +7,8 @@ export interface Federation {
   /** Use this for ids, never a request's `Host` header. */
   readonly origin: string;
   readonly publicKeyPem: string;
+  /** The commit with which federation began. */
+  readonly firstCommit: number;
   readonly client: FederationClient;
 }
 
@@ -28,4 +30,8 @@ export function isFederating(services: NetworkServices): services is FederatingS
 export function contextFor(services: FederatingServices, viewerId: UserId | null): Context {
   const clientInfo = { address: '', publicUrl: services.federation.origin };
   return { services, session: null, hasServerKey: false, viewerId, clientInfo, loaders: new services.Loaders(services, viewerId) };
+}
+
+export function remoteContext(services: FederatingServices, { userId }: { readonly userId: UserId }): Context {
+  return { ...contextFor(services, userId), isRemoteViewer: true };
 }

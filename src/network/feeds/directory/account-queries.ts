@@ -47,7 +47,7 @@ const roleConditions = {
 };
 
 /** `offset 0` makes PostgreSQL start from the matches, instead of scanning all users in the order of the page. */
-const usersNamed = (query: string): string => `(select id, place, created_at from ${live}.users
+const usersNamed = (query: string): string => `(select id, place, created_at, host from ${live}.users
   where id = any(array(select user_id from ${live}.user_words where ${userWordsSql} @@ ${query}::tsquery)) offset 0) users`;
 
 const rows: Rows<ModeratedAccount, AccountRow> = {
@@ -64,6 +64,8 @@ export function searchAccounts(db: Queryable, logId: LogId, search: AccountSearc
   const source = words ? usersNamed(bind(prefixQuery(words))) : `${live}.users`;
   const conditions = [
     `not ${isDeleted('users.id')}`,
+    // Remote accounts are not members, but a search finds them.
+    !words && 'host is null',
     state && stateConditions[state],
     role && roleConditions[role](bind(plainArray(operators))),
     joinedAfter != null && `created_at >= ${bind(joinedAfter)}`,

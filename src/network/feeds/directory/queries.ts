@@ -30,7 +30,7 @@ const authorsFirst = 2n ** 60n;
 /** Reading the newest posts spares every new post an index update. Followers-only posts must not reveal that their author was active. */
 const recentAuthors = `authors as materialized (
   select author_id as id, max(place) + ${authorsFirst} as place
-  from (select author_id, place, closed from ${live}.posts where not history order by place desc limit ${limits.directoryPostsMax}) newest
+  from (select author_id, place, closed from ${live}.posts where not history and remote is null order by place desc limit ${limits.directoryPostsMax}) newest
   where not closed group by 1 order by 2 desc),`;
 
 function defineList(name: string, sources: readonly string[]): List {
@@ -48,10 +48,10 @@ function defineList(name: string, sources: readonly string[]): List {
   };
 }
 
-const otherMembers = `(select id, place from ${live}.users where id not in (select id from authors))`;
+const otherMembers = `(select id, place from ${live}.users where host is null and id not in (select id from authors))`;
 
 const lists: Readonly<Record<DirectoryOrder, List>> = {
-  NEW: defineList('new-members', [`${live}.users`]),
+  NEW: defineList('new-members', [`(select id, place from ${live}.users where host is null)`]),
   ACTIVE: { ...defineList('active-members', ['authors', otherMembers]), with: recentAuthors },
 };
 

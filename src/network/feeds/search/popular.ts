@@ -19,7 +19,7 @@ const staleMsMax = 60 * 60_000;
 /** Each word is preceded by a space, so that a prefix match is a substring search. */
 const mostFollowed = `
   select id, coalesce((select ' ' || array_to_string(handle_words || name_words, ' ') from ${live}.user_words where user_id = most.id), '') as words
-  from (select id, handle, follower_count from ${live}.users order by follower_count desc, handle limit ${cachedMax}) most
+  from (select id, handle, follower_count from ${live}.users where host is null order by follower_count desc, handle limit ${cachedMax}) most
   order by follower_count desc, handle`;
 
 const mostUsed = `${countedTags('true')} order by post_count desc, tag limit ${cachedMax}`;

@@ -15,7 +15,7 @@ import { toPattern } from '../../graph/filters/patterns.ts';
 import { hidesIn, matchRules } from '../../graph/filters/rules.ts';
 import type { Context } from '../../model/context.ts';
 import { postEdge } from '../../model/edges.ts';
-import { parseHandleInput } from '../../model/lookups.ts';
+import { parseAccountInput } from '../../model/lookups.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
@@ -48,7 +48,7 @@ export async function searchForPosts(context: Context, input: SearchInput): Prom
 export async function searchForUsers(context: Context, input: SearchInput): Promise<Connection<UserRow>> {
   const { text, kind, range } = await prepareSearch(context, 'USERS', input);
   const { database, logId, popular } = context.services;
-  const search = { words: tokenizeQuery(text), handle: parseHandleInput(text) ?? null, isLookup: text.trim().startsWith('@') };
+  const search = { words: tokenizeQuery(text), handle: parseAccountInput(text) ?? null, isLookup: text.trim().startsWith('@') };
   return rankedConnection(await searchUsers(database, logId, context.viewerId, search, popular), kind, range, logId);
 }
 
@@ -74,7 +74,7 @@ async function prepareSearch(context: Context, type: SearchType, args: SearchInp
 /** `from:me` is the viewer, and `from:@me` is the user with the handle "me". Returns null for an invalid handle. */
 function resolveAuthor(handleInput: string, context: Context): UserId | null {
   if (handleInput.toLowerCase() === 'me') return viewerOf(context);
-  const handle = parseHandleInput(handleInput);
+  const handle = parseAccountInput(handleInput);
   return handle === undefined ? null : userIdOf(handle, context.services.namespace);
 }
 

@@ -62,7 +62,7 @@ const sources = {
 
   // A new site has neither follows nor posts to go by.
   NEW_MEMBERS: `
-    select id, place as score, '{}'::text[] as through from (select id, place from ${live}.users order by place desc limit ${candidatesMax}) newest`,
+    select id, place as score, '{}'::text[] as through from (select id, place from ${live}.users where host is null order by place desc limit ${candidatesMax}) newest`,
 };
 
 /** Released clients know only three reasons, so each later source reports the closest one. */

@@ -26,7 +26,7 @@ const publicTimeline: List = {
   schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
   entries: (condition) => `
-    select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not history and ${isListedFor('$3::uuid')} and ${condition}`,
+    select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not history and remote is null and ${isListedFor('$3::uuid')} and ${condition}`,
 };
 
 export function readPublicTimeline(db: Queryable, logId: LogId, viewer: UserId | null, range: PageRange): Promise<Page<PostRow>> {

@@ -8,12 +8,15 @@ import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { fail, toResult } from '../../model/result.ts';
 import { changeRelationship } from '../relationships/service.ts';
 import type { OtherUserInput, RelationshipResult } from '../relationships/service.ts';
+import { checkReach } from '../../identity/privacy/reach.ts';
 
 /** Following a private account sends a follow request. */
 export async function followUser(context: Context, { handle, commandId }: OtherUserInput): Promise<RelationshipResult> {
   viewerOf(context);
   const followeeId = await findUserId(handle, context);
   if (followeeId === undefined) return fail('user-not-found', 'handle');
+  const unreachable = await checkReach(context, await context.loaders.users.load(followeeId), 'handle');
+  if (unreachable) return unreachable;
   if (await hasBlockWith(followeeId, context)) return fail('blocked', 'handle');
   const reply = await sendCommand(context, { type: 'FollowUser', followeeId }, commandId);
   const isStale = reply.accepted && reply.repeated && (await hasNoFollow(followeeId, reply.position, context));

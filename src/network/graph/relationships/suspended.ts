@@ -2,7 +2,7 @@ import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { findUserId, parseHandleInput } from '../../model/lookups.ts';
+import { findUserId, parseAccountInput } from '../../model/lookups.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { hasRequested } from '../follow-requests/queries.ts';
@@ -32,7 +32,7 @@ export async function findActiveOrSuspended(handle: string, context: Context): P
 }
 
 export async function findSuspendedByHandle(input: string, { services }: Context): Promise<SuspendedAccount | undefined> {
-  const handle = parseHandleInput(input);
+  const handle = parseAccountInput(input);
   return handle && findSuspended(services.database, userIdOf(handle, services.namespace));
 }
 

@@ -10,6 +10,7 @@ import { operatorFlagFormat, parseOperatorFlag } from '../../model/operator-flag
 import { areProfileImages } from './events.ts';
 import type { ProfileImages } from './events.ts';
 import { parseExternalId } from '../external-users/external-id.ts';
+import { isRemoteHandle } from '../../../text/addresses.ts';
 
 /** Wire limits in UTF-16 code units. They cover everything that the gateway accepts, and leave room for longer argon2id hashes. */
 const nameLengthMax = 4_096;
@@ -20,6 +21,7 @@ const passwordHashLengthMax = 512;
 export interface AccountState {
   /** Never reset, because handles are not reused. */
   registered: boolean;
+  isRemote: boolean;
   standing: 'active' | 'suspended' | 'deleted';
 }
 
@@ -57,7 +59,7 @@ export type DeleteAccount = { readonly type: 'DeleteAccount' } & OperatorFlag;
 export type SuspendAccount = { readonly type: 'SuspendAccount' } & Required<OperatorFlag>;
 export type RestoreAccount = { readonly type: 'RestoreAccount' } & Required<OperatorFlag>;
 
-const rejections = ['handle-taken', 'account-suspended'] as const;
+const rejections = ['handle-taken', 'account-suspended', 'remote-account'] as const;
 type AccountCommandDefinition<Command extends { readonly type: string }> = CommandDefinition<
   Command,
   AccountState,
@@ -212,18 +214,28 @@ const restoreAccount: AccountCommandDefinition<RestoreAccount> = {
   decide: (_, { standing }) => (standing === 'suspended' ? accept({ type: 'AccountRestored' }) : accept()),
 };
 
+/** These would give someone a way to log in to a remote account, or give it a role. */
+const localCommands: ReadonlySet<string> = new Set(
+  [
+    ['ChangePassword', 'ResetWaysIn', 'MakeRecoveryCode', 'RecoverAccount', 'RecordResetLink', 'RecordEmailAddress'],
+    ['AddPasskey', 'LinkIdentity', 'LinkExternalId', 'SetRole'],
+  ].flat(),
+);
+
 /**
  * Returns the rejection that the account's status requires, if any. A suspended account accepts only operator commands. A deleted account
  * behaves as if it never existed, except that its handle stays taken and staff can still close the reports that it filed.
  */
-export function checkAccountStatus(command: { readonly type: string } & OperatorFlag, { registered, standing }: AccountState) {
+export function checkAccountStatus(command: { readonly type: string } & OperatorFlag, { registered, standing, isRemote }: AccountState) {
   if (command.type === 'RegisterUser') return undefined;
+  if (isRemote && localCommands.has(command.type)) return 'remote-account';
   if (!registered || (standing === 'deleted' && command.type !== 'CloseReport')) return 'user-not-found';
   return standing === 'suspended' && !command.byOperator ? 'account-suspended' : undefined;
 }
 
 const handlers: EventHandlers<AccountState> = {
-  UserRegistered(state) {
+  UserRegistered(state, { handle }) {
+    state.isRemote = isRemoteHandle(handle);
     state.registered = true;
   },
   AccountSuspended(state) {
@@ -238,7 +250,7 @@ const handlers: EventHandlers<AccountState> = {
 };
 
 export const accountCommands = {
-  initial: { registered: false, standing: 'active' } as AccountState,
+  initial: { registered: false, isRemote: false, standing: 'active' } as AccountState,
   rejections,
   commands: [registerUser, updateProfile, changeProfileImages, changePassword, endSessions, deleteAccount, suspendAccount, restoreAccount],
   handlers,

@@ -3,6 +3,9 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 
 export const accountErrors = {
   'handle-taken': serverMessage('error.handleTaken'),
+  'remote-account': serverMessage('error.remoteAccount'),
+  'not-federating': serverMessage('error.notFederating'),
+  'account-local-only': serverMessage('error.localOnly'),
   'last-way-in': serverMessage('error.lastLoginMethod'),
   'wrong-recovery-code': serverMessage('error.wrongRecoveryCode'),
   'handle-invalid': serverMessage('error.handleInvalid', { max: limits.handleLengthMax }),

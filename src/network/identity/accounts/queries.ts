@@ -37,7 +37,7 @@ export async function findUserByHandle(db: Queryable, handle: Handle): Promise<U
   return found ? userRow(found) : null;
 }
 
-/** Returns null for unknown and deleted users. Suspended users are included. */
+/** Returns null for unknown, deleted and remote users. Suspended users are included. */
 export async function findCredentials(
   db: Queryable,
   handleOrId: Handle | UserId,
@@ -46,7 +46,7 @@ export async function findCredentials(
   const [found] = await db.query<{ id: UserId; password_hash: string; sessions_from: string; suspended: boolean }>({
     name: `credentials-by-${by}`,
     text: `select id, password_hash, sessions_from, state is not null as suspended
-      from ${live}.users left join ${live}.absences on user_id = id where ${by} = $1 and coalesce(state, 'suspended') = 'suspended'`,
+      from ${live}.users left join ${live}.absences on user_id = id where ${by} = $1 and host is null and coalesce(state, 'suspended') = 'suspended'`,
     values: [handleOrId],
   });
   return found

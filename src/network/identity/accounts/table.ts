@@ -1,6 +1,7 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
 import { readModelTable } from '../../model/table.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';
+import { hostOfHandle } from '../../../text/addresses.ts';
 
 /** All registered users, including suspended and deleted ones. */
 export const users = readModelTable({
@@ -21,6 +22,9 @@ export const users = readModelTable({
     header: 'text',
     profile_fields: 'text',
     bot: 'boolean not null',
+    // The domain in a remote user's handle, and their `RemoteProfile` as JSON. Both are null for a local user.
+    host: 'text collate "C"',
+    remote_profile: 'text',
     password_hash: 'text not null',
     // Sessions created before this log position are revoked, except `kept_session` (a token hash).
     sessions_from: 'bigint not null',
@@ -28,6 +32,7 @@ export const users = readModelTable({
   },
   key: ['id'],
   uniqueIndexes: { users_by_handle: '(handle)', users_by_place: '(place)' },
+  indexes: { local_users_by_place: '(place) where host is null', users_by_host: '(host) where host is not null' },
   // Counts change with every post and follow. Free space in each page allows HOT updates, which skip the indexes.
   fillfactor: 80,
   addedBy: {
@@ -41,6 +46,8 @@ export const users = readModelTable({
       header: null,
       profile_fields: null,
       bot: false,
+      host: hostOfHandle(handle) ?? null,
+      remote_profile: null,
       password_hash: passwordHash,
       sessions_from: place,
       kept_session: null,
@@ -64,8 +71,10 @@ export const users = readModelTable({
       header: null,
       profile_fields: null,
       bot: false,
+      remote_profile: null,
       password_hash: '',
     }),
+    RemoteActorChanged: ({ actor }, { user }) => ({ id: user, remote_profile: actor ? JSON.stringify(actor.shown) : null }),
     ProfileChanged: ({ name, bio, avatar, header, fields, bot }, { user }) => ({
       id: user,
       ...(name !== undefined && { name }),

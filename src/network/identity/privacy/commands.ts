@@ -19,6 +19,7 @@ const changePrivacy: CommandDefinition<ChangePrivacy, object, never> = {
   type: 'ChangePrivacy',
   rateLimit: 'own-counter',
   format: 6,
+  requiredFormat: ({ localOnly }) => (localOnly === undefined ? undefined : 7),
   parse: toChangePrivacyCommand,
   fingerprintFields: changedSettings,
   conflictKey: () => 'privacy',

@@ -1,7 +1,7 @@
 import { defineEvent, isId } from '../../../events/event-types.ts';
 
-/** All are off by default. `strangersApart` filters notifications from strangers, and `hidesReadMarks` turns off read receipts. */
-export const privacyChoices = ['strangersApart', 'notSuggested', 'hidesReadMarks'] as const;
+/** All are off by default. `strangersApart` filters notifications from strangers, `hidesReadMarks` turns off read receipts, and `localOnly` opts out of federation. */
+export const privacyChoices = ['strangersApart', 'notSuggested', 'hidesReadMarks', 'localOnly'] as const;
 export type PrivacyChoice = (typeof privacyChoices)[number];
 
 export type PrivacyChosen = { readonly type: 'PrivacyChosen'; readonly choice: PrivacyChoice; readonly on: boolean };

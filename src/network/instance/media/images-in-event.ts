@@ -1,8 +1,11 @@
 import type { DomainEvent } from '../../../events/event-types.ts';
 import type { Image } from '../../model/image.ts';
+import { uploadsAmong } from '../../model/image.ts';
 
-/** The images that an event attaches to a post, a direct message or a profile. */
-export function imagesInEvent(event: DomainEvent): readonly Image[] {
+/** The uploads that an event attaches to a post, a direct message or a profile. */
+export const imagesInEvent = (event: DomainEvent): readonly Image[] => uploadsAmong(attachedImages(event));
+
+function attachedImages(event: DomainEvent): readonly Image[] {
   if (event.type === 'PostCreated' || event.type === 'PostEdited' || event.type === 'PostScheduled') return event.details?.media ?? [];
   if (event.type === 'LinkPreviewAttached') return event.preview.image ? [event.preview.image] : [];
   if (event.type === 'SiteLogoChanged') return event.logo ? [event.logo] : [];

@@ -163,7 +163,11 @@ export async function loadAllowances(context: Context, charges: readonly Charge[
     isExempt(services.database, user),
     Promise.all(charges.map(follows)),
   ]);
-  return { isNew: newDays > 0 && (row === null || now - row.createdAt < newDays * 86_400_000), exempt, followedBy };
+  return {
+    isNew: newDays > 0 && (row === null || now - (row.remote?.publishedAt ?? row.createdAt) < newDays * 86_400_000),
+    exempt,
+    followedBy,
+  };
 }
 
 function except(dropped: readonly Charge[], charges: readonly Charge[]): Charge[] {

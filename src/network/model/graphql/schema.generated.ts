@@ -133,6 +133,7 @@ export interface ChangePrivacyInput {
   readonly strangersApart?: boolean | null;
   readonly notSuggested?: boolean | null;
   readonly hidesReadMarks?: boolean | null;
+  readonly localOnly?: boolean | null;
   readonly commandId?: string | null;
 }
 
@@ -1452,6 +1453,7 @@ export interface ObjectTypes {
   };
   Privacy: {
     readonly hidesReadMarks: boolean;
+    readonly localOnly: boolean;
     readonly notSuggested: boolean;
     readonly strangersApart: boolean;
   };

@@ -31,8 +31,8 @@ export interface AccountFilter {
 const usersWithStatus = `${live}.users left join ${live}.absences on user_id = id`;
 const isSuspended = "state = 'suspended'";
 const isNotDeleted = `(state is null or ${isSuspended})`;
-/** A prefix match as an index range. Every handle character sorts before "~". */
-const startsWith = (prefix: string) => `handle >= ${prefix} and handle < ${prefix} || '~'`;
+/** A prefix match of local users, as an index range. Every handle character sorts before "~". */
+const startsWith = (prefix: string) => `host is null and handle >= ${prefix} and handle < ${prefix} || '~'`;
 
 /** Excludes deleted accounts. `total` counts all pages. */
 export async function readAccounts(

@@ -4,7 +4,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
-import { parseHandleInput } from '../../model/lookups.ts';
+import { parseAccountInput } from '../../model/lookups.ts';
 import type { Image } from '../../model/image.ts';
 import { isLimited, isDeleted } from '../../visibility/accounts-sql.ts';
 
@@ -41,6 +41,6 @@ export async function findAccountByHandle(
   { database, namespace }: Pick<NetworkServices, 'database' | 'namespace'>,
   text: string,
 ): Promise<ModeratedAccount | undefined> {
-  const handle = parseHandleInput(text);
+  const handle = parseAccountInput(text);
   return handle && findAccount(database, userIdOf(handle, namespace));
 }

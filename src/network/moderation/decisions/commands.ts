@@ -28,7 +28,7 @@ interface ModerationStatus {
 }
 
 /** Replace `moderated` instead of mutating it: most users share the initial object. */
-interface ModerationState {
+export interface ModerationState {
   moderated: ModerationStatus;
 }
 
@@ -216,8 +216,8 @@ export const moderationCommands = {
   commands: [decide, endMeasures, appeal, resolveAppeal, addNote, setRole, recordResetLink, deleteSuspendedAccount],
   handlers,
   // These commands are also allowed for suspended and deleted accounts. Each one checks the account status itself.
-  guard: (command: { readonly type: string }, state: AccountState) =>
-    state.standing === 'active' ? checkAccountStatus(command, state) : undefined,
+  guard: (command: { readonly type: string }, { registered, isRemote }: AccountState) =>
+    checkAccountStatus(command, { registered, isRemote, standing: 'active' }),
 } as const;
 
 function updateModerated(state: ModerationState, update: (before: ModerationStatus) => ModerationStatus): void {

@@ -8,6 +8,7 @@ import type { VersionRange } from './events.ts';
 import type { Viewer } from '../../visibility/accounts-policy.ts';
 import { canViewPost, isInBaseAudience } from '../../visibility/policy.ts';
 import type { PostAccess } from '../../visibility/policy.ts';
+import { mentionedHandles } from '../../content/posts/details.ts';
 
 // A followers-only post must stay reportable after a block, an edit or a deletion, but a report must not reveal text that the reporter
 // never had access to. The read model stores only current access, and a history of all follows would slow every follow and replay. This
@@ -139,7 +140,7 @@ function postChange(event: DomainEvent, { postId, readerId, readerHandle }: Acce
     state.postExists = true;
     if (event.type === 'PostEdited') state.version += 1;
     else state.repliedTo = event.inReplyTo?.authorId === readerId;
-    if (!extractEntities(event.text).handles.includes(readerHandle)) state.mention = 'none';
+    if (!mentionedHandles(event).includes(readerHandle)) state.mention = 'none';
     else if (state.mention === 'none') state.mention = state.registered ? 'resolved' : 'unresolved';
   };
 }

@@ -3,7 +3,7 @@ import { findActiveOrSuspended } from '../../graph/relationships/suspended.ts';
 import { asReported, parseMessageId } from '../../messaging/direct-messages/events.ts';
 import { findSentMessage } from '../../messaging/direct-messages/queries/messages.ts';
 import type { Context } from '../../model/context.ts';
-import { findPost, parseHandleInput } from '../../model/lookups.ts';
+import { findPost, parseAccountInput } from '../../model/lookups.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { fail } from '../../model/result.ts';
 import type { Failure } from '../../model/result.ts';
@@ -51,7 +51,7 @@ async function findPostSubject(id: string, author: string | null, context: Conte
   }
   const postId = parsePostId(id);
   const post = postId && author && (await findEvidence(context.services, postId));
-  if (!post || post.isMessage || post.handle !== parseHandleInput(author)) return undefined;
+  if (!post || post.isMessage || post.handle !== parseAccountInput(author)) return undefined;
   const subject = { userId: post.authorId, postId };
   const readable = post.isPrivate ? await withReadableVersions(subject, context) : subject;
   const message = readable && post.deleted && (await explainUnreportable(context.services, postId, post.place));

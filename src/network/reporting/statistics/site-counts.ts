@@ -22,7 +22,7 @@ async function queryCounts({ database, clock }: NetworkServices): Promise<Counts
   const [counts] = await database.query<Counts>({
     text: `select count(*)::float8 as users, coalesce(sum(post_count), 0)::float8 as posts,
         (select count(distinct user_id)::float8 from starling.sessions where coalesce(last_used_at, created_at) > $1) as "activeUsers"
-      from ${live}.users where not ${isInactive('users.id')}`,
+      from ${live}.users where host is null and not ${isInactive('users.id')}`,
     values: [clock.now() - monthMs],
   });
   return counts!;

@@ -6,6 +6,7 @@ import { userErrorFragment } from '../../model/operations.generated.ts';
 export type ChangePrivacyInput = {
   readonly commandId?: string | null;
   readonly hidesReadMarks?: boolean | null;
+  readonly localOnly?: boolean | null;
   readonly notSuggested?: boolean | null;
   readonly strangersApart?: boolean | null;
 };

@@ -28,6 +28,7 @@ import { sendPostCommand } from '../../posts/rule.ts';
 import type { PostDraft } from '../../posts/rule.ts';
 import type { EditPost } from '../commands.ts';
 import { rowAfterEdit } from '../events.ts';
+import { mentionedHandles } from '../../posts/details.ts';
 
 /** An omitted field keeps its value, and null removes it. */
 export interface EditPostInput extends PostActionInput, Omit<PostOptions, 'visibility'> {
@@ -75,7 +76,7 @@ async function tryEdit(context: Context, postId: PostId, input: ParsedInput): Pr
     text: content.text,
     details: content.details,
     number: post ? (post.edited?.count ?? 0) + 1 : 0,
-    formerHandles: extractEntities(post?.text ?? '').handles,
+    formerHandles: post ? mentionedHandles(post) : [],
     ...(post?.poll && post.poll.endsAt <= context.services.clock.now() && { isPollOver: true as const }),
     ...(content.text === post?.text && { keepsText: true as const }),
     ...(content.details.data !== post?.data && { changesData: true as const }),

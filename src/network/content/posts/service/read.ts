@@ -50,7 +50,7 @@ export async function getPostByUrl(context: Context, { url, atLeast }: { readonl
   const position = parseNumericId(services.logId, number);
   const postId = position && (await findPostIdAt(services.database, position));
   const post = postId ? await loaders.posts.load(postId) : null;
-  return post?.author.handle === parseHandle(handle) ? post : null;
+  return post?.author.handle === handle.toLowerCase() ? post : null;
 }
 
 export function listMentionedUsers({ loaders, services, viewerId }: Context, post: PostRow): MaybePromise<UserRow[]> {

@@ -4,7 +4,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import { findUserId, parseHandleInput } from '../../../model/lookups.ts';
+import { findUserId, parseAccountInput } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult } from '../../../model/result.ts';
 import type { IdempotentInput, Result } from '../../../model/result.ts';
@@ -60,7 +60,7 @@ export async function addToList(context: Context, input: MemberInput): Promise<L
 /** Also removes suspended members. */
 export async function removeFromList(context: Context, input: MemberInput): Promise<ListResult> {
   viewerOf(context);
-  const handle = parseHandleInput(input.handle);
+  const handle = parseAccountInput(input.handle);
   if (handle === undefined) return fail('user-not-found', 'handle');
   const memberId = userIdOf(handle, context.services.namespace);
   return send(context, input, 'handle', (listId) => ({ type: 'RemoveFromList', listId, memberId }));

@@ -11,7 +11,7 @@ import type { Page, PageRange } from '../../../../projections/pages.ts';
 import { withoutMutedWords } from '../../../graph/filters/muted-words.ts';
 import type { RelatedUserRow } from '../../../graph/relationships/user-lists.ts';
 import type { Context } from '../../../model/context.ts';
-import { parseHandleInput } from '../../../model/lookups.ts';
+import { parseAccountInput } from '../../../model/lookups.ts';
 import { createPageLoader } from '../../../model/page-loader.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
@@ -30,7 +30,7 @@ export async function getLists(context: Context, args: { readonly with?: string 
   const viewerId = viewerOf(context);
   await waitForAtLeast(context, ['network'], args.atLeast);
   if (typeof args.with !== 'string') return findLists(database, viewerId);
-  const handle = parseHandleInput(args.with);
+  const handle = parseAccountInput(args.with);
   return handle ? findLists(database, viewerId, { member: userIdOf(handle, namespace) }) : [];
 }
 

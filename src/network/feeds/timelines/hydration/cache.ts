@@ -29,6 +29,7 @@ import { canViewPost, isMeantFor, passesFeedRules } from '../../../visibility/po
 import type { AccountSummary, PostSummary } from '../../../model/summaries.ts';
 import { ListCache } from '../../lists/cache.ts';
 import { SummaryCache } from './summaries.ts';
+import { mentionedHandles } from '../../../content/posts/details.ts';
 
 const noCounts: CachedCounts = { replyCount: 0, repostCount: 0, likeCount: 0, quoteCount: 0 };
 const noReactions: ViewerReactions = { liked: false, reposted: false, bookmarked: false };
@@ -98,6 +99,7 @@ export class IndexedHydrationCache implements HydrationCache {
         this.#reactions.invalidate(user);
         return true;
       case 'UserRegistered':
+      case 'RemoteActorChanged':
       case 'ProfileChanged':
       case 'AccountLocked':
         this.#users.invalidate(user);
@@ -132,7 +134,7 @@ export class IndexedHydrationCache implements HydrationCache {
 
   /** Pages will soon show the new post. If its author is cached, they need no query for it. */
   #applyNewPost(post: PostCreated, user: UserId, position: Position, time: number): void {
-    const { postId, text, details } = post;
+    const { postId, details } = post;
     const [author, place] = [this.#users.peek(user), positionToNumber(position)];
     // An import may add a post after its replies.
     if (!author || author.upTo >= place || post.history || !isJustWritten(postId, time)) {
@@ -143,7 +145,7 @@ export class IndexedHydrationCache implements HydrationCache {
     this.#users.replace(user, { ...author, row: { ...author.row, postCount: author.row.postCount + 1 }, upTo: place });
     this.#counts.prime(postId, noCounts);
     // Only the read model can resolve mentions and quotes.
-    if (details?.quote || extractEntities(text).handles.length > 0) return this.#posts.invalidate(postId);
+    if (details?.quote || mentionedHandles(post).length > 0) return this.#posts.invalidate(postId);
     const row = toNewPostRow(post, author.row, position, time);
     this.#posts.prime(postId, { row, mentionedIds: noMentions, isHiddenReply: false, quotedAuthorId: null });
   }
@@ -270,6 +272,7 @@ const ignoredEventTypes: ReadonlySet<EventType> = new Set([
   'TrendModerated',
   ...(['RecordCreated', 'RecordDeleted'] as const),
   'WebhookCheckpointed',
+  'DomainMeasureApplied',
   ...(['InviterRecorded', 'AnnouncementSaved', 'AnnouncementRemoved', 'AnnouncementDismissed'] as const),
   ...(['ConversationAccepted', 'GroupRejoinAllowed', 'GroupRejoinForbidden'] as const),
   ...(['ConversationMuted', 'ConversationUnmuted', 'ConversationArchived', 'ConversationUnarchived'] as const),

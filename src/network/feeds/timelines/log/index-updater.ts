@@ -16,6 +16,8 @@ import { noMentions } from '../../../model/resolved-post.ts';
 import type { ResolvedPost } from '../../../model/resolved-post.ts';
 import { extractEntities } from '../../../../text/entities.ts';
 import type { EntryRef } from '../entry.ts';
+import { mentionedHandles } from '../../../content/posts/details.ts';
+import type { PostContent } from '../../../content/posts/events.ts';
 
 /** The most events that are buffered while the index loads. If more arrive, loading restarts. */
 const bufferedEventsMax = 500_000;
@@ -188,15 +190,15 @@ export class IndexUpdater {
 
 /** Most new posts need no query: the index has their author, and they contain no handle to resolve. */
 function buildPost({ event, user, position, time, posted }: EnrichedEvent, index: TimelineIndex): ResolvedPost | undefined {
-  if (posted === undefined || event.type !== 'PostCreated' || hasHandles(event.text)) return undefined;
+  if (posted === undefined || event.type !== 'PostCreated' || hasHandles(event)) return undefined;
   const author = index.author(user);
   return author && { row: toNewPostRow(event, author, position, time), mentionedIds: noMentions };
 }
 
 function postToRead({ event, user, position, posted }: EnrichedEvent): EntryRef | undefined {
-  return event.type === 'PostEdited' && hasHandles(event.text) ? { postId: event.postId, ownerId: user, position, repost: null } : posted;
+  return event.type === 'PostEdited' && hasHandles(event) ? { postId: event.postId, ownerId: user, position, repost: null } : posted;
 }
 
-function hasHandles(text: string): boolean {
-  return extractEntities(text).handles.length > 0;
+function hasHandles(post: PostContent): boolean {
+  return mentionedHandles(post).length > 0;
 }

@@ -74,7 +74,7 @@ export function profilePage(
 
 export function publicPage(index: TimelineIndex, viewer: UserId | null, range: IndexedRange): IndexedPage | undefined {
   const view = index.relations.viewer(viewer);
-  const shows = (entry: Entry) => isListedFor(view, entry, authorState(index, entry));
+  const shows = (entry: Entry) => !entry.row.remote && isListedFor(view, entry, authorState(index, entry));
   return mergePage(index.publicEntries, Int32Array.of(publicOwner), shows, range);
 }
 

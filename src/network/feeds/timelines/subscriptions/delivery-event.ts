@@ -16,6 +16,7 @@ import { extractEntities } from '../../../../text/entities.ts';
 import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
 import { mayNotifyFollowers } from '../../notifications/new-posts.ts';
+import { mentionedHandles } from '../../../content/posts/details.ts';
 
 /** An event with the items that it may deliver. `ItemLoader` adds those that need a query. */
 export interface DeliveryEvent extends FeedEvent, Pick<EnrichedEvent, 'deleted'> {
@@ -56,7 +57,7 @@ function createNotificationItems(event: DomainEvent, userId: UserId, position: P
 /** The users who are replied to, quoted, mentioned or part of the thread, each once. An imported post notifies nobody. */
 export function addresseesOf({ text, inReplyTo, details, history }: PostCreated, namespace: string): UserId[] {
   if (history) return [];
-  const mentioned = extractEntities(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
+  const mentioned = mentionedHandles({ text, details }).map((handle) => userIdOf(handle as Handle, namespace));
   return [
     ...new Set([
       ...(inReplyTo ? [inReplyTo.authorId] : []),

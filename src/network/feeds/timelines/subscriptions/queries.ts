@@ -103,7 +103,7 @@ const userTimeline: CatchUpQuery = {
 const publicTimeline: CatchUpQuery = {
   name: 'public-hand-over',
   with: hiddenFrom('$1::uuid'),
-  entries: `select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not history and ${isListedFor('$1::uuid')} and ${afterCursor}`,
+  entries: `select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not history and remote is null and ${isListedFor('$1::uuid')} and ${afterCursor}`,
 };
 
 /** `$4` is the tag. */

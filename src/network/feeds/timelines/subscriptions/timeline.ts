@@ -45,7 +45,10 @@ export function shows({ timeline, view }: Pick<Audience, 'timeline' | 'view'>, {
   const authorState = entry.row.limited ? 'limited' : 'active';
   if (timeline.kind === 'user') return showsOnProfile(view, entry, authorState);
   if (timeline.kind === 'public')
-    return isListedFor(view, entry, authorState) && (timeline.tag === null || entry.hashtags.some(({ key }) => key === timeline.tag));
+    return (
+      isListedFor(view, entry, authorState) &&
+      (timeline.tag === null ? !entry.row.remote : entry.hashtags.some(({ key }) => key === timeline.tag))
+    );
   if (view.owners.has(ownerId) && isMeantFor(view, entry, authorState) && showsInHome(view, entry, authorState)) return true;
   return view.tags !== undefined && showsByFollowedTag(view, entry, authorState, view.tags);
 }

@@ -4,7 +4,7 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import { claimImage } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
-import { parseHandleInput } from '../../../model/lookups.ts';
+import { parseHandleInput, parseAccountInput } from '../../../model/lookups.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult } from '../../../model/result.ts';
@@ -36,7 +36,7 @@ export async function getViewer(context: Context, { atLeast }: AtLeast = {}): Pr
 
 export async function getUser(context: Context, args: { readonly handle: string } & AtLeast): Promise<UserRow | null> {
   await waitForAtLeast(context, ['network'], args.atLeast);
-  const handle = parseHandleInput(args.handle);
+  const handle = parseAccountInput(args.handle, context.services.publicUrl);
   if (handle === undefined) return null;
   await context.services.hydration.attachCache(context.loaders);
   return context.loaders.shownUser(userIdOf(handle, context.services.namespace));

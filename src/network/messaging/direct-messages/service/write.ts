@@ -9,7 +9,7 @@ import { serverMessage } from '../../../../i18n/server-message.ts';
 import { normalizeText, parsePostOptions } from '../../../content/posts/input.ts';
 import type { MediaInput } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
-import { parseHandleInput } from '../../../model/lookups.ts';
+import { parseAccountInput } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, toResult } from '../../../model/result.ts';
 import type { Failure, IdempotentInput, Result } from '../../../model/result.ts';
@@ -119,7 +119,7 @@ function findAddressees(
   { shownMembers }: SendMessageInput,
 ): readonly UserId[] {
   if (!shownMembers || !group) return otherIds;
-  const handles = shownMembers.slice(0, limits.conversationPeopleMax).flatMap((handle) => parseHandleInput(handle) ?? []);
+  const handles = shownMembers.slice(0, limits.conversationPeopleMax).flatMap((handle) => parseAccountInput(handle) ?? []);
   const shown = new Set(handles.map((handle) => userIdOf(handle, services.namespace)));
   return otherIds.filter((user) => shown.has(user));
 }

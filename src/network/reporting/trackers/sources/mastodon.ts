@@ -4,7 +4,7 @@ import { BatchBuilder, StreamRefused } from '../message.ts';
 import type { Message, Source } from '../message.ts';
 import { storableTime } from '../storable.ts';
 import { isPermanentFailure, readFrames } from './web-socket.ts';
-import { htmlToText } from './html-text.ts';
+import { htmlToText } from '../../../model/html-text.ts';
 
 /** Servers ping every 30 seconds. */
 const idleTimeoutMs = 90_000;

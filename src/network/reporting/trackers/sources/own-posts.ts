@@ -35,7 +35,8 @@ function toBatch(commits: readonly RecordedCommit[], cursor: string): Batch {
     for (const event of events) {
       if (event.type === 'PostDeleted') batch.delete(event.postId);
       if (event.type === 'AccountDeleted' && author !== undefined) batch.deleteAuthor(author);
-      if (event.type !== 'PostCreated' || event.history || author === undefined || !isPublic(event.details)) continue;
+      if (event.type !== 'PostCreated' || event.history || event.details?.remote || author === undefined || !isPublic(event.details))
+        continue;
       batch.add({ id: event.postId, postId: event.postId, authorId: author, authorName: '', text: event.text, createdAt: time });
     }
   }

@@ -1,5 +1,5 @@
 import { Parser } from 'htmlparser2';
-import { parseUrl } from '../../../../text/parse-url.ts';
+import { parseUrl } from '../../text/parse-url.ts';
 
 const paragraphTags = /^(?:p|blockquote|pre|ul|ol|dl|table|hr|h[1-6])$/;
 const lineTags = /^(?:li|div|tr|dt|dd|summary)$/;
@@ -7,11 +7,17 @@ const hiddenTags = /^(?:script|style|template)$/;
 /** Deeper lists and quotations are not indented further, so that the text cannot grow quadratically. */
 const indentMax = 4;
 
+export interface HtmlOptions {
+  /** A mention that Mastodon shows as `@ada` becomes `@ada@example.org`. */
+  readonly qualifyMentions?: boolean;
+  /** Returns the text for a link whose label starts with "@", or undefined for the default. */
+  readonly rewriteMention?: (label: string, url: URL) => string | undefined;
+}
+
 /**
  * Converts the HTML of a post to plain text. Blocks are separated by line breaks, lists and quotations are marked, and named links keep their URL.
- * With `qualifyMentions`, a mention that Mastodon shows as `@ada` becomes `@ada@example.org`.
  */
-export function htmlToText(html: string, { qualifyMentions = false } = {}): string {
+export function htmlToText(html: string, options: HtmlOptions = {}): string {
   const parts: string[] = [];
   /** The next number of each open list, or undefined for bullets. */
   const lists: { next: number | undefined }[] = [];
@@ -55,7 +61,7 @@ export function htmlToText(html: string, { qualifyMentions = false } = {}): stri
       else if (hiddenTags.test(tag)) hiddenDepth--;
       else if (tag === 'ul' || tag === 'ol') lists.pop();
       else if (tag === 'a' && link) {
-        parts.push(linkToText(parts.splice(link.from).join(''), link.attributes, qualifyMentions));
+        parts.push(linkToText(parts.splice(link.from).join(''), link.attributes, options));
         link = undefined;
       }
       separate(tag);
@@ -64,9 +70,15 @@ export function htmlToText(html: string, { qualifyMentions = false } = {}): stri
   return parts.join('').trim();
 }
 
-function linkToText(label: string, { href = '', class: classes = '' }: Record<string, string>, qualifyMentions: boolean): string {
+function linkToText(
+  label: string,
+  { href = '', class: classes = '' }: Record<string, string>,
+  { qualifyMentions, rewriteMention }: HtmlOptions,
+): string {
   const url = /^https?:/i.test(href) ? parseUrl(href) : undefined;
   if (!url) return label;
+  const mention = label.startsWith('@') && rewriteMention?.(label, url);
+  if (mention) return mention;
   if (qualifyMentions && /\bmention\b/.test(classes) && /^@[^\s@]+$/.test(label)) return `${label}@${url.host}`;
   if (/^[@#\uff20\uff03]\S+$/.test(label) || label === href) return label;
   if (label.startsWith('www.') && href.endsWith(`//${label}`)) return label;

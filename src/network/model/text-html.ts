@@ -1,7 +1,9 @@
-import { textParts } from '../../../text/text-parts.ts';
-import type { TextPart } from '../../../text/text-parts.ts';
-import { html } from '../../../platform/html.ts';
-import { hrefOf } from '../../../network/model/linked-text.ts';
+import { textParts } from '../../text/text-parts.ts';
+import type { TextPart } from '../../text/text-parts.ts';
+import { html } from '../../platform/html.ts';
+import { hrefOf } from './linked-text.ts';
+import { addressOfHandle, textPartsWithAddresses } from '../../text/addresses.ts';
+import type { UserRow } from './user-row.ts';
 
 /** The number of characters of a URL that apps display. */
 const linkShownMax = 30;
@@ -9,14 +11,17 @@ const linkShownMax = 30;
 const escape = (text: string) => (/[&<>"']/.test(text) ? html`${text}`.markup : text);
 
 /**
- * Converts plain text to HTML, with the classes that apps use to find mentions, hashtags and links. Only handles that pass `isKnown` are
- * linked.
+ * Converts plain text to HTML, with the classes that apps use to find mentions, hashtags and links. If `mentioned` is given, only
+ * those users are linked.
  */
-export function textToHtml(text: string, root: string, isKnown: (handle: string) => boolean = () => true): string {
+export function textToHtml(text: string, root: string, mentioned?: readonly UserRow[]): string {
   if (text === '') return '';
-  const parts = textParts(text.trim()).map((part) =>
-    part.type === 'text' || (part.type === 'mention' && !isKnown(part.handle)) ? escape(part.text) : renderAnchor(part, root),
-  );
+  const find = (handle: string): UserRow | undefined => mentioned?.find((user) => user.handle === handle);
+  const parts = textPartsWithAddresses(text.trim(), (handle) => find(handle) !== undefined).map((part) => {
+    if (part.type !== 'mention') return part.type === 'text' ? escape(part.text) : renderAnchor(part, root);
+    const user = find(part.handle);
+    return mentioned && !user ? escape(part.text) : renderAnchor(part, root, user?.remote?.url);
+  });
   return `<p>${parts.join('').replaceAll(/\r?\n((?:\r?\n)*)/g, (_, more) => (more ? '</p><p>' : '<br />'))}</p>`;
 }
 
@@ -30,10 +35,10 @@ export function renderQuoteLink(url: string): string {
   return `<p class="quote-inline">RE: ${renderAnchor({ type: 'link', text: url, href: url }, '')}</p>`;
 }
 
-function renderAnchor(part: Exclude<TextPart, { type: 'text' }>, root: string): string {
-  const href = escape(hrefOf(part, root));
+function renderAnchor(part: Exclude<TextPart, { type: 'text' }>, root: string, url = hrefOf(part, root)): string {
+  const href = escape(url);
   if (part.type === 'mention')
-    return `<span class="h-card" translate="no"><a href="${href}" class="u-url mention">@<span>${part.handle}</span></a></span>`;
+    return `<span class="h-card" translate="no"><a href="${href}" class="u-url mention">@<span>${addressOfHandle(part.handle)}</span></a></span>`;
   if (part.type === 'hashtag') return `<a href="${href}" class="mention hashtag" rel="tag">#<span>${escape(part.text.slice(1))}</span></a>`;
   const [scheme = ''] = /^https?:\/\/(?:www\.)?/i.exec(part.text) ?? [];
   const characters = Array.from(part.text.slice(scheme.length));

@@ -1,0 +1,97 @@
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import type { UserId } from '../../events/ids.ts';
+import { parseNumericId } from '../../events/position.ts';
+import type { Routes } from '../../gateway/http/server.ts';
+import { findPostIdAt } from '../../network/content/posts/position-queries.ts';
+import { writeServerActor } from '../../network/federation/documents/actor.ts';
+import { wrap } from '../../network/federation/documents/content.ts';
+import { withContext } from '../../network/federation/documents/context.ts';
+import { collectionNames, getActor, getCollection, getObject } from '../../network/federation/documents/service.ts';
+import type { Served } from '../../network/federation/documents/service.ts';
+import { ActivityRefused } from '../../network/federation/inbox/incoming.ts';
+import { activityMediaType } from '../../network/federation/protocol/document.ts';
+import { serverActorUri } from '../../network/federation/protocol/local-uris.ts';
+import type { FederatingServices } from '../../network/federation/server/services.ts';
+import type { MaybePromise } from '../../platform/maybe-promise.ts';
+import { sendRefusal, toPeerRequest, toRefusal } from './peer-request.ts';
+
+type Params = Readonly<Record<string, string>>;
+type Serve = (services: FederatingServices, params: Params, reader: UserId | null) => MaybePromise<Served>;
+
+const serveActor: Serve = (services, { handle }) => getActor(services, handle!);
+
+/** These routes exist without federation, and serve browsers. The `Accept` header selects the document instead. */
+const sharedRoutes: Readonly<Record<string, Serve>> = {
+  '/users/:handle': serveActor,
+  '/@:handle': serveActor,
+  '/objects/:id': (services, { id }, reader) => getObject(services, id!, reader),
+  async '/@:handle/:number'(services, { number }, reader) {
+    const position = parseNumericId(services.logId, number!);
+    const id = position && (await findPostIdAt(services.database, position));
+    const served = id ? await getObject(services, id, reader) : undefined;
+    // Numbers can be guessed, so they must not reveal that there was a post.
+    return served === 'gone' ? undefined : served;
+  },
+};
+
+const ownRoutes: Readonly<Record<string, Serve>> = {
+  '/actor': writeServerActor,
+  '/actor/outbox': ({ federation }) => ({
+    id: `${serverActorUri(federation.origin)}/outbox`,
+    type: 'OrderedCollection',
+    totalItems: 0,
+    orderedItems: [],
+  }),
+  async '/objects/:id/activity'(services, { id }, reader) {
+    const served = await getObject(services, id!, reader);
+    return typeof served === 'object' ? wrap('Create', served) : served;
+  },
+  ...Object.fromEntries(
+    collectionNames.map((name): [string, Serve] => [
+      `/users/:handle/${name}`,
+      (services, { handle }, reader) => getCollection(services, handle!, name, reader),
+    ]),
+  ),
+};
+
+const wantsDocument = ({ headers }: FastifyRequest): boolean => /application\/(?:activity|ld)\+json/i.test(headers.accept ?? '');
+
+/** Call this before the shared routes are added. */
+export function addDocumentRoutes(
+  app: FastifyInstance,
+  services: FederatingServices,
+  { admit, clientInfoOf }: Parameters<Routes>[1],
+): void {
+  async function respond(serve: Serve, request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> {
+    try {
+      if (services.membersOnly.isOn) throw new ActivityRefused(403, 'This site is members-only, and does not federate.');
+      const peerRequest = toPeerRequest(services, request, clientInfoOf(request.raw));
+      const reader = await services.federation.authenticator.identifyReader(services, peerRequest);
+      const served = await serve(services, request.params as Params, reader);
+      if (served === undefined) return sendRefusal(reply, { status: 404, message: 'Not found.' });
+      const document = served === 'gone' ? { id: services.federation.origin + request.url, type: 'Tombstone' } : served;
+      return reply
+        .code(served === 'gone' ? 410 : 200)
+        .header('cache-control', 'private, no-store')
+        .type(activityMediaType)
+        .send(Buffer.from(JSON.stringify(withContext(document))));
+    } catch (error) {
+      return sendRefusal(reply, toRefusal(services, error));
+    }
+  }
+
+  for (const [path, serve] of Object.entries(ownRoutes))
+    app.get(path, { onRequest: admit }, (request, reply) => respond(serve, request, reply));
+
+  app.addHook('onRoute', (route) => {
+    const [serve, servePage] = [sharedRoutes[route.url], route.handler];
+    if (serve === undefined) return;
+    route.handler = function (request, reply) {
+      return wantsDocument(request) ? respond(serve, request, reply) : servePage.call(this, request, reply);
+    };
+    route.onSend = [
+      ...[route.onSend ?? []].flat(),
+      async (_, reply) => void reply.header('vary', [reply.getHeader('vary') ?? [], 'Accept'].flat().join(', ')),
+    ];
+  });
+}

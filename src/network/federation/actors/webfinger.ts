@@ -1,0 +1,35 @@
+import type { Handle } from '../../../platform/handle.ts';
+import { hostOfHandle, normalizeAddress } from '../../../text/addresses.ts';
+import { FederationClient } from '../protocol/client.ts';
+import { documentsOf, stringOf, uriOf } from '../protocol/document.ts';
+import { FetchFailed } from '../protocol/fetch-failed.ts';
+
+/**
+ * Asks an address's domain for its actor. `subject` is the address that the domain prefers.
+ * @throws {FetchFailed}
+ */
+export async function lookUpAddress(client: FederationClient, address: string): Promise<{ uri: string; subject: string | undefined }> {
+  const resource = encodeURIComponent(`acct:${address}`).replaceAll('%3A', ':').replace('%40', '@');
+  const response = await client.fetchJson(`${client.originOf(hostOfHandle(address)!)}/.well-known/webfinger?resource=${resource}`);
+  const link = documentsOf(response['links']).find(
+    ({ rel, type }) => rel === 'self' && /^application\/(?:activity|ld)\+json/.test(stringOf(type) ?? ''),
+  );
+  const uri = uriOf(link?.['href']);
+  if (uri === undefined) throw new FetchFailed('missing', 'the address has no ActivityPub actor');
+  return { uri, subject: normalizeAddress(stringOf(response['subject']) ?? '') };
+}
+
+/**
+ * A server at social.example.org may give its users addresses at example.org. That counts only if both hosts confirm it. Otherwise the address on
+ * the actor's own host is used, for which the actor needs nobody's consent.
+ */
+export async function findPreferredAddress(client: FederationClient, uri: string, ownAddress: Handle): Promise<Handle> {
+  try {
+    const { subject } = await lookUpAddress(client, ownAddress);
+    if (subject === undefined || subject.includes('~') || hostOfHandle(subject) === hostOfHandle(ownAddress)) return ownAddress;
+    return (await lookUpAddress(client, subject)).uri === uri ? (subject as Handle) : ownAddress;
+  } catch (error) {
+    if (error instanceof FetchFailed) return ownAddress;
+    throw error;
+  }
+}

@@ -1,0 +1,64 @@
+import type { UserId } from '../../../events/ids.ts';
+import { translatorOf } from '../../../i18n/catalogue.ts';
+import { toIsoTime } from '../../../platform/iso-time.ts';
+import { findTallies } from '../../content/polls/queries.ts';
+import { toQuestion } from '../../content/polls/question.ts';
+import { displayTextOf, postUrl } from '../../content/posts/presentation.ts';
+import { hasChosen } from '../../identity/privacy/table.ts';
+import type { Context } from '../../model/context.ts';
+import { live } from '../../model/live-schema.ts';
+import { writtenAt } from '../../model/post-row.ts';
+import type { PostRow } from '../../model/post-row.ts';
+import type { UserRow } from '../../model/user-row.ts';
+import { canViewPost } from '../../visibility/sql.ts';
+import { findObjectUri } from '../objects/queries.ts';
+import type { Document } from '../protocol/document.ts';
+import { objectUri } from '../protocol/local-uris.ts';
+import { contextFor } from '../server/services.ts';
+import type { FederatingServices } from '../server/services.ts';
+import type { Audience } from '../vocabulary/audience.ts';
+import { writeContent } from './content.ts';
+
+/** Writes a local post. The result is the same for every reader, so the caller must check who may see it. Its `data` never leaves. */
+export async function writePost(services: FederatingServices, post: PostRow): Promise<Document> {
+  const { origin } = services.federation;
+  const context = contextFor(services, post.author.id);
+  const [audience, addressees, inReplyTo, { language }] = await Promise.all([
+    audienceOf(services, post),
+    findAddressees(context, post),
+    post.inReplyTo ? findObjectUri(services, post.inReplyTo) : undefined,
+    services.about.read(),
+  ]);
+  const note = await writeContent(services, { ...post, text: displayTextOf(post, translatorOf(language)), audience, addressees });
+  const [tally] = post.poll ? await findTallies(services.database, null, [post.id]) : [];
+  return {
+    ...note,
+    id: objectUri(origin, post.id),
+    url: postUrl(context, post),
+    published: toIsoTime(writtenAt(post)),
+    updated: post.edited && toIsoTime(post.edited.at),
+    inReplyTo,
+    ...(post.language && { contentMap: { [post.language]: note.content } }),
+    ...(post.poll && tally && toQuestion(post.poll, tally)),
+  };
+}
+
+/** A post that visitors cannot see, such as one of a limited account, is followers-only elsewhere. */
+export async function audienceOf(services: FederatingServices, post: PostRow): Promise<Audience> {
+  if (post.followersOnly || (await contextFor(services, null).loaders.posts.load(post.id)) === null) return 'followers';
+  return post.unlisted ? 'unlisted' : 'public';
+}
+
+/** The users who are replied to, mentioned or part of the thread, if they may see the post. */
+async function findAddressees({ services, loaders }: Context, { id }: PostRow): Promise<UserRow[]> {
+  const rows = await services.database.query<{ id: UserId }>({
+    name: 'federated-addressees',
+    text: `select addressee.id from ${live}.posts, lateral (
+        select parent_author_id as id
+        union select users.id from ${live}.mentions join ${live}.users using (handle) where post_id = posts.id
+        union select unnest(participants::uuid[]) from ${live}.reply_addressees where post_id = posts.id) addressee
+      where posts.id = $1 and addressee.id <> author_id and ${canViewPost('addressee.id')} and not ${hasChosen('addressee.id', 'localOnly')} order by 1`,
+    values: [id],
+  });
+  return (await Promise.all(rows.map((row) => loaders.users.load(row.id)))).filter((user) => user !== null);
+}

@@ -1,0 +1,78 @@
+import { parseHandle } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
+import { listPinnedPosts } from '../../content/pins/service.ts';
+import { getUserTimeline } from '../../feeds/timelines/service.ts';
+import { isLocalOnly } from '../../identity/privacy/reach.ts';
+import { live } from '../../model/live-schema.ts';
+import { findPost } from '../../model/lookups.ts';
+import { parsePostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/post-id.ts';
+import type { PostRow } from '../../model/post-row.ts';
+import type { UserRow } from '../../model/user-row.ts';
+import { isDeletedAccount } from '../../moderation/administration/queries.ts';
+import { recordReach } from '../outbox/enqueue.ts';
+import type { Document } from '../protocol/document.ts';
+import { actorUri } from '../protocol/local-uris.ts';
+import { findFederatedUser } from '../server/local-users.ts';
+import { contextFor } from '../server/services.ts';
+import type { FederatingServices } from '../server/services.ts';
+import { writeActor } from './actor.ts';
+import { wrap } from './content.ts';
+import { writePost } from './post.ts';
+
+/** What other servers can fetch. `gone` means status 410, and undefined means 404. */
+export type Served = Document | 'gone' | undefined;
+
+const outboxSize = 20;
+
+export async function getActor(services: FederatingServices, name: string): Promise<Served> {
+  const [user, handle] = [await findFederatedUser(services, name), parseHandle(name)];
+  if (user) return writeActor(services, user);
+  return handle && (await isDeletedAccount(services.database, handle)) ? 'gone' : undefined;
+}
+
+export const collectionNames = ['outbox', 'featured', 'followers', 'following'] as const;
+
+/** Followers and followed users are given as numbers only. Posts are listed only if everyone can see them. */
+export async function getCollection(
+  services: FederatingServices,
+  name: string,
+  collection: (typeof collectionNames)[number],
+  reader: UserId | null,
+): Promise<Served> {
+  const user = await findFederatedUser(services, name);
+  if (user === undefined) return undefined;
+  const head = { id: `${actorUri(services.federation.origin, user.handle)}/${collection}`, type: 'OrderedCollection' };
+  if (collection === 'followers') return { ...head, totalItems: user.followerCount };
+  if (collection === 'following') return { ...head, totalItems: user.followingCount };
+
+  const listed = await (collection === 'outbox' ? listRecentPosts(services, user) : listPinnedPosts(contextFor(services, null), user.id));
+  const { posts } = contextFor(services, reader).loaders;
+  const visible = (await Promise.all(listed.map(({ id }) => posts.load(id)))).filter((post) => post !== null);
+  const notes = await Promise.all(visible.map((post) => writePost(services, post)));
+  if (collection === 'featured') return { ...head, totalItems: notes.length, orderedItems: notes };
+  return { ...head, totalItems: user.postCount, orderedItems: notes.map((note) => wrap('Create', note)) };
+}
+
+/** Some servers show a new follower the outbox, so it has nothing imported and nothing from before federation. */
+async function listRecentPosts(services: FederatingServices, user: UserRow): Promise<PostRow[]> {
+  const { edges } = await getUserTimeline(contextFor(services, null), user.id, { first: outboxSize, reposts: false });
+  return edges.map(({ node }) => node).filter(({ history, position }) => !history && position.commit > services.federation.firstCommit);
+}
+
+/** `reader` is the remote user who signed the request. */
+export async function getObject(services: FederatingServices, id: string, reader: UserId | null): Promise<Served> {
+  const postId = parsePostId(id);
+  if (postId === undefined) return undefined;
+  const post = await findPost(postId, contextFor(services, reader));
+  if (post === undefined) return (await wasDeletedPost(services.database, postId)) ? 'gone' : undefined;
+  if (post.remote || (await isLocalOnly(services, post.author.id))) return undefined;
+  if (reader) await recordReach(services.database, post.author.id, reader);
+  return writePost(services, post);
+}
+
+async function wasDeletedPost(db: Queryable, id: PostId): Promise<boolean> {
+  const text = `select from ${live}.entries where post_id = $1 and not reposted and ended is not null`;
+  return (await db.query({ text, values: [id] })).length > 0;
+}

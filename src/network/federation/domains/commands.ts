@@ -1,0 +1,52 @@
+import { accept } from '../../../actors/decider.ts';
+import type { CommandDefinition, EventHandlers } from '../../../actors/decider.ts';
+import type { AccountState } from '../../identity/accounts/commands.ts';
+import type { ModerationState } from '../../moderation/decisions/commands.ts';
+import type { DomainMeasure } from './events.ts';
+
+interface DomainMeasureState {
+  /** The measure that the account has only because of its domain. Lifting the rule must not lift a moderator's decision. */
+  domainMeasure: DomainMeasure;
+}
+
+type ApplyDomainMeasure = { readonly type: 'ApplyDomainMeasure'; readonly measure: DomainMeasure; readonly byOperator: true };
+
+const applyDomainMeasure: CommandDefinition<ApplyDomainMeasure, DomainMeasureState & AccountState & ModerationState, never> = {
+  type: 'ApplyDomainMeasure',
+  rateLimit: 'unlimited',
+  format: 7,
+  parse: ({ measure }) =>
+    measure === 'suspend' || measure === 'limit' || measure === 'none'
+      ? { type: 'ApplyDomainMeasure', measure, byOperator: true }
+      : undefined,
+  fingerprintFields: ({ measure }) => [measure],
+  conflictKey: () => undefined,
+  decide({ measure: wanted }, { domainMeasure, isRemote, standing, moderated }) {
+    if (!isRemote || wanted === domainMeasure) return accept();
+    const isInForce = wanted === 'suspend' ? standing === 'suspended' : Boolean(moderated.limitedBy);
+    const measure = isInForce ? 'none' : wanted;
+    return measure === domainMeasure
+      ? accept()
+      : accept(...lifting[domainMeasure], { type: 'DomainMeasureApplied', measure }, ...imposing[measure]);
+  },
+};
+
+const imposing = { suspend: [{ type: 'AccountSuspended' }], limit: [{ type: 'AccountLimited' }], none: [] } as const;
+const lifting = { suspend: [{ type: 'AccountRestored' }], limit: [{ type: 'AccountUnlimited' }], none: [] } as const;
+
+const handlers: EventHandlers<DomainMeasureState> = {
+  DomainMeasureApplied: (state, { measure }) => void (state.domainMeasure = measure),
+  AccountRestored(state) {
+    if (state.domainMeasure === 'suspend') state.domainMeasure = 'none';
+  },
+  ModerationDecided(state, { measures }) {
+    if (measures.some((measure) => measure.toLowerCase() === state.domainMeasure)) state.domainMeasure = 'none';
+  },
+};
+
+export const domainCommands = {
+  initial: { domainMeasure: 'none' } as DomainMeasureState,
+  rejections: [],
+  commands: [applyDomainMeasure],
+  handlers,
+} as const;

@@ -1,0 +1,17 @@
+import type { Feature } from '../../model/feature.ts';
+import { domainCommands } from './commands.ts';
+import { domainEvents } from './events.ts';
+import { domainMeasures } from './table.ts';
+
+export const domainsFeature: Feature<'domains'> = {
+  events: domainEvents,
+  commands: [domainCommands],
+  tables: [domainMeasures],
+  export: { noneBecause: 'it stores nothing about local users' },
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    domains: { events: typeof domainEvents; commands: [typeof domainCommands] };
+  }
+}

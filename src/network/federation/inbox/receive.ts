@@ -1,0 +1,52 @@
+import { hash } from 'node:crypto';
+import { limits } from '../../../config/limits.ts';
+import type { CommandId } from '../../../events/ids.ts';
+import type { RemoteActor } from '../actors/actor.ts';
+import { findActor } from '../actors/queries.ts';
+import { storeActor } from '../actors/store.ts';
+import { hasType, haveSameOrigin, parseDocument, uriOf } from '../protocol/document.ts';
+import type { FederatingServices } from '../server/services.ts';
+import type { PeerRequest, Sender } from './authenticator.ts';
+import { activityHandlers } from './handlers.ts';
+import { ActivityRefused } from './incoming.ts';
+import type { Incoming } from './incoming.ts';
+
+/**
+ * Verifies an activity and applies it. `accepted` means that it is authentic, and durably stored if it concerns this server.
+ * @throws {ActivityRefused}, or what a use case throws.
+ */
+export async function receiveActivity(
+  services: FederatingServices,
+  request: PeerRequest & { readonly body: Buffer },
+): Promise<'accepted' | 'ignored'> {
+  const activity = parseDocument(request.body);
+  if (activity === undefined)
+    throw new ActivityRefused(400, `The body must be a JSON object with at most ${limits.federationDocumentDepthMax} levels.`);
+  const actorUri = uriOf(activity['actor']);
+  if (actorUri === undefined) throw new ActivityRefused(400, 'The activity has no "actor".');
+
+  // Large servers announce every deleted account to everyone. Their keys can no longer be fetched.
+  const deletesActor = hasType(activity, 'Delete') && uriOf(activity['object']) === actorUri;
+  if (deletesActor && (await findActor(services.database, actorUri)) === undefined) return 'ignored';
+
+  const { authenticator } = services.federation;
+  const sender = await authenticator.authenticate(services, request, actorUri);
+  if (sender.uri !== actorUri) throw new ActivityRefused(403, 'The activity was not signed by its actor.');
+  if (!haveSameOrigin(uriOf(activity['id']) ?? actorUri, actorUri))
+    throw new ActivityRefused(403, "The activity's id belongs to another server.");
+
+  const commandId = hash('sha256', request.body, 'base64url').slice(0, 22) as CommandId;
+  const incoming: Incoming = { services, activity, actorUri, commandId, ...describeSender(services, sender) };
+  for (const [type, handle] of activityHandlers) if (hasType(activity, type) && (await handle(incoming))) break;
+  return 'accepted';
+}
+
+function describeSender(services: FederatingServices, sender: Sender): Pick<Incoming, 'known' | 'followersUri' | 'ensureActor'> {
+  if (sender.known) return { known: sender.known, followersUri: sender.known.followersUri, ensureActor: async () => sender.known };
+  let stored: Promise<RemoteActor> | undefined;
+  return {
+    known: undefined,
+    followersUri: uriOf(sender.document['followers']) ?? null,
+    ensureActor: () => (stored ??= storeActor(services, sender.document)),
+  };
+}

@@ -1,0 +1,94 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
+import { shortHash } from '../actors/commands.ts';
+
+// The ledger remembers activities that can be undone, and every Undo and Delete. Activities arrive twice and in any order, and an Undo may name
+// nothing but an id.
+
+/** A relation between a user and a post or another user. */
+export interface Subject {
+  readonly userId: UserId;
+  readonly kind: string;
+  readonly target: string;
+}
+
+export interface ActivityRef {
+  readonly actorUri: string;
+  readonly uri: string;
+}
+
+const ledger = 'starling.federation_ledger';
+const ofSubject = 'user_id = $1 and kind = $2 and target = $3';
+/** Longer than any sender retries. */
+const retractionExpiry = "now() + interval '14 days'";
+
+const keyOf = ({ actorUri, uri }: ActivityRef): string[] => [shortHash(actorUri), shortHash(uri)];
+const valuesOf = ({ userId, kind, target }: Subject): string[] => [userId, kind, target];
+
+/** Returns false if the activity has been applied before. A later `published` makes it a new activity, because snac2 reuses ids. */
+export async function recordActivity(db: Queryable, activity: ActivityRef, subject: Subject, published?: number): Promise<boolean> {
+  const isNewer = 'coalesce(excluded.published > old.published, false)';
+  const [row] = await db.query<{ is_applied: boolean }>({
+    name: 'record-activity',
+    text: `insert into ${ledger} as old (user_id, kind, target, actor, activity, uri, published, expires_at)
+      values ($1, $2, $3, $4, $5, $6, $7, case when $2 not in ('Follow', 'Block') then now() + interval '1 year' end)
+      on conflict (actor, activity) do update set user_id = $1, kind = $2, target = $3, published = greatest(old.published, $7),
+        is_applied = old.is_applied and not ${isNewer}, undone_by = case when not ${isNewer} then old.undone_by end,
+        uri = case when ${isNewer} then $6 else old.uri end, expires_at = case when ${isNewer} then excluded.expires_at else old.expires_at end
+      returning is_applied`,
+    values: [...valuesOf(subject), ...keyOf(activity), activity.uri, published ?? null],
+  });
+  return !row!.is_applied;
+}
+
+export async function markApplied(db: Queryable, activity: ActivityRef): Promise<void> {
+  await db.query({
+    name: 'apply-activity',
+    text: `update ${ledger} set is_applied = true where actor = $1 and activity = $2`,
+    values: keyOf(activity),
+  });
+}
+
+export interface Retracted {
+  readonly kind: string | null;
+  readonly target: string | null;
+  /** The retraction that was recorded before this one. */
+  readonly earlier: string | null;
+}
+
+/** Records that an activity was undone or an object deleted, even if it has not arrived. A version that is newer than `published` stays. */
+export async function recordRetraction(
+  db: Queryable,
+  activity: ActivityRef,
+  by: string,
+  published?: number,
+): Promise<Retracted | undefined> {
+  const [row] = await db.query<Retracted>({
+    name: 'record-retraction',
+    text: `with before as (select undone_by from ${ledger} where actor = $1 and activity = $2)
+      insert into ${ledger} as old (actor, activity, undone_by, published, expires_at) values ($1, $2, $3, $4, ${retractionExpiry})
+      on conflict (actor, activity) do update set undone_by = $3, uri = null, expires_at = excluded.expires_at where (old.published > $4) is not true
+      returning kind, target, (select undone_by from before) as earlier`,
+    values: [...keyOf(activity), by, published ?? null],
+  });
+  return row;
+}
+
+/** Retracts all activities about a subject, except those published after `until`. */
+export async function retractAll(db: Queryable, subject: Subject, by: string, until?: number): Promise<void> {
+  await db.query({
+    text: `update ${ledger} set undone_by = $4, uri = null, expires_at = ${retractionExpiry} where ${ofSubject} and undone_by is null and (published > $5) is not true`,
+    values: [...valuesOf(subject), by, until ?? null],
+  });
+}
+
+export async function isRetracted(db: Queryable, activity: ActivityRef): Promise<boolean> {
+  const text = `select from ${ledger} where actor = $1 and activity = $2 and undone_by is not null`;
+  return (await db.query({ name: 'is-retracted', text, values: keyOf(activity) })).length > 0;
+}
+
+/** The id of the latest activity about a subject that has not been undone. */
+export async function findActivityUri(db: Queryable, subject: Subject): Promise<string | undefined> {
+  const text = `select uri from ${ledger} where ${ofSubject} and undone_by is null order by received_at desc limit 1`;
+  return (await db.query<{ uri: string }>({ name: 'find-activity', text, values: valuesOf(subject) }))[0]?.uri;
+}

@@ -1,0 +1,43 @@
+import type { Feature } from '../../model/feature.ts';
+import { outboxTables } from './tables.ts';
+
+const queue = {
+  notInLogBecause: 'a restored system must not send anything again',
+  backup: 'none',
+  onAccountDeletion: 'keep',
+  onErasure: 'rewrite',
+} as const;
+
+export const federationOutboxFeature: Feature = {
+  state: {
+    migrations: [outboxTables],
+    tables: [
+      {
+        ...queue,
+        name: 'starling.federation_checkpoints',
+        description: 'progress of federation',
+        expiry: 'never',
+        dependsOnPositions: true,
+      },
+      { ...queue, name: 'starling.federation_peers', description: 'health of other servers', expiry: { timestamp: 'expires_at' } },
+      {
+        ...queue,
+        name: 'starling.federation_deliveries',
+        description: 'unsent activities',
+        expiry: { timestamp: 'expires_at' },
+        dependsOnPositions: true,
+      },
+      {
+        name: 'starling.federation_reach',
+        description: 'servers that have copies of posts',
+        notInLogBecause: 'it only widens the delivery of deletions',
+        backup: 'all',
+        onAccountDeletion: 'by-feature',
+        owner: 'user_id',
+        expiry: 'never',
+        onErasure: 'rewrite',
+      },
+    ],
+  },
+  export: { noneBecause: 'it stores only ids of the protocol' },
+};

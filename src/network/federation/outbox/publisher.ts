@@ -1,0 +1,58 @@
+import type { DomainEvent } from '../../../events/event-types.ts';
+import type { UserId } from '../../../events/ids.ts';
+import type { MaybePromise } from '../../../platform/maybe-promise.ts';
+import type { Context } from '../../model/context.ts';
+import type { PostId } from '../../model/post-id.ts';
+import type { Document } from '../protocol/document.ts';
+import type { FederatingServices } from '../server/services.ts';
+
+/** Turns events into activities in two steps, so that the queue holds no content and never sends what has been deleted since. */
+export interface Publisher<Job> {
+  /** Stored in the queue. */
+  readonly name: string;
+  /** Runs after the read model has applied the event. It sees the events of local and remote users, and may see one twice. */
+  collect(logged: Logged, services: FederatingServices): MaybePromise<Outgoing<Job> | readonly Outgoing<Job>[] | undefined>;
+  /** Returns undefined if there is no longer anything to send. */
+  write(job: Job, writing: Writing): Promise<Written | undefined>;
+}
+
+export interface Logged {
+  readonly event: DomainEvent;
+  readonly user: UserId;
+  readonly place: number;
+  readonly time: number;
+}
+
+/** The queue ignores senders who are remote, and recipients who are local. */
+export interface Outgoing<Job> {
+  /** Null for the server's actor. */
+  readonly sender: UserId | null;
+  readonly job: Job;
+  readonly to?: readonly UserId[];
+  /** `followers` adds the sender's followers, and `everyone` also the servers that received something earlier. Both use shared inboxes. */
+  readonly broadcast?: 'followers' | 'everyone';
+  /** It takes something back, so it is sent even for a user who is suspended, deleted or local-only, and after federation was off. */
+  readonly isRetraction?: boolean;
+}
+
+export interface Writing {
+  readonly services: FederatingServices;
+  /** Reads as the sender. */
+  readonly context: Context;
+  /** The sender's URI. */
+  readonly actor: string;
+  /** The default id of the activity, which is the same in every attempt. */
+  readonly id: string;
+  readonly place: number;
+  readonly time: number;
+}
+
+export interface Written {
+  /** `id` and `actor` are added unless it has them. */
+  readonly activity: Document;
+  /** The activity contains this post, so it goes only to servers on which someone may see it. */
+  readonly reveals?: PostId;
+}
+
+/** Queues tasks for an event. The collector calls it like `Publisher.collect`. */
+export type Reaction = (logged: Logged, services: FederatingServices) => Promise<void> | undefined;

@@ -1,0 +1,130 @@
+import type { UserId } from '../../../events/ids.ts';
+import { Semaphore } from '../../../platform/semaphore.ts';
+import { textArray } from '../../../projections/postgres/database.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
+import { printableReason } from '../../instance/health/describe.ts';
+import { live } from '../../model/live-schema.ts';
+import type { PostId } from '../../model/post-id.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
+import { canViewPost } from '../../visibility/sql.ts';
+
+// The outbox differs from the delivery queue of email and Web Push in that order matters. A node therefore leases a whole host, and sends each
+// sender's activities to it one after another. The lease is short and renewed, so another node takes over soon after a crash.
+
+export interface Pending {
+  readonly id: string;
+  readonly host: string;
+  readonly inbox: string;
+  readonly sender: UserId | null;
+  readonly publisher: string;
+  readonly job: string;
+  readonly isRetraction: boolean;
+  readonly attempts: number;
+  readonly place: number;
+  readonly time: number;
+}
+
+export interface LeasedHost {
+  readonly host: string;
+  readonly failures: number;
+}
+
+/** The outcome of one turn with a host. */
+export interface Turn {
+  hasDelivered: boolean;
+  error?: string;
+  /** Set if the whole host is unavailable. */
+  pauseMs?: number;
+}
+
+export const leaseMs = 15_000;
+const turnSize = 64;
+const [peers, deliveries] = ['starling.federation_peers', 'starling.federation_deliveries'];
+const leaseEnd = `now() + interval '${leaseMs} ms'`;
+/** While an activity waits for its retry, so do its sender's later ones. */
+const isReady = `host = $1 and expires_at > now()
+  and coalesce(sender::text, '') not in (select coalesce(sender::text, '') from ${deliveries} where host = $1 and retry_at > now())`;
+
+export class OutboxQueue {
+  readonly #database: Queryable;
+  readonly #lease: string;
+  /** Hundreds of hosts must not occupy the connections that requests need. */
+  readonly #connections = new Semaphore(2);
+
+  constructor(database: Queryable, lease: string) {
+    this.#database = database;
+    this.#lease = lease;
+  }
+
+  leaseHosts(healthyMax: number, failingMax: number, busy: readonly string[]): Promise<readonly LeasedHost[]> {
+    const due = (condition: string, max: string): string => `array(select host from ${peers}
+      where coalesce(leased_until, due_at) <= now() and ${condition} and host <> all($4::text[])
+      order by coalesce(leased_until, due_at) limit ${max} for update skip locked)`;
+    const text = `update ${peers} set lease = $1, leased_until = ${leaseEnd}, due_at = null
+      where host = any(${due('failures = 0', '$2')} || ${due('failures > 0', '$3')}) returning host, failures`;
+    return this.#database.query({ name: 'lease-hosts', text, values: [this.#lease, healthyMax, failingMax, textArray(busy)] });
+  }
+
+  async renew(hosts: readonly string[]): Promise<void> {
+    const text = `update ${peers} set leased_until = ${leaseEnd}
+      where host in (select host from ${peers} where host = any($2::text[]) and lease = $1 for update skip locked)`;
+    await this.#database.query({ text, values: [this.#lease, textArray(hosts)] });
+  }
+
+  next(host: string): Promise<readonly Pending[]> {
+    const text = `select id, host, inbox, sender, publisher, job, is_retraction as "isRetraction", attempts, place::float8,
+        round(extract(epoch from created_at) * 1000)::float8 as time
+      from ${deliveries} delivery where ${isReady} order by delivery.place, number limit ${turnSize}`;
+    return this.#query('next-deliveries', text, host);
+  }
+
+  /** Returns false if another node has taken over the host. */
+  async remove({ id, host }: Pending): Promise<boolean> {
+    const text = `with removed as (delete from ${deliveries} where id = $1) select from ${peers} where host = $2 and lease = $3`;
+    return (await this.#query('remove-delivery', text, id, host, this.#lease)).length > 0;
+  }
+
+  async postpone({ id }: Pending, ms: number): Promise<void> {
+    await this.#query(
+      'postpone-delivery',
+      `update ${deliveries} set attempts = attempts + 1, retry_at = now() + $2::float8 * interval '1 ms' where id = $1`,
+      id,
+      ms,
+    );
+  }
+
+  /** Whether a user of the host may see the post now. */
+  async hasReader(host: string, postId: PostId): Promise<boolean> {
+    const text = `select from ${live}.posts, lateral (
+        select follower as id from ${live}.follows join ${live}.remote_actors on user_id = follower where followee = author_id and server = $1
+        union all select parent_author_id
+        union all select users.id from ${live}.mentions join ${live}.users using (handle) where post_id = posts.id) candidate
+      join ${live}.remote_actors on user_id = candidate.id
+      where posts.id = $2 and server = $1 and not ${isInactive('candidate.id')} and ${canViewPost('candidate.id')} limit 1`;
+    return (await this.#query('has-remote-reader', text, host, postId)).length > 0;
+  }
+
+  /** A `due_at` that the collector has set during the turn is kept, so that no new delivery is overlooked. */
+  async release(host: string, { hasDelivered, error, pauseMs }: Turn): Promise<void> {
+    const pause = "now() + $5::float8 * interval '1 ms'";
+    const text = `update ${peers} set lease = null, leased_until = null, paused_until = ${pause},
+        due_at = greatest(${pause}, least(due_at, (select now() from ${deliveries} where ${isReady} limit 1),
+          (select min(retry_at) from ${deliveries} where host = $1 and retry_at > now()))),
+        failures = case when $3 then 0 else failures end + ($5 is not null)::int,
+        failing_since = case when $3 then null when $5 is null then failing_since else coalesce(failing_since, now()) end,
+        delivered_at = case when $3 then now() else delivered_at end,
+        last_error = coalesce($4, last_error), last_error_at = case when $4 is null then last_error_at else now() end
+      where host = $1 and lease = $2`;
+    await this.#query('release-host', text, host, this.#lease, hasDelivered, error ? printableReason(error) : null, pauseMs ?? null);
+  }
+
+  #query<Row extends object>(name: string, text: string, ...values: unknown[]): Promise<readonly Row[]> {
+    return this.#connections.run(() => this.#database.query<Row>({ name, text, values }));
+  }
+}
+
+/** Ends the pause of an unavailable host, and revives a dead one. */
+export async function resumeHost(db: Queryable, host: string): Promise<void> {
+  const text = `update ${peers} set paused_until = null, due_at = now(), failing_since = now() where host = $1 and failures > 0`;
+  await db.query({ name: 'resume-host', text, values: [host] });
+}

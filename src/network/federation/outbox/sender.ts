@@ -1,0 +1,110 @@
+import { setMaxListeners } from 'node:events';
+import { limits } from '../../../config/limits.ts';
+import { newCommandId } from '../../../events/ids.ts';
+import { groupBy } from '../../../platform/group-by.ts';
+import { createLogLimiter } from '../../../platform/log-limiter.ts';
+import { repeat } from '../../../platform/repeat.ts';
+import { Semaphore } from '../../../platform/semaphore.ts';
+import type { OutboundGate } from '../../instance/outbound/gate.ts';
+import type { FederatingServices } from '../server/services.ts';
+import { attemptDelivery, retryDelayMs } from './attempt.ts';
+import type { Outcome } from './attempt.ts';
+import type { Publisher } from './publisher.ts';
+import { OutboxQueue, leaseMs } from './queue.ts';
+import type { LeasedHost, Pending, Turn } from './queue.ts';
+import { createWriter } from './writer.ts';
+
+const pollMs = 1_000;
+const failingMax = limits.federationHostsAtOnceMax / 8;
+
+/** Sends queued activities, at least once each. Failing hosts have a share of their own, so they cannot delay the others. */
+export class OutboxSender {
+  readonly #services: FederatingServices;
+  readonly #outbound: OutboundGate;
+  readonly #queue: OutboxQueue;
+  readonly #write: ReturnType<typeof createWriter>;
+  readonly #turns = new Map<string, LeasedHost & { readonly done: Promise<void> }>();
+  readonly #stopping = new AbortController();
+  readonly #logRateLimited: ReturnType<typeof createLogLimiter>;
+  #woken = new AbortController();
+
+  constructor(services: FederatingServices, outbound: OutboundGate, publishers: readonly Publisher<unknown>[]) {
+    this.#services = services;
+    this.#outbound = outbound;
+    this.#queue = new OutboxQueue(services.database, newCommandId(services.random));
+    this.#write = createWriter(services, publishers);
+    this.#logRateLimited = createLogLimiter(services.clock);
+    setMaxListeners(0, this.#stopping.signal);
+  }
+
+  /** Returns a function that stops it. */
+  start(): () => Promise<void> {
+    this.#services.federation.wakeUps.addEventListener('deliveries', () => this.#woken.abort());
+    const running = this.#run();
+    const schedule = { intervalMs: leaseMs / 4, failure: 'could not renew the leases of deliveries' };
+    const stopRenewing = repeat(this.#services, schedule, async () => this.#turns.size > 0 && this.#queue.renew([...this.#turns.keys()]));
+    return async () => {
+      this.#stopping.abort(new Error('this node is stopping'));
+      this.#woken.abort();
+      await running;
+      await Promise.all([stopRenewing(), ...[...this.#turns.values()].map(({ done }) => done)]);
+    };
+  }
+
+  async #run(): Promise<void> {
+    while (!this.#stopping.signal.aborted) {
+      this.#woken = new AbortController();
+      await this.#startTurns().catch((error: unknown) => this.#warn(error));
+      await this.#services.clock.sleep(pollMs, this.#woken.signal);
+    }
+  }
+
+  async #startTurns(): Promise<void> {
+    if (this.#services.membersOnly.isOn || !(await this.#outbound.isOpen())) return;
+    const failing = [...this.#turns.values()].filter(({ failures }) => failures > 0).length;
+    const healthyFree = limits.federationHostsAtOnceMax - failingMax - (this.#turns.size - failing);
+    for (const leased of await this.#queue.leaseHosts(healthyFree, failingMax - failing, [...this.#turns.keys()]))
+      this.#turns.set(leased.host, { ...leased, done: this.#takeTurn(leased) });
+  }
+
+  /** After an error of our own, the lease runs out and the turn is repeated. */
+  async #takeTurn(leased: LeasedHost): Promise<void> {
+    const turn: Turn = { hasDelivered: false };
+    const slots = new Semaphore(leased.failures > 0 ? 1 : limits.federationDeliveriesPerHostMax);
+    try {
+      const lanes = [...groupBy(await this.#queue.next(leased.host), ({ sender }) => sender).values()];
+      const results = await Promise.allSettled(lanes.map((lane) => slots.run(() => this.#sendInOrder(lane, leased, turn))));
+      for (const result of results) if (result.status === 'rejected') throw result.reason;
+      await this.#queue.release(leased.host, turn);
+    } catch (error) {
+      this.#warn(error);
+    }
+    this.#turns.delete(leased.host);
+    this.#woken.abort();
+  }
+
+  async #sendInOrder(lane: readonly Pending[], { failures }: LeasedHost, turn: Turn): Promise<void> {
+    const { signal } = this.#stopping;
+    for (const pending of lane) {
+      if (turn.pauseMs !== undefined || signal.aborted) return;
+      const outcome = await this.#send(pending);
+      if (signal.aborted && outcome.type === 'unavailable') return;
+      turn.hasDelivered ||= outcome.type === 'delivered';
+      if ('reason' in outcome) turn.error = outcome.reason;
+      if (outcome.type === 'retry') return this.#queue.postpone(pending, retryDelayMs(pending.attempts, outcome.retryAfterMs));
+      if (outcome.type === 'unavailable') turn.pauseMs = retryDelayMs(turn.hasDelivered ? 0 : failures, outcome.retryAfterMs);
+      else if (!(await this.#queue.remove(pending))) return;
+    }
+  }
+
+  async #send(pending: Pending): Promise<Outcome> {
+    if (!this.#services.federation.domains.allows(pending.host)) return { type: 'skipped' };
+    const prepared = await this.#write(pending);
+    if (!prepared || (prepared.reveals && !(await this.#queue.hasReader(pending.host, prepared.reveals)))) return { type: 'skipped' };
+    return attemptDelivery(this.#services, pending, prepared, this.#stopping.signal);
+  }
+
+  #warn(error: unknown): void {
+    this.#logRateLimited(() => this.#services.logger.warn({ error: String(error) }, 'could not deliver to other servers; retrying'));
+  }
+}

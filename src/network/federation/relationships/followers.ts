@@ -1,0 +1,72 @@
+import type { UserId } from '../../../events/ids.ts';
+import { followUser, unfollowUser } from '../../graph/follows/service.ts';
+import { live } from '../../model/live-schema.ts';
+import { findActorById } from '../actors/queries.ts';
+import type { ActivityHandler } from '../inbox/incoming.ts';
+import { findActivityUri, isRetracted } from '../ledger/queries.ts';
+import { identify, perform } from '../ledger/reversible.ts';
+import type { Reversible } from '../ledger/reversible.ts';
+import { enqueueActivities } from '../outbox/enqueue.ts';
+import type { Outgoing, Publisher } from '../outbox/publisher.ts';
+import { uriOf } from '../protocol/document.ts';
+import { parseActorUri } from '../protocol/local-uris.ts';
+import { findFederatedUserByUri } from '../server/local-users.ts';
+
+// Remote users who follow local ones.
+
+export const follow: Reversible = {
+  kind: 'Follow',
+  types: ['Follow'],
+  isExclusive: true,
+  findTarget: async ({ federation }, uri) => parseActorUri(federation.origin, uri),
+  set: (context, handle, isOn) => (isOn ? followUser : unfollowUser)(context, { handle }),
+};
+
+/** Every Follow is answered, even a repeated one, because the first answer may have been lost. */
+export const handleFollow: ActivityHandler = async (incoming) => {
+  const { services, activity } = incoming;
+  const followee = await findFederatedUserByUri(services, uriOf(activity['object']));
+  if (followee === undefined) return true;
+  const [actor, { uri, published }] = [await incoming.ensureActor(), identify(incoming)];
+  await perform(services, follow, { actor, uri, published, target: followee.handle });
+  if (!(await isRetracted(services.database, { actorUri: actor.uri, uri })))
+    await enqueueActivities(services, answerPublisher, answer(followee.id, actor.userId, uri));
+  return true;
+};
+
+interface AnswerJob {
+  readonly followerId: UserId;
+  readonly followUri: string | undefined;
+}
+
+function answer(followee: UserId, followerId: UserId, followUri?: string): Outgoing<AnswerJob> {
+  return { sender: followee, job: { followerId, followUri }, to: [followerId] };
+}
+
+/** Sends Accept or Reject, according to the state of the follow at that moment. A pending request gets neither. */
+export const answerPublisher: Publisher<AnswerJob> = {
+  name: 'follow answer',
+  collect({ event, user, place }, { database }) {
+    if (event.type === 'FollowerAccepted') return answer(user, event.followerId);
+    if (event.type === 'FollowerRemoved') return { ...answer(user, event.followerId), isRetraction: true };
+    if (event.type === 'UserBlocked') return { ...answer(user, event.blockedId), isRetraction: true };
+    if (event.type !== 'AccountUnlocked') return undefined;
+    const text = `select follower from ${live}.follows join ${live}.remote_actors on user_id = follower
+      where followee = $1 and follows.place between (select place from ${live}.locks where user_id = $1 and ended = $2) and $2`;
+    return database
+      .query<{ follower: UserId }>({ text, values: [user, place] })
+      .then((rows) => rows.map(({ follower }) => answer(user, follower)));
+  },
+  async write({ followerId, followUri }, { services: { database, federation }, context, actor }) {
+    const [follower, { followedBy, requestedBy, blocks }] = await Promise.all([
+      findActorById(database, followerId),
+      context.loaders.relations.load(followerId),
+    ]);
+    const id =
+      followUri ??
+      (await findActivityUri(database, { userId: followerId, kind: follow.kind, target: parseActorUri(federation.origin, actor)! }));
+    if (follower === undefined || requestedBy || (blocks && id === undefined)) return undefined;
+    const object = { id, type: 'Follow', actor: follower.uri, object: actor };
+    return { activity: { type: followedBy && !follower.isSuspended ? 'Accept' : 'Reject', to: [follower.uri], object } };
+  },
+};

@@ -1,0 +1,36 @@
+import type { UserId } from '../../../events/ids.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
+import { isLocalOnly } from '../../identity/privacy/reach.ts';
+import { live } from '../../model/live-schema.ts';
+import type { Reaction } from '../outbox/publisher.ts';
+import { contextFor } from '../server/services.ts';
+import { enqueueTasks } from '../tasks/task.ts';
+import type { Task } from '../tasks/task.ts';
+
+/** Ends a local-only user's follows from and to other servers, which sends Reject and Undo. */
+export const leaveFediverseTask: Task<UserId> = {
+  name: 'leave fediverse',
+  async run(services, userId) {
+    const pairs = `(select follower, followee from ${live}.follows union all select follower, followee from ${live}.follow_requests) pairs`;
+    const others = await services.database.query<{ id: UserId; isFollower: boolean }>({
+      text: `select follower as id, true as "isFollower" from ${pairs} join ${live}.remote_actors on user_id = follower where followee = $1
+        union all select followee, false from ${pairs} join ${live}.remote_actors on user_id = followee where follower = $1`,
+      values: [userId],
+    });
+    if (!(await isLocalOnly(services, userId))) return;
+    // Without a viewer, no rate limit applies.
+    const context = contextFor(services, null);
+    for (const { id, isFollower } of others)
+      await sendCommand(
+        context,
+        isFollower ? { type: 'RemoveFollower', followerId: id } : { type: 'UnfollowUser', followeeId: id },
+        null,
+        userId,
+      );
+  },
+};
+
+export const leaveWhenLocalOnly: Reaction = ({ event, user }, services) =>
+  event.type === 'PrivacyChosen' && event.choice === 'localOnly' && event.on
+    ? enqueueTasks(services, leaveFediverseTask, [{ input: user, host: user, userId: user }])
+    : undefined;

@@ -1,0 +1,21 @@
+import { parseHandle, userIdOf } from '../../../events/ids.ts';
+import { isLocalOnly } from '../../identity/privacy/reach.ts';
+import { loadOrWait } from '../../model/read-your-writes.ts';
+import type { UserRow } from '../../model/user-row.ts';
+import { actorUri, parseActorUri } from '../protocol/local-uris.ts';
+import { contextFor } from './services.ts';
+import type { FederatingServices } from './services.ts';
+
+/** Returns a local user whom other servers may know about. */
+export async function findFederatedUser(services: FederatingServices, name: string | undefined): Promise<UserRow | undefined> {
+  const handle = parseHandle(name ?? '');
+  const context = contextFor(services, null);
+  const user = handle && (await loadOrWait(context, context.loaders.users, userIdOf(handle, services.namespace)));
+  return user && !(await isLocalOnly(services, user.id)) ? user : undefined;
+}
+
+export function findFederatedUserByUri(services: FederatingServices, uri: string | undefined): Promise<UserRow | undefined> {
+  return findFederatedUser(services, parseActorUri(services.federation.origin, uri ?? ''));
+}
+
+export const uriOfUser = (origin: string, { handle, remote }: UserRow): string => remote?.uri ?? actorUri(origin, handle);

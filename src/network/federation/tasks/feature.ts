@@ -1,0 +1,38 @@
+import type { StateTableSql } from '../../../projections/migrate.ts';
+import type { Feature } from '../../model/feature.ts';
+
+const tasksTable: StateTableSql = {
+  name: 'federation tasks',
+  schema: 'starling',
+  sql: `
+create table if not exists starling.federation_tasks (
+  -- A hash of the name and the input, so that a task waits only once.
+  id text collate "C" primary key,
+  name text not null,
+  input json not null,
+  host text not null,
+  user_id uuid,
+  attempts integer not null default 0,
+  due_at timestamptz not null,
+  expires_at timestamptz not null);
+create index if not exists federation_tasks_due on starling.federation_tasks (due_at);
+create index if not exists federation_tasks_by_host on starling.federation_tasks (host);`,
+};
+
+export const federationTasksFeature: Feature = {
+  state: {
+    migrations: [tasksTable],
+    tables: [
+      {
+        name: 'starling.federation_tasks',
+        description: 'pending fetches from other servers',
+        notInLogBecause: 'the data is short-lived',
+        backup: 'none',
+        onAccountDeletion: { deleteBy: 'user_id' },
+        expiry: { timestamp: 'expires_at' },
+        onErasure: 'rewrite',
+      },
+    ],
+  },
+  export: { noneBecause: 'the data is short-lived' },
+};

@@ -1,0 +1,55 @@
+import { limits } from '../../../config/limits.ts';
+import { hasCode } from '../../../gateway/errors.ts';
+import { createDeliveryQueue } from '../../instance/delivery/queue.ts';
+import type { AttemptResult, Lease, QueueDefinition } from '../../instance/delivery/queue.ts';
+import { startDeliveryWorker } from '../../instance/delivery/worker.ts';
+import type { DeliveryWorker } from '../../instance/delivery/worker.ts';
+import type { OutboundGate } from '../../instance/outbound/gate.ts';
+import { FetchFailed } from '../protocol/fetch-failed.ts';
+import type { FederatingServices } from '../server/services.ts';
+import { isTemporary } from './task.ts';
+import type { Task } from './task.ts';
+
+interface Payload {
+  readonly name: string;
+  readonly input: unknown;
+}
+
+const definition: QueueDefinition = {
+  name: 'federation-tasks',
+  table: 'starling.federation_tasks',
+  columns: 'job.name, job.input',
+  deliverable: 'job.expires_at > now()',
+  destination: 'job.host',
+  lane: 'job.host',
+  orderBy: 'job.due_at',
+  backoffMsMax: 3_600_000,
+};
+
+/** Attempts after which a task gives up on a server that does not respond. */
+const attemptsMax = 30;
+
+export function startTaskWorker(services: FederatingServices, outbound: OutboundGate, tasks: readonly Task<unknown>[]): DeliveryWorker {
+  async function attempt({ name, input, attempts }: Payload & Lease): Promise<AttemptResult> {
+    // A newer node may know the task.
+    const task = tasks.find((each) => each.name === name);
+    if (task === undefined) return { type: 'retry' };
+    try {
+      await task.run(services, input, attempts);
+      return { type: 'done' };
+    } catch (error) {
+      if (hasCode(error, 'RATE_LIMITED') || (isTemporary(error) && attempts < attemptsMax)) return { type: 'retry' };
+      if (error instanceof FetchFailed || hasCode(error, 'UNAUTHENTICATED')) return { type: 'discard' };
+      throw error;
+    }
+  }
+
+  const queue = createDeliveryQueue<Payload>(services.database, definition);
+  const prepare = async (): Promise<boolean> => !services.membersOnly.isOn;
+  const worker = startDeliveryWorker(
+    { ...services, outbound },
+    { queue, concurrency: 32, timeoutMs: limits.federationTimeoutMs, prepare, attempt },
+  );
+  services.federation.wakeUps.addEventListener('tasks', worker.wake);
+  return worker;
+}

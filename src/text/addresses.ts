@@ -1,0 +1,53 @@
+import { parseUrl } from './parse-url.ts';
+import { textParts } from './text-parts.ts';
+import type { TextPart } from './text-parts.ts';
+
+// A remote user's handle is their address, `name@host`. Like a local handle it never passes to anyone else, so a second account with the same
+// address gets the handle `name~2@host`.
+
+const inputLengthMax = 400;
+const address = /^(?:acct:|@)?([\p{L}\p{N}_][\p{L}\p{M}\p{N}_.-]{0,99}(?:~\d{1,2})?)@([^@]+)$/u;
+
+export const isRemoteHandle = (handle: string): boolean => handle.includes('@');
+
+/** Undefined for a local handle. */
+export const hostOfHandle = (handle: string): string | undefined => handle.split('@')[1];
+
+/** The address by which other servers know a remote user. */
+export const addressOfHandle = (handle: string): string => handle.replace(/~\d+@/, '@');
+
+/** Converts a typed or pasted address, with or without a leading "@", to a handle. */
+export function normalizeAddress(input: string): string | undefined {
+  if (input.length > inputLengthMax) return undefined;
+  const plain = input.normalize('NFKC').replaceAll(/\p{Default_Ignorable_Code_Point}/gu, '');
+  const [, name, typedHost = ''] = address.exec(plain.trim().toLowerCase()) ?? [];
+  const host = normalizeHost(typedHost);
+  return name && host && `${name}@${host}`;
+}
+
+/** Returns the host in lower case and ASCII, with its port but without a trailing dot. */
+export function normalizeHost(input: string): string | undefined {
+  const host = /^[^\s/\\?#@%]{1,260}$/.test(input) ? parseUrl(`https://${input}`)?.host.replace(/\.(?=:|$)/, '') : undefined;
+  return host !== undefined && host.length <= 260 && /^[\w-]+(?:\.[\w-]+)*(?::\d+)?$/.test(host) ? host : undefined;
+}
+
+const addressInText =
+  /(?<![\p{Cased}\d_/@])@[\p{L}\p{N}_][\p{L}\p{M}\p{N}_.-]{0,99}(?:~\d{1,2})?@[\p{Cased}\d-]{1,63}(?:\.[\p{Cased}\d-]{1,63}){0,10}(?::\d{1,5})?/gu;
+
+/** Like `textParts`, but `@name@host` is a mention too if `isKnown` accepts its handle. */
+export function textPartsWithAddresses(text: string, isKnown: (handle: string) => boolean): TextPart[] {
+  const parts: TextPart[] = [];
+  let end = 0;
+  for (const { 0: found, index } of text.includes('@') ? text.matchAll(addressInText) : []) {
+    const handle = normalizeAddress(found);
+    if (handle === undefined || !isKnown(handle) || /\/\/\S*$/.test(text.slice(Math.max(0, index - 200), index))) continue;
+    parts.push(...textParts(text.slice(end, index)), { type: 'mention', text: found, handle });
+    end = index + found.length;
+  }
+  return [...parts, ...textParts(text.slice(end))];
+}
+
+/** The local and remote handles that a text names, each once. */
+export function handlesIn(text: string): string[] {
+  return [...new Set(textPartsWithAddresses(text, () => true).flatMap((part) => (part.type === 'mention' ? part.handle : [])))];
+}
