@@ -72,6 +72,7 @@ export { domainsFeature } from './federation/domains/feature.ts';
 export { ledgerFeature } from './federation/ledger/feature.ts';
 export { remoteObjectsFeature } from './federation/objects/feature.ts';
 export { federationOutboxFeature } from './federation/outbox/feature.ts';
+export { remoteContentFeature } from './federation/remote-content/feature.ts';
 export { federationTasksFeature } from './federation/tasks/feature.ts';
 export { serverIdentityFeature } from './federation/server/feature.ts';
 

@@ -30,7 +30,7 @@ export const resolvers = {
   },
 
   User: {
-    locked: ({ id }, _, { loaders }) => loaders.shownRelation(id, 'locked'),
+    locked: ({ id, remote }, _, { loaders }) => remote?.locked ?? loaders.shownRelation(id, 'locked'),
     viewerRequested: ({ id }, _, context) => hasRelationship(context, id, 'requested'),
     requestedViewer: ({ id }, _, context) => hasRelationship(context, id, 'requestedBy'),
   },

@@ -622,6 +622,7 @@ export interface ObjectTypes {
     readonly contact: string;
     readonly description: string;
     readonly erasedWithinDays?: number | null;
+    readonly federates: boolean;
     readonly joining: Joining;
     readonly language: string;
     readonly linkPreviews: boolean;
@@ -775,6 +776,11 @@ export interface ObjectTypes {
   ConversationPayload: {
     readonly conversation?: Source<'Conversation'> | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  CustomEmoji: {
+    readonly shortcode: string;
+    readonly staticUrl: string;
+    readonly url: string;
   };
   DefaultQuotePolicyPayload: {
     readonly commandId?: string | null;
@@ -1385,6 +1391,7 @@ export interface ObjectTypes {
     readonly quoteCount: number;
     readonly quotePolicy: QuotePolicy;
     readonly quotes: Source<'PostConnection'>;
+    readonly remote?: Source<'RemoteOrigin'> | null;
     readonly replies: Source<'PostConnection'>;
     readonly replyCount: number;
     readonly repostCount: number;
@@ -1584,6 +1591,11 @@ export interface ObjectTypes {
   RefuseApplicationsPayload: {
     readonly count: number;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  RemoteOrigin: {
+    readonly emojis: ReadonlyArray<Source<'CustomEmoji'>>;
+    readonly uri: string;
+    readonly url: string;
   };
   RemovedTrend: {
     readonly post?: Source<'Post'> | null;
@@ -1851,6 +1863,7 @@ export interface ObjectTypes {
     readonly postCount: number;
     readonly posts: Source<'PostConnection'>;
     readonly privateNote?: string | null;
+    readonly remote?: Source<'RemoteOrigin'> | null;
     readonly requestedViewer: boolean;
     readonly staffRole?: Role | null;
     readonly url: string;
