@@ -92,13 +92,15 @@ interface EventData {
     readonly language: string | null;
     /** The ids of the images, videos and audio files. Query `Post.media` for their URLs. */
     readonly mediaIds: string[];
+    /** The ActivityPub id of a post from another server. Absent for a local post. */
+    readonly remoteUri?: string;
     /** The post that it replies to. */
     readonly inReplyToId: string | null;
     /** The post that it quotes. */
     readonly quotedPostId: string | null;
-    /** When it was written. For an imported post, this can be long before the event's `time`. */
+    /** When it was written. For an imported or remote post, this can be long before the event's `time`. */
     readonly createdAt: string;
-    /** Null unless the post was edited before it was imported. */
+    /** Null unless the post was edited before it was imported or received. */
     readonly editedAt: string | null;
   };
   /** One of the user's posts was deleted permanently. This also deletes its likes and reposts. The replies, quotes and records that refer to it remain. */
@@ -126,7 +128,9 @@ interface EventData {
     readonly language: string | null;
     /** The ids of the images, videos and audio files. Query `Post.media` for their URLs. */
     readonly mediaIds: string[];
-    /** When it was edited. For an imported edit, this is before the event's `time`. */
+    /** The ActivityPub id of a post from another server. Absent for a local post. */
+    readonly remoteUri?: string;
+    /** When it was edited. For an imported or remote edit, this is before the event's `time`. */
     readonly editedAt: string;
   };
   /** The user removed their post from a post that quotes it. The quoting post remains, without the quote. */
@@ -203,6 +207,13 @@ interface EventData {
     /** Whether an operator deleted it, rather than the user. */
     readonly byModerator: boolean;
   };
+  /** This site learned of an account on another server. It takes the place of `user.created`, and all later events apply as to a local user. */
+  'user.discovered': {
+    /** The handle, `name@host`, which never changes. */
+    readonly handle: string;
+    /** The display name. */
+    readonly name: string;
+  };
   /** The user is no longer limited. */
   'user.limit_removed': Record<string, never>;
   /** A moderator limited the user. Only their followers can now read their posts. */
@@ -211,7 +222,7 @@ interface EventData {
   'user.linked': Record<string, never>;
   /** The account became private or public. Its followers remain. Becoming public also accepts all pending requests to follow it. */
   'user.privacy_changed': {
-    /** True if the account is private, as in `User.locked`. New follows are then requests. */
+    /** True if the account is private, as in `User.locked`. New follows are then requests. Always true for a remote user, whose server has to accept each follow. */
     readonly locked: boolean;
   };
   /** The suspension ended. Everything that it hid is visible again. */

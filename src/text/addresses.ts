@@ -16,6 +16,10 @@ export const hostOfHandle = (handle: string): string | undefined => handle.split
 /** The address by which other servers know a remote user. */
 export const addressOfHandle = (handle: string): string => handle.replace(/~\d+@/, '@');
 
+/** The address of a local or remote user. */
+export const fullAddress = (handle: string, ownHost: string): string =>
+  isRemoteHandle(handle) ? addressOfHandle(handle) : `${handle}@${ownHost}`;
+
 /** Converts a typed or pasted address, with or without a leading "@", to a handle. */
 export function normalizeAddress(input: string): string | undefined {
   if (input.length > inputLengthMax) return undefined;

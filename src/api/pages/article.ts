@@ -11,6 +11,7 @@ import type { Html } from '../../platform/html.ts';
 import { renderAvatar, renderImage, renderPlayer } from './images.ts';
 import { isolatedName, isolateMentions } from './text.ts';
 import { writtenAt } from '../../network/model/post-row.ts';
+import { renderOriginalLink } from './remote.ts';
 
 /** Renders the posts concurrently, so that their reads are batched. */
 export function renderArticles(context: Context, language: Language, posts: readonly PostRow[]): Promise<Html[]> {
@@ -18,6 +19,7 @@ export function renderArticles(context: Context, language: Language, posts: read
 }
 
 async function renderArticle(context: Context, language: Language, post: PostRow): Promise<Html> {
+  if (post.remote) return html`<article>${renderOriginalLink(post.remote)}</article>`;
   const t = translatorOf(language);
   const { author, contentWarning, edited, entry } = post;
   const [quote, repostedBy] = await Promise.all([

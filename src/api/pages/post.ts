@@ -11,6 +11,7 @@ import { renderArticles } from './article.ts';
 import { avatarPreview, toPreviewImage } from './images.ts';
 import type { PageContent } from './site-page.ts';
 import { isolatedName, formatUserName, truncateForPreview } from './text.ts';
+import { remotePage } from './remote.ts';
 
 const repliesMax = 100;
 
@@ -18,6 +19,7 @@ const repliesMax = 100;
 export async function postPage(context: Context, language: Language, url: string): Promise<PageContent | null> {
   const post = await getPostByUrl(context, { url });
   if (post === null) return null;
+  if (post.remote) return remotePage(post.author, post.remote);
   const [ancestors, replies] = await Promise.all([
     listAncestors(context, post, limits.contextAncestorsMax),
     listShownReplies(context, post),

@@ -10,6 +10,7 @@ import { renderArticles } from './article.ts';
 import { renderAvatar, avatarPreview, renderImage } from './images.ts';
 import type { PageContent } from './site-page.ts';
 import { isolatedName, formatUserName, truncateForPreview, isolateMentions } from './text.ts';
+import { remotePage } from './remote.ts';
 
 const pageSize = 20;
 
@@ -17,6 +18,7 @@ const pageSize = 20;
 export async function profilePage(context: Context, language: Language, handle: string, after: string | null): Promise<PageContent | null> {
   const user = await getUser(context, { handle });
   if (user === null) return null;
+  if (user.remote) return remotePage(user, user.remote);
   const posts = await getUserTimeline(context, user.id, { first: pageSize, after });
   const timeline = await renderArticles(
     context,

@@ -2,6 +2,7 @@ import type { UserRow } from '../../network/model/user-row.ts';
 import { html } from '../../platform/html.ts';
 import type { Content, Html } from '../../platform/html.ts';
 import { textParts } from '../../text/text-parts.ts';
+import { textPartsWithAddresses } from '../../text/addresses.ts';
 
 export const formatUserName = ({ name, handle }: UserRow): string => (name === handle ? `@${handle}` : `${name} (@${handle})`);
 
@@ -10,7 +11,7 @@ export const isolatedName = ({ name, handle }: UserRow): Html =>
   name === handle ? html`<bdi>@${handle}</bdi>` : html`<bdi>${name}</bdi> <bdi>(@${handle})</bdi>`;
 
 export const isolateMentions = (text: string): Content =>
-  textParts(text).map((part) => (part.type === 'mention' ? html`<bdi>${part.text}</bdi>` : part.text));
+  textPartsWithAddresses(text, () => true).map((part) => (part.type === 'mention' ? html`<bdi>${part.text}</bdi>` : part.text));
 
 const previewMax = 200;
 

@@ -21,6 +21,7 @@ export function formatTweet(context: Context, post: PostRow): object {
     tweet: post.text,
     created_at: new Date(writtenAt(post)).toISOString(),
     media: attachmentsOf(post).map((image) => formatMedia(context, image)),
+    ...(post.remote && { remote_url: post.remote.url }),
     ...(visibilityOf(post) === 'FOLLOWERS' && { visibility: 'followers' }),
   };
 }

@@ -12,7 +12,7 @@ export interface PublicEvent<From extends EventType = EventType, Fields extends 
   readonly from: From;
   /** For the reference and the client's types. It states the implied changes, which have no events of their own. */
   readonly description: string;
-  /** Publishes only the events that meet this condition. */
+  /** Publishes only the events that meet this condition. Declarations with the same `from` must exclude each other. */
   when?(event: Extract<DomainEvent, { type: From }>, commit: RecordedCommit): boolean;
   readonly fields: Fields;
   /** Name every field. Spreading the stored event would publish the fields that it gains later. */

@@ -26,8 +26,8 @@ export function textToHtml(text: string, root: string, mentioned?: readonly User
 }
 
 /** Like `textToHtml`, for a single line without a paragraph around it. */
-export function lineToHtml(line: string, root: string): string {
-  return textToHtml(line, root).slice('<p>'.length, -'</p>'.length);
+export function lineToHtml(line: string, root: string, mentioned?: readonly UserRow[]): string {
+  return textToHtml(line, root, mentioned).slice('<p>'.length, -'</p>'.length);
 }
 
 /** A fallback link for apps without quote support. Other apps hide it by its class. */

@@ -79,4 +79,7 @@ export function userRow(found: UserColumns): UserRow {
   return row satisfies Complete<typeof row, UserRow>;
 }
 
+/** The time to show. The `createdAt` of a remote user is when this site first saw them. */
+export const joinedAt = ({ createdAt, remote }: UserRow): number => remote?.publishedAt ?? createdAt;
+
 export const profileUrl = (publicUrl: string, { handle }: UserRow): string => `${publicUrl}/@${handle}`;

@@ -13,7 +13,7 @@ import {
 } from '../../network/moderation/administration/service/accounts.ts';
 import type { AccountResult } from '../../network/moderation/administration/service/accounts.ts';
 import { asOperator, toJobError } from './as-operator.ts';
-import { handleArg, integerArg, booleanArg, textArg, defineJob, optional } from '../jobs/job.ts';
+import { handleArg, integerArg, booleanArg, textArg, defineJob, optional, accountArg } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import type { JobName } from '../control/protocol.ts';
 import { hint } from '../../text/spelling-hint.ts';
@@ -48,7 +48,7 @@ export const passwordJob = defineJob(
     changeAccount(asOperator(node, context), handle, (caller) => setAccountPassword(caller, { handle, password, revokeOtherMethods })),
 );
 
-export const exemptJob = defineJob('exempt-user', { handle: handleArg, remove: booleanArg }, async (node, input, context) => {
+export const exemptJob = defineJob('exempt-user', { handle: accountArg, remove: booleanArg }, async (node, input, context) => {
   const user = await changeAccount(asOperator(node, context), input.handle, (caller, handle) =>
     setRateLimitExemption(caller, handle, !input.remove),
   );
@@ -64,7 +64,7 @@ export const deleteUserJob = defineAccountJob('delete-user', deleteAnyAccount, '
 type AccountUseCase = (caller: CommandLine, handle: Handle) => Promise<AccountResult>;
 
 function defineAccountJob(name: JobName, useCase: AccountUseCase, unchangedMessage: string) {
-  return defineJob(name, { handle: handleArg }, (node, { handle }, context) =>
+  return defineJob(name, { handle: accountArg }, (node, { handle }, context) =>
     changeAccount(asOperator(node, context), handle, useCase, unchangedMessage),
   );
 }

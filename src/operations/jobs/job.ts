@@ -1,6 +1,6 @@
 import type { Handle } from '../../platform/handle.ts';
 import { limits } from '../../config/limits.ts';
-import { parseHandleInput } from '../../network/model/lookups.ts';
+import { parseHandleInput, parseAccountInput } from '../../network/model/lookups.ts';
 import type { Node } from '../../node/node.ts';
 import type { ReadSide } from '../../node/read-side.ts';
 import { JobFailed } from './job-failed.ts';
@@ -44,6 +44,11 @@ export function pathArg(value: unknown, name: string): string {
   const path = textArg(value, name);
   if (path.startsWith('/') || process.platform === 'win32') return path;
   throw invalidArgument(name, 'must be an absolute path');
+}
+
+/** Unlike `handleArg`, it also accepts a remote user's `name@host`. */
+export function accountArg(value: unknown, name: string): Handle {
+  return parseAccountInput(textArg(value, name)) ?? handleArg(value, name);
 }
 
 export function handleArg(value: unknown, name: string): Handle {

@@ -25,6 +25,7 @@ import { undoRepost } from '../../../network/content/reactions/service.ts';
 import { getLine, listAncestors, listDescendants } from '../../../network/content/threads/service/read.ts';
 import { attachmentsForRedraft } from './media.ts';
 import { textToHtml } from '../../../network/model/text-html.ts';
+import { listMentionedUsers } from '../../../network/content/posts/service/read.ts';
 
 /** The most ancestors and descendants. Mastodon has the same limits for logged-out users, and allows 4,096 of each otherwise. */
 const threadMax = { loggedIn: [limits.contextAncestorsMax, limits.contextDescendantsMax], loggedOut: [40, 60] } as const;
@@ -81,9 +82,10 @@ async function history(call: Call) {
   const { content, spoiler_text, sensitive, created_at, account, media_attachments, emojis, poll } = await toPostStatus(post, context);
   const unchanged = { account, emojis, ...(poll && { poll }) };
   if (!post.edited) return [{ ...unchanged, content, spoiler_text, sensitive, created_at, media_attachments }];
+  const mentioned = post.mentions && (await listMentionedUsers(context, post));
   return (await listPostVersions(context, post, { first: limits.pageSizeMax })).toReversed().map((version) => ({
     ...unchanged,
-    content: textToHtml(statusTextOf(version), context.clientInfo.publicUrl),
+    content: textToHtml(statusTextOf(version), context.clientInfo.publicUrl, mentioned),
     spoiler_text: version.contentWarning ?? '',
     sensitive: version.sensitive,
     ...(poll && { poll: { ...poll, options: version.pollOptions.map((title, at) => ({ ...poll.options[at], title })) } }),

@@ -21,7 +21,7 @@ const routesByFeature: Readonly<Record<string, readonly Parameters<typeof route>
   'reactions to announcements': ['PUT announcements/:id/reactions/:name', 'DELETE announcements/:id/reactions/:name'],
   'featured profiles': ['POST accounts/:id/pin', 'POST accounts/:id/unpin', 'POST accounts/:id/endorse', 'POST accounts/:id/unendorse'],
   'featured hashtags': ['POST featured_tags', 'DELETE featured_tags/:id', 'POST tags/:name/feature', 'POST tags/:name/unfeature'],
-  'domain blocks, because it does not federate': ['POST domain_blocks', 'DELETE domain_blocks'],
+  'personal domain blocks': ['POST domain_blocks', 'DELETE domain_blocks'],
   'filtering individual posts. Mute the thread or a word instead': ['POST /api/v2/filters/:id/statuses'],
   translations: ['POST statuses/:id/translate'],
   'dismissing suggestions. Mute an account to stop it from being suggested': ['DELETE suggestions/:id'],

@@ -15,6 +15,9 @@ import { toRoleBadges } from './role.ts';
 import { formatDay } from './time.ts';
 import { when } from '../../../platform/maybe-promise.ts';
 import { lineToHtml, textToHtml } from '../../../network/model/text-html.ts';
+import { joinedAt } from '../../../network/model/user-row.ts';
+import { addressOfHandle } from '../../../text/addresses.ts';
+import { toEmojis } from './emoji.ts';
 
 export type Account = ReturnType<typeof serialize>;
 
@@ -38,6 +41,7 @@ const cache = new LRUCache<UserId, CachedAccount>({
   sizeCalculation: ({ user, root, account }) =>
     bytesPerAccount +
     7 * root.length +
+    (user.remote ? 2 * JSON.stringify([user.remote, account.emojis]).length : 0) +
     2 * (user.bio.length + account.note.length) +
     account.fields.reduce((sum, { name, value }) => sum + 2 * name.length + 4 * value.length, 0),
 });
@@ -79,33 +83,36 @@ function serialize(user: UserRow, summary: AccountSummary, role: Role | null, co
   const root = context.clientInfo.publicUrl;
   const [avatar, avatarStill] = imageUrlsOf('avatar', user, context);
   const [header, headerStill] = imageUrlsOf('header', user, context);
+  const { handle, remote } = user;
+  // In a remote profile, `@ada` is not our Ada.
+  const mentioned = remote && [];
   return {
     id: packedPositionToNumericId(summary.place, context),
-    username: user.handle,
-    acct: user.handle,
+    username: remote ? addressOfHandle(handle).split('@')[0]! : handle,
+    acct: handle,
     display_name: user.name,
-    note: textToHtml(user.bio, root),
-    url: `${root}/@${user.handle}`,
-    uri: `${root}/users/${user.handle}`,
+    note: textToHtml(user.bio, root, mentioned),
+    url: remote?.url ?? `${root}/@${handle}`,
+    uri: remote?.uri ?? `${root}/users/${handle}`,
     avatar,
     avatar_static: avatarStill,
     header,
     header_static: headerStill,
-    created_at: `${formatDay(user.createdAt)}T00:00:00.000Z`,
+    created_at: `${formatDay(joinedAt(user))}T00:00:00.000Z`,
     last_status_at: summary.posted_at === null ? null : formatDay(summary.posted_at),
     followers_count: user.followerCount,
     following_count: user.followingCount,
     statuses_count: user.postCount,
-    locked: summary.locked,
+    locked: remote?.locked ?? summary.locked,
     bot: user.bot ?? false,
     group: false,
-    noindex: false,
+    noindex: remote !== undefined,
     hide_collections: false,
-    discoverable: summary.discoverable,
-    indexable: true,
-    emojis: [],
+    discoverable: !remote && summary.discoverable,
+    indexable: !remote,
+    emojis: toEmojis(remote, context),
     roles: toRoleBadges(role),
-    fields: (user.fields ?? []).map(({ name, value }) => ({ name, value: lineToHtml(value, root), verified_at: null })),
+    fields: (user.fields ?? []).map(({ name, value }) => ({ name, value: lineToHtml(value, root, mentioned), verified_at: null })),
   };
 }
 

@@ -19,7 +19,7 @@ export function toAttachment(image: Attachment, context: Context) {
     type: playback?.type ?? 'image',
     url: imageUrl(context, image, mainFileOf(image)),
     preview_url: imageUrl(context, image, 'small'),
-    remote_url: null,
+    remote_url: image.source ?? null,
     meta: {
       original: sizeOf(width, height),
       small: sizeOf(shrunk(width), shrunk(height)),

@@ -23,6 +23,7 @@ import { canQuote, quotePolicyOf } from '../../../network/content/quotes/policy.
 import { toQuoteApproval } from '../quote-policy.ts';
 import { writtenAt } from '../../../network/model/post-row.ts';
 import { renderQuoteLink, textToHtml } from '../../../network/model/text-html.ts';
+import { toEmojis } from './emoji.ts';
 
 /** Serializes a visible post, or the repost in its `entry`. Returns null if the reposter is inactive. Queries are batched across a page. */
 export function toStatus(row: PostRow, context: Context): Promise<object | null> {
@@ -65,8 +66,8 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     sensitive: post.sensitive,
     spoiler_text: post.contentWarning ?? '',
     language: toMastodonLanguage(post.language),
-    uri: `${clientInfo.publicUrl}/objects/${post.id}`,
-    url: `${account.url}/${id}`,
+    uri: post.remote?.uri ?? localUri(post, context),
+    url: post.remote?.url ?? `${account.url}/${id}`,
     replies_count: post.replyCount,
     reblogs_count: post.repostCount,
     favourites_count: post.likeCount,
@@ -77,7 +78,7 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     quote_approval: toQuoteApproval(quotePolicyOf(post), isQuotable),
     application: null,
     media_attachments: attachmentsOf(post).map((image) => toAttachment(image, context)),
-    emojis: [],
+    emojis: toEmojis(post.remote, context),
     mentions,
     tags,
     // These must be omitted rather than null, or apps fail.
@@ -89,6 +90,8 @@ export async function toPostStatus(post: PostRow, context: Context, isQuoted = f
     filtered: viewerState ? filters.map(toFilterResult) : undefined,
   };
 }
+
+const localUri = ({ id }: PostRow, { clientInfo }: Context): string => `${clientInfo.publicUrl}/objects/${id}`;
 
 /** The fields of a status that has no content of its own. */
 export const emptyContent = {
@@ -103,6 +106,7 @@ export const emptyContent = {
   poll: null,
   quote: null,
   media_attachments: [],
+  emojis: [],
   mentions: [],
   tags: [],
 };
@@ -112,7 +116,7 @@ async function toQuote(post: PostRow, context: Context, shallow: boolean): Promi
   const { state, post: quoted } = (await getQuote(context, post))!;
   if (!quoted) return { quote: { state: state === 'REVOKED' ? 'revoked' : 'deleted', quoted_status: null } };
   const shown = shallow ? { quoted_status_id: toNumericId(quoted.position) } : { quoted_status: await toPostStatus(quoted, context, true) };
-  return { quote: { state: 'accepted', ...shown }, line: renderQuoteLink(postUrl(context, quoted)) };
+  return { quote: { state: 'accepted', ...shown }, line: renderQuoteLink(quoted.remote?.url ?? postUrl(context, quoted)) };
 }
 
 export async function toMentions(users: readonly UserRow[], context: Context) {
@@ -129,6 +133,11 @@ export async function toRepostStatus(row: PostRow, context: Context) {
   ]);
   const id = toNumericId(position);
   // A subscription event may be ahead of the read model.
-  const own = { id, account, created_at: formatTime(repostedAt ?? context.services.clock.now()), uri: `${reblog.uri}?repost=${id}` };
+  const own = {
+    id,
+    account,
+    created_at: formatTime(repostedAt ?? context.services.clock.now()),
+    uri: `${localUri(row, context)}?repost=${id}`,
+  };
   return account && { ...reblog, ...emptyContent, ...own, reblog, pinned: undefined };
 }

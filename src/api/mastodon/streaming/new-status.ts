@@ -14,7 +14,13 @@ const noReactions = { favourited: false, reblogged: false, bookmarked: false, mu
 export async function toStreamedStatus(post: PostRow, context: Context): Promise<object | null> {
   const { services, clientInfo, viewerId } = context;
   const differsByViewer =
-    post.entry?.repostedBy || post.inReplyTo || post.followersOnly || post.quotedId || post.poll || /[@＠]/.test(post.text);
+    post.entry?.repostedBy ||
+    post.inReplyTo ||
+    post.followersOnly ||
+    post.quotedId ||
+    post.poll ||
+    post.mentions?.length ||
+    /[@＠]/.test(post.text);
   if (differsByViewer || post.quotePolicy === 'followers' || post.author.id === viewerId) return toStatus(post, context);
   if (cache.get(post)?.root !== clientInfo.publicUrl)
     cache.set(post, { root: clientInfo.publicUrl, status: toStatus(post, createNetworkContext(services, null, clientInfo)) });

@@ -7,6 +7,7 @@ import type { PostDetails } from '../posts/details.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Attachment } from '../../instance/media/urls.ts';
 import type { PostRow } from '../../model/post-row.ts';
+import { editedElsewhereAt } from '../posts/history.ts';
 
 // Earlier versions of a post exist only in the log. Nothing is stored twice, and erasure removes them along with the post.
 
@@ -45,7 +46,10 @@ async function readVersionAt({ evidenceLog: log }: Sources, place: string): Prom
   return {
     ...event.details,
     text: event.text,
-    createdAt: event.type === 'PostEdited' ? (event.history?.editedAt ?? commit.time) : postTime(event.postId, commit.time),
+    createdAt:
+      event.type === 'PostEdited'
+        ? (editedElsewhereAt(event, commit.time) ?? commit.time)
+        : (event.details?.remote?.publishedAt ?? postTime(event.postId, commit.time)),
   };
 }
 

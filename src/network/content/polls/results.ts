@@ -1,5 +1,6 @@
 import type { Poll } from '../../model/poll.ts';
 import type { Tally } from './queries.ts';
+import { endlessPollTime } from '../../model/poll.ts';
 
 export const isChosen = (choices: number | null, option: number): boolean => (((choices ?? 0) >> option) & 1) === 1;
 
@@ -8,6 +9,7 @@ export interface PollResults {
   readonly options: readonly { readonly text: string; readonly voteCount: number | null }[];
   readonly multiple: boolean;
   readonly endsAt: number;
+  readonly endless: boolean;
   readonly ended: boolean;
   readonly voterCount: number;
   readonly changedAfterVoting: boolean;
@@ -25,6 +27,7 @@ export function toPollResults(
     })),
     multiple: multiple ?? false,
     endsAt,
+    endless: endsAt === endlessPollTime,
     ended,
     voterCount: voterCount + (imported?.voters ?? 0),
     // Imported votes precede every edit.

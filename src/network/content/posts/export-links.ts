@@ -9,10 +9,12 @@ export interface ExportedAction {
   readonly time: number;
   readonly other_handle: string | null;
   readonly other_place: string | null;
+  /** Set for a remote post. Other servers can find it only by this. */
+  readonly other_uri: string | null;
 }
 
 export const visiblePosts = `(${live}.posts other join ${live}.users author on author.id = other.author_id and ${canViewPost('$1', 'other')})`;
-export const otherColumns = 'author.handle as other_handle, other.place as other_place';
+export const otherColumns = `author.handle as other_handle, other.place as other_place, other.remote::json ->> 'uri' as other_uri`;
 
 export const selectActions = (table: string, time = 'mark.reacted_at') => `select mark.place, ${time}::float8 as time, ${otherColumns}
   from ${live}.${table} mark join ${visiblePosts} on other.id = mark.post_id where mark.user_id = $1`;
@@ -20,4 +22,4 @@ export const selectActions = (table: string, time = 'mark.reacted_at') => `selec
 export const exportedPostUrl = ({ publicUrl, logId }: ExportSource, handle: string, place: string) =>
   `${publicUrl}/@${handle}/${toNumericId(unpackPosition(logId, place))}`;
 export const targetPostUrl = (source: ExportSource, entry: ExportedAction) =>
-  entry.other_place && exportedPostUrl(source, entry.other_handle!, entry.other_place);
+  entry.other_uri ?? (entry.other_place && exportedPostUrl(source, entry.other_handle!, entry.other_place));

@@ -4,7 +4,7 @@ import { decodeData } from '../../model/data.ts';
 import { postTime } from '../../model/post-id.ts';
 import { visibilityNameOf } from './details.ts';
 import type { PostContent } from './events.ts';
-import { createdAtOf } from './history.ts';
+import { createdAtOf, editedElsewhereAt } from './history.ts';
 
 /** The public fields that a new post and an edit have in common. */
 export const contentFields = {
@@ -16,6 +16,7 @@ export const contentFields = {
   sensitive: ['boolean', 'Whether the images are marked as sensitive.'],
   language: ['string | null', 'A BCP 47 language tag.'],
   mediaIds: ['string[]', 'The ids of the images, videos and audio files. Query `Post.media` for their URLs.'],
+  remoteUri: ['string | undefined', 'The ActivityPub id of a post from another server. Absent for a local post.'],
 } as const;
 
 export function toContentData({ postId, text, details }: PostContent) {
@@ -28,6 +29,7 @@ export function toContentData({ postId, text, details }: PostContent) {
     sensitive: details?.sensitive ?? false,
     language: details?.language ?? null,
     mediaIds: details?.media?.map(({ id }) => id) ?? [],
+    remoteUri: details?.remote?.uri,
   } as const;
 }
 
@@ -40,16 +42,17 @@ export const postPublicEvents = [
       ...contentFields,
       inReplyToId: ['string | null', 'The post that it replies to.'],
       quotedPostId: ['string | null', 'The post that it quotes.'],
-      createdAt: ['string', "When it was written. For an imported post, this can be long before the event's `time`."],
-      editedAt: ['string | null', 'Null unless the post was edited before it was imported.'],
+      createdAt: ['string', "When it was written. For an imported or remote post, this can be long before the event's `time`."],
+      editedAt: ['string | null', 'Null unless the post was edited before it was imported or received.'],
     },
     toData(event, { time }) {
       const { postId, inReplyTo, details, history } = event;
+      const editedAt = editedElsewhereAt(event, time);
       return Object.assign(toContentData(event), {
         inReplyToId: inReplyTo?.postId ?? null,
         quotedPostId: details?.quote?.postId ?? null,
-        createdAt: toIsoTime(postTime(postId, createdAtOf(postId, history, time))),
-        editedAt: history?.editedAt === undefined ? null : toIsoTime(history.editedAt),
+        createdAt: toIsoTime(details?.remote?.publishedAt ?? postTime(postId, createdAtOf(postId, history, time))),
+        editedAt: editedAt === undefined ? null : toIsoTime(editedAt),
       });
     },
   }),

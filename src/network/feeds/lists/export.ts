@@ -3,6 +3,7 @@ import { readBatches, toLines } from '../../model/export/batches.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { live } from '../../model/live-schema.ts';
 import { findLists, activeMembersOf } from './queries.ts';
+import { fullAddress } from '../../../text/addresses.ts';
 
 /** One line per member, in the format that Mastodon imports. */
 export function* files(source: ExportSource): Generator<ExportedFile> {
@@ -13,7 +14,7 @@ export function* files(source: ExportSource): Generator<ExportedFile> {
       cross join lateral (select place, member_id ${activeMembersOf('$1', 'lists.id')}) listed
       join ${live}.users on users.id = member_id where lists.owner_id = $1`,
   );
-  yield { name: 'lists.csv', content: toLines(members, ({ title, handle }) => `${csvCell(title)},${handle}@${host}`) };
+  yield { name: 'lists.csv', content: toLines(members, ({ title, handle }) => `${csvCell(title)},${fullAddress(handle, host)}`) };
 }
 
 export async function privateData({ database, user }: ExportSource): Promise<object> {

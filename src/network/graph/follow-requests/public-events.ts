@@ -7,7 +7,12 @@ export const followRequestPublicEvents = [
       from,
       description:
         'The account became private or public. Its followers remain. Becoming public also accepts all pending requests to follow it.',
-      fields: { locked: ['boolean', 'True if the account is private, as in `User.locked`. New follows are then requests.'] },
+      fields: {
+        locked: [
+          'boolean',
+          'True if the account is private, as in `User.locked`. New follows are then requests. Always true for a remote user, whose server has to accept each follow.',
+        ],
+      },
       toData: ({ type }) => ({ locked: type === 'AccountLocked' }),
     }),
   ),

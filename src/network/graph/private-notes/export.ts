@@ -2,6 +2,7 @@ import { readBatches, toLines } from '../../model/export/batches.ts';
 import { csvCell } from '../../model/export/csv.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { live } from '../../model/live-schema.ts';
+import { fullAddress } from '../../../text/addresses.ts';
 
 /** Notes about suspended accounts are included, because they are the author's own words. */
 export function* files(source: ExportSource): Generator<ExportedFile> {
@@ -11,6 +12,6 @@ export function* files(source: ExportSource): Generator<ExportedFile> {
     `select note.place, users.handle, note.text from ${live}.private_notes note join ${live}.users on users.id = note.other_id
       where note.user_id = $1`,
   );
-  const content = toLines(notes, ({ handle, text }) => `${handle}@${host},${csvCell(text)}`, 'Account address,Note');
+  const content = toLines(notes, ({ handle, text }) => `${fullAddress(handle, host)},${csvCell(text)}`, 'Account address,Note');
   yield { name: 'private_notes.csv', content };
 }

@@ -4,6 +4,7 @@ import { readBatches } from '../../model/export/batches.ts';
 import type { ExportSource } from '../../model/export/exporter.ts';
 import { live } from '../../model/live-schema.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
+import { fullAddress } from '../../../text/addresses.ts';
 
 export interface ExportedUser {
   readonly handle: string;
@@ -33,5 +34,5 @@ export function userLink({ publicUrl }: ExportSource): (user: ExportedUser) => C
 /** A CSV line as Mastodon imports it. A handle needs no quotes and cannot be a formula. */
 export function addressLine({ publicUrl }: ExportSource, otherCells = ''): (user: ExportedUser) => string {
   const { host } = new URL(publicUrl);
-  return ({ handle }) => `${handle}@${host}${otherCells}`;
+  return ({ handle }) => `${fullAddress(handle, host)}${otherCells}`;
 }

@@ -1,11 +1,22 @@
 import { emptyPublicEvent, publicEvent } from '../../model/public-event.ts';
+import { isRemoteHandle } from '../../../text/addresses.ts';
 
 export const accountPublicEvents = [
   publicEvent({
     type: 'user.created',
     from: 'UserRegistered',
     description: 'The account was created. It is public, and has an empty bio and no images.',
+    when: ({ handle }) => !isRemoteHandle(handle),
     fields: { handle: ['string', 'The handle, which never changes.'], name: ['string', 'The display name.'] },
+    toData: ({ handle, name }) => ({ handle, name }),
+  }),
+  publicEvent({
+    type: 'user.discovered',
+    from: 'UserRegistered',
+    description:
+      'This site learned of an account on another server. It takes the place of `user.created`, and all later events apply as to a local user.',
+    when: ({ handle }) => isRemoteHandle(handle),
+    fields: { handle: ['string', 'The handle, `name@host`, which never changes.'], name: ['string', 'The display name.'] },
     toData: ({ handle, name }) => ({ handle, name }),
   }),
   publicEvent({

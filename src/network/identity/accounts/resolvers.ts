@@ -5,7 +5,7 @@ import { toPayload } from '../../model/graphql/payload.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { loadUserAt, waitForLogTail } from '../../model/read-your-writes.ts';
-import { profileUrl } from '../../model/user-row.ts';
+import { profileUrl, joinedAt } from '../../model/user-row.ts';
 import type { OpenedSession } from './open-session.ts';
 import { deleteAccount } from './service/delete.ts';
 import { createLoginLink, loginByLink } from './service/login-links.ts';
@@ -56,6 +56,7 @@ export const resolvers = {
   User: {
     fields: ({ fields }) => fields ?? [],
     bot: ({ bot }) => bot ?? false,
+    createdAt: joinedAt,
     url: (user, _, { clientInfo }) => profileUrl(clientInfo.publicUrl, user),
   },
 

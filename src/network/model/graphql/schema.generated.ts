@@ -1353,6 +1353,7 @@ export interface ObjectTypes {
   Poll: {
     readonly changedAfterVoting: boolean;
     readonly ended: boolean;
+    readonly endless: boolean;
     readonly endsAt: number;
     readonly multiple: boolean;
     readonly options: ReadonlyArray<Source<'PollOption'>>;

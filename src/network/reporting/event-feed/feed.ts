@@ -18,6 +18,7 @@ import { PageBuilder } from './page-builder.ts';
 import type { PagePorts } from './page-builder.ts';
 import type { EncodedPage } from './page.ts';
 import { readStreamAfter } from './user-commits.ts';
+import type { EventType } from '../../../events/event-types.ts';
 
 /** Each scan takes one batch per event loop turn, so this bounds how long consumers of history can delay other requests. */
 const concurrentScans = 2;
@@ -71,7 +72,9 @@ export class EventFeed {
     const { cursors } = this.#ports;
     const deadline = this.#clock.monotonicMs() + waitMs;
     this.checkTypes(types);
-    const declarations = new Map(this.#declarations.filter(({ type }) => types?.includes(type) ?? true).map((each) => [each.from, each]));
+    const declarations = new Map<EventType, PublicEvent[]>();
+    for (const each of this.#declarations)
+      if (types?.includes(each.type) ?? true) declarations.set(each.from, [...(declarations.get(each.from) ?? []), each]);
     const stream = userId && userStreamOf(userId);
     const after = await cursors.resolve(query.after);
     if (stream && after.commit?.stream !== stream && (await this.#log.head(stream)) === 'no-stream')

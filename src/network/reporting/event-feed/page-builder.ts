@@ -18,7 +18,7 @@ export interface PagePorts extends Pick<PublicEventContext, 'isPostOf'> {
 }
 
 export interface PageOptions {
-  readonly declarations: ReadonlyMap<EventType, PublicEvent>;
+  readonly declarations: ReadonlyMap<EventType, readonly PublicEvent[]>;
   readonly stream: StreamName | undefined;
   readonly limit: number;
   readonly bytesMax: number;
@@ -75,8 +75,8 @@ export class PageBuilder {
       // The previous page may have ended within a commit.
       for (let index = commit === this.reached.commit ? this.reached.index + 1 : 0; index < commit.events.length; index += 1) {
         const event = commit.events[index]!;
-        const declaration = declarations.get(event.type);
-        if (declaration === undefined || declaration.when?.(event, commit) === false) continue;
+        const declaration = declarations.get(event.type)?.find((each) => each.when?.(event, commit) ?? true);
+        if (declaration === undefined) continue;
         const owner = this.#ports.owners.of(commit.stream);
         if (owner !== undefined) matches.push({ commit, index, declaration, owner });
         if (this.writer.events.length + matches.length === limit) return matches;

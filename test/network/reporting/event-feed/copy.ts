@@ -32,6 +32,7 @@ export class Copy {
     const user = users.get(userId)!;
     switch (type) {
       case 'user.created':
+      case 'user.discovered':
         return users.set(userId, { ...data, externalId, bio: '', avatarId: null, locked: false, suspended: false, limited: false });
       case 'user.linked':
         return Object.assign(user, { externalId });

@@ -16,6 +16,7 @@ import { readSummaries } from '../summary-queries.ts';
 import type { PostSummary } from '../../../model/summaries.ts';
 import { when } from '../../../../platform/maybe-promise.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
+import { parsePostPath } from '../path.ts';
 
 /** Returns null if the post does not exist or the viewer may not see it. */
 export async function getPost(context: Context, { id, atLeast }: { readonly id: string } & AtLeast): Promise<PostRow | null> {
@@ -46,11 +47,10 @@ export async function getPostByUrl(context: Context, { url, atLeast }: { readonl
   const { services, loaders } = context;
   const { publicUrl } = context.clientInfo;
   const path = url.startsWith(`${publicUrl}/`) ? url.slice(publicUrl.length) : url;
-  const [, handle = '', number = ''] = /^\/@(\w+)\/(\d+)$/.exec(path) ?? [];
-  const position = parseNumericId(services.logId, number);
+  const { handle, position } = parsePostPath(path, services.logId) ?? {};
   const postId = position && (await findPostIdAt(services.database, position));
   const post = postId ? await loaders.posts.load(postId) : null;
-  return post?.author.handle === handle.toLowerCase() ? post : null;
+  return post?.author.handle === handle ? post : null;
 }
 
 export function listMentionedUsers({ loaders, services, viewerId }: Context, post: PostRow): MaybePromise<UserRow[]> {

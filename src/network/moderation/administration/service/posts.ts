@@ -7,6 +7,7 @@ import type { Result } from '../../../model/result.ts';
 import { findAuthor } from '../queries.ts';
 import { parseNumericId } from '../../../../events/position.ts';
 import { findPostIdAt } from '../../../content/posts/position-queries.ts';
+import { parsePostPath } from '../../../content/posts/path.ts';
 
 /** Accepts a post's id or URL. */
 export async function deleteAnyPost(
@@ -22,8 +23,7 @@ export async function deleteAnyPost(
 }
 
 async function findByUrl({ services: { database, evidenceLog } }: CommandLine, url: string): Promise<PostId | undefined> {
-  const [, handle, number = ''] = /\/@(\w+)\/(\d+)$/.exec(url) ?? [];
-  const position = parseNumericId(evidenceLog.id, number);
+  const { handle, position } = parsePostPath(url.slice(url.lastIndexOf('/@')), evidenceLog.id) ?? {};
   const postId = position && (await findPostIdAt(database, position));
   return postId && (await findAuthor(database, postId))?.handle === handle ? postId : undefined;
 }
