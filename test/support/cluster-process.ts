@@ -7,6 +7,7 @@ import { createTempDir } from './temp-dir.ts';
 import { eventually } from './wait-for.ts';
 
 export interface ClusterOptions {
+  readonly port?: number;
   readonly gateways?: number;
   readonly actors?: number;
   readonly projections?: number;

@@ -25,7 +25,19 @@ import { UsageError } from '../../config/usage-error.ts';
 import { aborted } from '../terminal/interrupts.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 
-const settings: readonly SettingName[] = ['data', 'port', 'host', 'logLevel', 'label', 'operators', 'backendOnly', 'extension'];
+const settings: readonly SettingName[] = [
+  'data',
+  'port',
+  'host',
+  'logLevel',
+  'label',
+  'operators',
+  'backendOnly',
+  'extension',
+  'publicUrl',
+  'federation',
+  'federationOrigins',
+];
 /** These have no flags, and are passed to the gateways unchanged. */
 const gatewayVariables: readonly SettingName[] = [
   'serverKeys',
@@ -33,8 +45,6 @@ const gatewayVariables: readonly SettingName[] = [
   'webhookSecret',
   'webhookTypes',
   'previewOrigins',
-  'federation',
-  'federationOrigins',
   'internetAccess',
 ];
 
@@ -107,6 +117,9 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
       extension: config.extension,
       gatewayEnv: {
         ...narrowEnvironment(gatewayVariables).environment,
+        STARLING_PUBLIC_URL: config.publicUrl ?? '',
+        STARLING_FEDERATION: String(config.federation),
+        STARLING_FEDERATION_ORIGINS: config.federationOrigins.join(),
         STARLING_BACKEND_ONLY: String(config.backendOnly),
         STARLING_INTERNET_ACCESS: (demo ? demoInternetAccess(config.internetAccess) : config.internetAccess).join() || 'none',
       },

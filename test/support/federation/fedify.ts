@@ -1,0 +1,123 @@
+import { generateKeyPairSync, subtle, randomUUID } from 'node:crypto';
+import { createServer } from 'node:http';
+import { buffer } from 'node:stream/consumers';
+import { createFederation, MemoryKvStore, signRequest } from '@fedify/fedify';
+import { Accept, Activity, Endpoints, Follow, Note, Person } from '@fedify/vocab';
+import { preloadedContexts } from '@fedify/vocab-runtime';
+import { once } from 'node:events';
+import { vi } from 'vitest';
+import { eventually } from '../wait-for.ts';
+
+export type Fedify = Awaited<ReturnType<typeof startFedify>>;
+
+interface Options {
+  /** The only other origin that it may contact. */
+  readonly peer: string;
+  /** Set if a proxy serves its origin. */
+  readonly port?: number;
+}
+
+async function createKeyPair() {
+  const { privateKey, publicKey } = generateKeyPairSync('rsa', { modulusLength: 2_048 });
+  const algorithm = { name: 'RSASSA-PKCS1-v1_5', hash: 'SHA-256' };
+  return {
+    privateKey: await subtle.importKey('jwk', privateKey.export({ format: 'jwk' }), algorithm, true, ['sign']),
+    publicKey: await subtle.importKey('jwk', publicKey.export({ format: 'jwk' }), algorithm, true, ['verify']),
+  };
+}
+
+/**
+ * Starts a Fedify server with the user fay, who accepts every follower. It processes JSON-LD strictly, signs by RFC 9421, and serves its actor
+ * and posts only to signed requests.
+ */
+export async function startFedify(origin: string, { peer, port = Number(new URL(origin).port) }: Options) {
+  // Fedify needs this global, which Node 20 lacks.
+  if (!('navigator' in globalThis)) vi.stubGlobal('navigator', { userAgent: 'Node.js' });
+  const [keys, uri] = [await createKeyPair(), new URL('/users/fay', origin)];
+  const [received, notes] = [[] as Activity[], new Map<string, Note>()];
+
+  async function load(url: string) {
+    if (url in preloadedContexts) return { contextUrl: null, documentUrl: url, document: preloadedContexts[url] };
+    if (![peer, origin].includes(new URL(url).origin)) throw new Error(`the test does not fetch ${url}`);
+    const request = new Request(url, { headers: { accept: 'application/activity+json' } });
+    const response = await fetch(await signRequest(request, keys.privateKey, new URL('#main-key', uri)));
+    if (!response.ok) throw new Error(`${url} responded with ${response.status}`);
+    return { contextUrl: null, documentUrl: url, document: await response.json() };
+  }
+
+  const federation = createFederation<void>({
+    kv: new MemoryKvStore(),
+    documentLoaderFactory: () => load,
+    contextLoaderFactory: () => load,
+    authenticatedDocumentLoaderFactory: () => load,
+  });
+  // Delivery to loopback needs this option. The constructor does not take it together with our loader, which keeps Fedify off the internet.
+  Object.assign(federation, { allowPrivateAddress: true });
+  federation
+    .setActorDispatcher(
+      '/users/{identifier}',
+      async (context, name) =>
+        new Person({
+          id: uri,
+          preferredUsername: name,
+          name: 'Fay',
+          inbox: context.getInboxUri(name),
+          followers: new URL(`${uri.href}/followers`),
+          endpoints: new Endpoints({ sharedInbox: context.getInboxUri() }),
+          publicKey: (await context.getActorKeyPairs(name))[0]!.cryptographicKey,
+        }),
+    )
+    .setKeyPairsDispatcher(() => [keys])
+    .authorize(async (context) => (await context.getSignedKeyOwner()) !== null);
+  federation
+    .setObjectDispatcher(Note, '/notes/{id}', (context) => notes.get(context.url.href) ?? null)
+    .authorize(async (context) => (await context.getSignedKeyOwner()) !== null);
+  federation.setInboxListeners('/users/{identifier}/inbox', '/inbox').on(Activity, async (_, activity) => {
+    received.push(activity);
+    if (activity instanceof Follow) await send(activity.actorId!.href, new Accept({ ...own(), object: activity }));
+  });
+
+  const context = federation.createContext(new URL(origin), undefined);
+  const own = () => ({ id: new URL(`/activities/${randomUUID()}`, origin), actor: uri });
+  const lookUp = async (actor: string) => Person.fromJsonLd((await load(actor)).document, context);
+
+  async function send<Sent extends Activity>(to: string, activity: Sent): Promise<Sent> {
+    await context.sendActivity({ identifier: 'fay' }, await lookUp(to), activity);
+    return activity;
+  }
+
+  const server = createServer((request, response) => {
+    void buffer(request).then(async (body) => {
+      const init = { method: request.method!, headers: request.headers as Record<string, string>, ...(body.length > 0 && { body }) };
+      const answer = await federation.fetch(new Request(origin + request.url, init), { contextData: undefined });
+      response.writeHead(answer.status, Object.fromEntries(answer.headers)).end(await answer.text());
+    });
+  });
+  await once(server.listen(port, '127.0.0.1'), 'listening');
+
+  return {
+    uri,
+    handle: `fay@${uri.host}`,
+    context,
+    /** The id and the actor of a new activity. */
+    own,
+    lookUp,
+    send,
+    /** Serves a post. */
+    serve<Served extends Note>(create: (own: { id: URL; attribution: URL }) => Served): Served {
+      const note = create({ id: new URL(`/notes/${randomUUID()}`, origin), attribution: uri });
+      notes.set(note.id!.href, note);
+      return note;
+    },
+    /** Waits for an activity that Fedify has verified and parsed, and removes it from the list. */
+    async take<Taken extends Activity>(type: new (...args: never[]) => Taken, objectId?: string): Promise<Taken> {
+      const matches = (each: Activity) => each instanceof type && (objectId === undefined || each.objectId?.href === objectId);
+      const found = await eventually(() => received.find(matches), `Fedify receives ${type.name}`, 20_000);
+      return received.splice(received.indexOf(found), 1)[0] as Taken;
+    },
+    stop(): void {
+      server.close().closeAllConnections();
+      vi.unstubAllGlobals();
+    },
+  };
+}

@@ -1,0 +1,60 @@
+import * as vocab from '@fedify/vocab';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { startFedify } from '../../support/federation/fedify.ts';
+import type { Fedify } from '../../support/federation/fedify.ts';
+import { relatedHandles } from '../../support/federation/reads.ts';
+import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
+import type { FederatedSystem } from '../../support/federation/system.ts';
+import { upload } from '../../support/images.ts';
+import { signUp } from '../../support/user-client.ts';
+import type { UserClient } from '../../support/user-client.ts';
+
+let system: FederatedSystem;
+let fedify: Fedify;
+let ada: UserClient;
+let ben: UserClient;
+let adaUri: string;
+
+const uriOfPost = ({ id }: { readonly id: string }): string => `${system.origin}/objects/${id}`;
+const objectOf = async (activity: Promise<vocab.Activity>) => (await (await activity).getObject(fedify.context)) as vocab.Note;
+
+beforeAll(async () => {
+  const [origin] = await freeOrigins(1);
+  system = await startFederatedSystem([origin!]);
+  fedify = await startFedify(origin!, { peer: system.origin });
+  [ada, ben] = await signUp(system.origin, 'ada', 'ben');
+  adaUri = `${system.origin}/users/ada`;
+});
+
+afterAll(async () => {
+  await system.stop();
+  fedify.stop();
+});
+
+test('fay requests to follow ada, and then gets her posts, images, edits, reposts and deletions', async () => {
+  await ada.act('lockAccount');
+  await system.caughtUp();
+  expect((await fedify.lookUp(adaUri)).manuallyApprovesFollowers).toBe(true);
+  const request = await fedify.send(adaUri, new vocab.Follow({ ...fedify.own(), object: new URL(adaUri) }));
+  await system.settled();
+  expect(await relatedHandles(ada, 'followers')).toEqual([]);
+  await ada.act('unlockAccount');
+  await fedify.take(vocab.Accept, request.id!.href);
+
+  const image = await upload(system.origin, ada.token!);
+  const post = await ada.post('A heron', { media: [{ id: image.id, description: 'On a roof' }] });
+  const note = await objectOf(fedify.take(vocab.Create, uriOfPost(post)));
+  expect([note.content, note.toId]).toEqual(['<p>A heron</p>', vocab.PUBLIC_COLLECTION]);
+  expect((await note.getAttachments()[Symbol.asyncIterator]().next()).value.name).toBe('On a roof');
+
+  await ada.act('editPost', `id: "${post.id}", text: "An egret"`);
+  expect((await objectOf(fedify.take(vocab.Update, uriOfPost(post)))).content).toBe('<p>An egret</p>');
+  await ada.act('deletePost', `id: "${post.id}"`);
+  await fedify.take(vocab.Delete, uriOfPost(post));
+
+  const other = await ben.post('By Ben');
+  await ada.act('repost', `id: "${other.id}"`);
+  const announce = await fedify.take(vocab.Announce, uriOfPost(other));
+  await ada.act('undoRepost', `id: "${other.id}"`);
+  await fedify.take(vocab.Undo, announce.id!.href);
+});

@@ -1,0 +1,44 @@
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { relatedHandles } from '../../support/federation/reads.ts';
+import { hasSnac, startSnac } from '../../support/federation/snac.ts';
+import type { Snac } from '../../support/federation/snac.ts';
+import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
+import type { FederatedSystem } from '../../support/federation/system.ts';
+import { download, upload } from '../../support/images.ts';
+import { signUp } from '../../support/user-client.ts';
+import type { UserClient } from '../../support/user-client.ts';
+
+describe.skipIf(!hasSnac)('with snac2', () => {
+  let system: FederatedSystem;
+  let snac: Snac;
+  let ada: UserClient;
+  let ben: UserClient;
+
+  beforeAll(async () => {
+    snac = await startSnac((await freeOrigins(1))[0]!);
+    system = await startFederatedSystem([snac.origin]);
+    [ada, ben] = await signUp(system.origin, 'ada', 'ben');
+  });
+  beforeEach(({ onTestFailed }) => onTestFailed(() => console.error(snac.log().slice(-3_000))));
+  afterAll(() => Promise.all([system.stop(), snac.stop()]));
+
+  test('bob follows ada, and gets her posts, images, edits, reposts and deletions', async () => {
+    await snac.command('follow', `${system.origin}/users/ada`);
+    await expect.poll(() => relatedHandles(ada, 'followers')).toEqual([snac.handle]);
+
+    const image = await upload(system.origin, ada.token!);
+    const { id } = await ada.post('A heron <b> #birds', { media: [{ id: image.id, description: 'On a roof' }], visibility: 'FOLLOWERS' });
+    const status = await snac.shows('A heron &lt;b&gt;');
+    expect(status).toMatchObject({ visibility: 'private', media_attachments: [{ description: 'On a roof' }] });
+    expect((await download(status['media_attachments'][0].url)).status).toBe(200);
+
+    await ada.act('editPost', `id: "${id}", text: "An egret"`);
+    await snac.shows('An egret');
+    await ada.act('deletePost', `id: "${id}"`);
+    await expect.poll(() => snac.statusesWith('An egret')).toEqual([]);
+
+    await ada.act('repost', `id: "${(await ben.post('By Ben')).id}"`);
+    await expect.poll(async () => JSON.stringify(await snac.api('GET', 'timelines/home'))).toContain('By Ben');
+  });
+  // NEXT
+});
