@@ -2,12 +2,13 @@ import * as vocab from '@fedify/vocab';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startFedify } from '../../support/federation/fedify.ts';
 import type { Fedify } from '../../support/federation/fedify.ts';
-import { relatedHandles } from '../../support/federation/reads.ts';
+import { relatedHandles, messageTexts, readPost, repliesTo } from '../../support/federation/reads.ts';
 import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
 import type { FederatedSystem } from '../../support/federation/system.ts';
 import { upload } from '../../support/images.ts';
 import { signUp } from '../../support/user-client.ts';
 import type { UserClient } from '../../support/user-client.ts';
+import { live } from '../../../src/network/model/live-schema.ts';
 
 let system: FederatedSystem;
 let fedify: Fedify;
@@ -17,6 +18,12 @@ let adaUri: string;
 
 const uriOfPost = ({ id }: { readonly id: string }): string => `${system.origin}/objects/${id}`;
 const objectOf = async (activity: Promise<vocab.Activity>) => (await (await activity).getObject(fedify.context)) as vocab.Note;
+
+async function create(values: ConstructorParameters<typeof vocab.Note>[0]): Promise<vocab.Note> {
+  const object = fedify.serve((own) => new vocab.Note({ ...own, ...values }));
+  await fedify.send(adaUri, new vocab.Create({ ...fedify.own(), object }));
+  return object;
+}
 
 beforeAll(async () => {
   const [origin] = await freeOrigins(1);
@@ -57,4 +64,36 @@ test('fay requests to follow ada, and then gets her posts, images, edits, repost
   const announce = await fedify.take(vocab.Announce, uriOfPost(other));
   await ada.act('undoRepost', `id: "${other.id}"`);
   await fedify.take(vocab.Undo, announce.id!.href);
+});
+
+test('fay replies, likes, reposts, votes, writes privately and reports', async () => {
+  const post = await ada.post('Which bird?', { poll: { options: ['Heron', 'Egret'], seconds: 3_600 } });
+  expect(await objectOf(fedify.take(vocab.Create, uriOfPost(post)))).toBeInstanceOf(vocab.Question);
+  const [object, to] = [new URL(uriOfPost(post)), new URL(adaUri)];
+  await create({
+    content: '<p>The <b>tall</b> one</p>',
+    replyTarget: object,
+    to: vocab.PUBLIC_COLLECTION,
+    tags: [new vocab.Mention({ href: to })],
+  });
+  await create({ name: 'Egret', replyTarget: object, to });
+  await create({ content: 'Just between us', to });
+  const liked = await fedify.send(adaUri, new vocab.Like({ ...fedify.own(), object }));
+  await fedify.send(adaUri, new vocab.Announce({ ...fedify.own(), object, to: vocab.PUBLIC_COLLECTION }));
+  await fedify.send(adaUri, new vocab.Flag({ ...fedify.own(), objects: [to, object], content: 'Too many birds' }));
+  await system.caughtUp();
+
+  expect(await readPost(ada, post.id)).toMatchObject({
+    likeCount: 1,
+    repostCount: 1,
+    poll: { options: [{ voteCount: 0 }, { voteCount: 1 }] },
+  });
+  expect(await repliesTo(ben, post.id)).toMatchObject([{ text: 'The tall one', author: { handle: fedify.handle } }]);
+  expect(await messageTexts(ada, fedify.handle)).toEqual(['Just between us']);
+  expect(await system.services.database.query({ text: `select post_id, reason from ${live}.reports` })).toEqual([
+    { post_id: post.id, reason: `${fedify.uri.host}: Too many birds` },
+  ]);
+
+  await fedify.send(adaUri, new vocab.Undo({ ...fedify.own(), object: liked.id }));
+  await expect.poll(() => readPost(ada, post.id)).toMatchObject({ likeCount: 0 });
 });

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { relatedHandles } from '../../support/federation/reads.ts';
+import { relatedHandles, messageTexts, notificationKinds, readPost, repliesTo } from '../../support/federation/reads.ts';
 import { hasSnac, startSnac } from '../../support/federation/snac.ts';
 import type { Snac } from '../../support/federation/snac.ts';
 import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
@@ -7,6 +7,9 @@ import type { FederatedSystem } from '../../support/federation/system.ts';
 import { download, upload } from '../../support/images.ts';
 import { signUp } from '../../support/user-client.ts';
 import type { UserClient } from '../../support/user-client.ts';
+
+/** snac2 works through its queues every few seconds. */
+const patiently = { timeout: 40_000, interval: 200 };
 
 describe.skipIf(!hasSnac)('with snac2', () => {
   let system: FederatedSystem;
@@ -24,7 +27,7 @@ describe.skipIf(!hasSnac)('with snac2', () => {
 
   test('bob follows ada, and gets her posts, images, edits, reposts and deletions', async () => {
     await snac.command('follow', `${system.origin}/users/ada`);
-    await expect.poll(() => relatedHandles(ada, 'followers')).toEqual([snac.handle]);
+    await expect.poll(() => relatedHandles(ada, 'followers'), patiently).toEqual([snac.handle]);
 
     const image = await upload(system.origin, ada.token!);
     const { id } = await ada.post('A heron <b> #birds', { media: [{ id: image.id, description: 'On a roof' }], visibility: 'FOLLOWERS' });
@@ -35,10 +38,26 @@ describe.skipIf(!hasSnac)('with snac2', () => {
     await ada.act('editPost', `id: "${id}", text: "An egret"`);
     await snac.shows('An egret');
     await ada.act('deletePost', `id: "${id}"`);
-    await expect.poll(() => snac.statusesWith('An egret')).toEqual([]);
+    await expect.poll(() => snac.statusesWith('An egret'), patiently).toEqual([]);
 
     await ada.act('repost', `id: "${(await ben.post('By Ben')).id}"`);
-    await expect.poll(async () => JSON.stringify(await snac.api('GET', 'timelines/home'))).toContain('By Ben');
+    await expect.poll(async () => JSON.stringify(await snac.api('GET', 'timelines/home')), patiently).toContain('By Ben');
+  });
+
+  test('bob replies, likes, reposts, votes and writes privately', async () => {
+    const { id } = await ada.post('Which birds?', { poll: { options: ['Heron', 'Egret', 'Ibis'], seconds: 3_600, multiple: true } });
+    const status = await snac.shows('Which birds?');
+    await snac.api('POST', `polls/${status['poll'].id}/votes`, { choices: ['0', '2'] });
+    await snac.api('POST', `statuses/${status['id']}/favourite`);
+    await snac.api('POST', `statuses/${status['id']}/reblog`);
+    await snac.api('POST', 'statuses', { status: 'Both **tall** ones', in_reply_to_id: status['id'], visibility: 'public' });
+    await snac.api('POST', 'statuses', { status: 'Just between us', in_reply_to_id: status['id'], visibility: 'direct' });
+
+    const poll = { voterCount: 1, options: [{ voteCount: 1 }, { voteCount: 0 }, { voteCount: 1 }] };
+    await expect.poll(() => readPost(ada, id), patiently).toMatchObject({ likeCount: 1, repostCount: 1, poll });
+    await expect.poll(() => repliesTo(ben, id), patiently).toMatchObject([{ text: 'Both tall ones', author: { handle: snac.handle } }]);
+    await expect.poll(() => messageTexts(ada, snac.handle), patiently).toEqual(['Just between us']);
+    expect((await notificationKinds(ada)).toSorted()).toEqual(['FOLLOW', 'LIKE', 'REPLY', 'REPOST']);
   });
   // NEXT
 });

@@ -7,7 +7,11 @@ export type PollVoted = { readonly type: 'PollVoted'; readonly postId: PostId; r
 /** Appended to the author's stream when the poll expires. */
 export type PollEnded = { readonly type: 'PollEnded'; readonly postId: PostId };
 
+/** Precedes the `PollVoted` that adds a choice to a remote user's vote. */
+export type VoteReplaced = { readonly type: 'VoteReplaced'; readonly postId: PostId };
+
 export const pollEvents = {
+  VoteReplaced: defineIdEvent<VoteReplaced>('VoteReplaced', 'postId', 5, { placeholder: true }),
   PollVoted: defineEvent<PollVoted, [PostId, readonly number[]]>({
     version: 1,
     generation: 4,

@@ -12,28 +12,46 @@ import type { PostActionInput } from '../posts/input.ts';
 import type { PostResult } from '../posts/result.ts';
 import { parseChoices } from './input.ts';
 import { findTallies } from './queries.ts';
-import { toPollResults } from './results.ts';
+import { toPollResults, isChosen } from './results.ts';
 import type { PollResults } from './results.ts';
 import type { Tally } from './queries.ts';
+import { checkReach } from '../../identity/privacy/reach.ts';
 
 export interface VoteInput extends PostActionInput {
   /** Indexes of options, counted from 0. */
   readonly choices: readonly number[];
 }
 
-export async function voteInPoll(context: Context, input: VoteInput): Promise<PostResult> {
+export async function voteInPoll(context: Context, input: VoteInput, options: { readonly addsChoice?: true } = {}): Promise<PostResult> {
   viewerOf(context);
   const post = await findPost(input.id, context);
   if (!post?.poll) return fail(post ? 'no-poll' : 'post-not-found', 'id');
+  const unreachable = await checkReach(context, post.author, 'id');
+  if (unreachable) return unreachable;
   const choices = parseChoices(input.choices, post.poll);
   const isLate = context.services.clock.now() >= post.poll.endsAt;
-  const outcome = await sendCommand(context, { type: 'Vote', postId: post.id, choices, isLate }, input.commandId);
+  const outcome = await sendCommand(context, { type: 'Vote', postId: post.id, choices, isLate, ...options }, input.commandId);
   const result = toResult(outcome, 'id', { postId: post.id });
   if (!result.ok) return result;
   // The vote counts only if it precedes the end of the poll in the log, which the voter's actor cannot know.
   await waitForAtLeast(context, ['network'], result.position);
   const wasCounted = (await loadTally(context, post.id))?.own;
   return wasCounted ? result : { ...fail('poll-ended', 'id'), commandId: result.commandId };
+}
+
+/** Records one choice of a remote user. Their other choices may be arriving at the same time. */
+export async function receiveChoice(context: Context, id: PostId, option: string): Promise<void> {
+  const poll = (await findPost(id, context))?.poll;
+  const choice = poll?.options.indexOf(option) ?? -1;
+  if (!poll || choice < 0) return;
+  for (let attempt = 0; attempt < poll.options.length; attempt += 1) {
+    await waitForAtLeast(context, ['network'], await context.services.logTail());
+    const own = (await loadTally(context, id))?.own ?? null;
+    const earlier = [...poll.options.keys()].filter((index) => isChosen(own, index));
+    if (own && (!poll.multiple || earlier.includes(choice))) return;
+    const result = await voteInPoll(context, { id, choices: [...earlier, choice] }, own ? { addsChoice: true } : {});
+    if (result.ok || result.error.code !== 'already-voted') return;
+  }
 }
 
 /** Returns null, synchronously, if the post has no poll. */

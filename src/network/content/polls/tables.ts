@@ -59,7 +59,10 @@ const votes = readModelTable({
   unless: `not exists (select from schema.polls where polls.post_id = new.post_id
     and new.voted_at < (${pollBefore('schema', 'new')} -> 'endsAt')::bigint
     and (ended is null or new.place < ended) and not ${wasDeleted('polls.author_id')})`,
-  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  removedBy: {
+    PostDeleted: ({ postId }) => ({ post_id: postId }),
+    VoteReplaced: ({ postId }, { user }) => ({ post_id: postId, user_id: user }),
+  },
   countedIn: voteCounters,
   onAccountDeletion: { deleteBy: ['user_id'] },
 });

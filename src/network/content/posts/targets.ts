@@ -10,6 +10,7 @@ import { loadThreadState } from '../threads/state.ts';
 import type { CreatePost } from './commands.ts';
 import type { PostDetails } from './details.ts';
 import { canQuote } from '../quotes/policy.ts';
+import { checkReach } from '../../identity/privacy/reach.ts';
 
 /** A post that a new post replies to or quotes. It has no fields if the new post does neither. */
 interface Target<Reference> {
@@ -46,6 +47,8 @@ export async function resolveReplyTarget(
 
   const parent = await loadOrWait(context, context.loaders.posts, postId);
   if (parent === null) return unlessRetry(fail('post-not-found', 'inReplyTo'));
+  const unreachable = await checkReach(context, parent.author, 'inReplyTo');
+  if (unreachable) return unlessRetry(unreachable);
   const [thread, addressees] = await Promise.all([
     loadThreadState(postId, context),
     findReplyAddressees(parent, text, without ?? [], context),
@@ -70,6 +73,8 @@ export async function resolveQuoteTarget(context: Context, id: string | null | u
   if (post === null)
     return { ok: true, reference: { postId, authorId: viewerOf(context) }, failureUnlessRetry: fail('post-not-found', 'quote') };
   if (post.followersOnly) return fail('post-closed', 'quote');
+  const unreachable = await checkReach(context, post.author, 'quote');
+  if (unreachable) return unreachable;
   const isAllowed = await canQuote(context, post, { exact: true });
   return {
     ok: true,

@@ -22,6 +22,7 @@ import { readReactedPosts, findRepostPosition, findRepostTimes } from './queries
 import { positionParameter } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import type { UserId } from '../../../events/ids.ts';
+import { checkReach } from '../../identity/privacy/reach.ts';
 
 export function likePost(context: Context, input: PostActionInput): Promise<PostResult> {
   return react(context, 'LikePost', input);
@@ -86,6 +87,8 @@ async function react(context: Context, type: ReactionType, { id, commandId }: Po
   const post = await findPost(id, context);
   if (post === undefined) return fail('post-not-found', 'id');
   if (type === 'Repost' && post.followersOnly) return fail('post-closed', 'id');
+  const unreachable = (type === 'Repost' || type === 'LikePost') && (await checkReach(context, post.author, 'id'));
+  if (unreachable) return unreachable;
   return toResult(await sendCommand(context, { type, postId: post.id, authorId: post.author.id }, commandId), 'id', { postId: post.id });
 }
 

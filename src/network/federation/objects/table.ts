@@ -25,6 +25,7 @@ export const remoteObjects = readModelTable({
   indexes: { remote_objects_by_uri: '(uri_hash)', remote_objects_by_author: '(author_id)' },
   addedBy: {
     PostCreated: ({ postId, details }, context) => toRow(postId, details?.remote, context, false),
+    MessageSent: ({ messageId, remote }, context) => toRow(messageId, remote, context, true),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ id: postId }), MessageDeleted: ({ messageId }) => ({ id: messageId }) },
   onAccountDeletion: { deleteBy: ['author_id'] },

@@ -13,6 +13,8 @@ import { isWithinMediaLimits, isImage, hasClips } from '../../model/image.ts';
 import { changesMembers } from '../groups/change.ts';
 import { areMessageDetails, pickMessageDetails, parseConversationId, parseMessageId } from './events.ts';
 import type { MessageDetails, MessageId, MessageSent } from './events.ts';
+import { parseOperatorFlag } from '../../model/operator-flag.ts';
+import type { OperatorFlag } from '../../model/operator-flag.ts';
 
 export interface MessagesState {
   messages: IdSet | undefined;
@@ -34,7 +36,7 @@ export type SendMessage = Omit<MessageSent, 'type' | 'change'> & {
   /** The group's other founders. They replace `to` in the fingerprint, so that a retry is recognized after the members have changed. */
   readonly founders?: readonly UserId[];
 };
-type DeleteMessage = { readonly type: 'DeleteMessage'; readonly messageId: MessageId };
+type DeleteMessage = { readonly type: 'DeleteMessage'; readonly messageId: MessageId } & OperatorFlag;
 type LikeMessage = { readonly type: 'LikeMessage'; readonly messageId: MessageId; readonly senderId: UserId };
 type UnlikeMessage = { readonly type: 'UnlikeMessage'; readonly messageId: MessageId };
 
@@ -46,14 +48,14 @@ const sendMessage: CommandDefinition<SendMessage, MessagesState, Rejection> = {
   rateLimit: { charges: messageCharges },
   format: 6,
   requiredFormat: (command) => (pickMessageDetails(command) || hasClips(command.media) ? 7 : undefined),
-  parse({ to, media = [], contentWarning, sensitive, inReplyTo, conversationId, founders, ...body }) {
+  parse({ to, media = [], contentWarning, sensitive, inReplyTo, conversationId, founders, remote, ...body }) {
     const messageId = parseString(body['messageId'], parseMessageId);
     const text = parseString(body['text'], storableText);
     const standing = parseStanding(body['standing']);
     if (!messageId || text === undefined || !standing || !areOtherMembers(to)) return undefined;
     if ((to.length === 0 && standing !== 'closed') || (founders !== undefined && !areUserIds(founders))) return undefined;
-    if (!Array.isArray(media) || !media.every(isImage) || !isWithinMediaLimits(media)) return undefined;
-    const details: unknown = { contentWarning, sensitive, inReplyTo, conversationId };
+    if (!Array.isArray(media) || !media.every(isImage) || !(remote || isWithinMediaLimits(media))) return undefined;
+    const details: unknown = { contentWarning, sensitive, inReplyTo, conversationId, remote };
     if (!areMessageDetails(details) || !areStorable(details)) return undefined;
     return {
       type: 'SendMessage',
@@ -76,7 +78,7 @@ const sendMessage: CommandDefinition<SendMessage, MessagesState, Rejection> = {
   conflictKey: ({ messageId }) => messageId,
   decide({ messageId, to, text, media, standing, ...details }, state) {
     if (standing === 'closed') return reject('conversation-closed');
-    if (Buffer.byteLength(text) > limits.postBytesMax || isLongerThan(text, limits.messageGraphemesMax)) return reject('message-too-long');
+    if (!details.remote && isTooLong(text)) return reject('message-too-long');
     if (!media && !isVisible(text)) return reject('message-empty');
     if (hasSent(state, messageId)) return accept();
     return accept({ type: 'MessageSent', messageId, to, text, ...(media && { media }), ...pickMessageDetails(details) });
@@ -84,13 +86,16 @@ const sendMessage: CommandDefinition<SendMessage, MessagesState, Rejection> = {
   replyFields: replyWithMessageId,
 };
 
+const isTooLong = (text: string): boolean =>
+  Buffer.byteLength(text) > limits.postBytesMax || isLongerThan(text, limits.messageGraphemesMax);
+
 const deleteMessage: CommandDefinition<DeleteMessage, MessagesState, Rejection> = {
   type: 'DeleteMessage',
   rateLimit: 'unlimited',
   format: 6,
   parse(body) {
     const messageId = parseString(body['messageId'], parseMessageId);
-    return messageId && { type: 'DeleteMessage', messageId };
+    return messageId && { type: 'DeleteMessage', messageId, ...parseOperatorFlag(body) };
   },
   fingerprintFields: ({ messageId }) => [messageId],
   conflictKey: ({ messageId }) => messageId,

@@ -10,6 +10,8 @@ import { postTime } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { isGroupChange } from '../groups/change.ts';
 import type { GroupChange } from '../groups/change.ts';
+import { isRemoteOrigin } from '../../model/remote.ts';
+import type { RemoteContent } from '../../model/remote.ts';
 
 // Messages have events and tables of their own, so that no timeline, search or count can show one by mistake.
 
@@ -22,6 +24,7 @@ export type MessageDetails = {
   /** Needed if the id does not follow from the sender and `to`. Read it with `conversationOf`. */
   readonly conversationId?: ConversationId;
   readonly change?: GroupChange;
+  readonly remote?: RemoteContent;
 };
 
 /** `to` lists the other members of the conversation as the sender knew them, including those who will not receive the message. */
@@ -43,13 +46,13 @@ export const messageEvents = {
   MessageSent: defineEvent<MessageSent, [MessageId, readonly UserId[], string, ...(Image | MessageDetails)[]]>({
     version: 2,
     generation: 5,
-    personal: ['text', 'media', 'contentWarning'],
+    personal: ['text', 'media', 'contentWarning', 'remote'],
     redaction: {
       rules: [
         {
-          fields: ['text', 'media', 'contentWarning'],
+          fields: ['text', 'media', 'contentWarning', 'remote'],
           until: messageKey,
-          redact: ({ media, contentWarning: _warning, ...message }) => ({
+          redact: ({ media, contentWarning: _warning, remote: _remote, ...message }) => ({
             ...message,
             text: '',
             ...(media && { media: media.map(eraseImage) }),
@@ -97,20 +100,23 @@ export function pickMessageDetails({
   inReplyTo,
   conversationId,
   change,
+  remote,
 }: MessageDetails): MessageDetails | undefined {
-  if (!contentWarning && !sensitive && !inReplyTo && !conversationId && !change) return undefined;
+  if (!contentWarning && !sensitive && !inReplyTo && !conversationId && !change && !remote) return undefined;
   return {
     ...(contentWarning && { contentWarning }),
     ...(sensitive && { sensitive }),
     ...(inReplyTo && { inReplyTo }),
     ...(conversationId && { conversationId }),
     ...(change && { change }),
+    ...(remote && { remote }),
   };
 }
 
 export function areMessageDetails(value: unknown): value is MessageDetails {
   if (!isRecord(value)) return false;
-  const { contentWarning = '', sensitive = true, inReplyTo, conversationId, change, ...unknown } = value;
+  const { contentWarning = '', sensitive = true, inReplyTo, conversationId, change, remote, ...unknown } = value;
+  if (remote !== undefined && !isRemoteOrigin(remote)) return false;
   if ((conversationId !== undefined && !isId(conversationId)) || (change !== undefined && !isGroupChange(change))) return false;
   return isText(contentWarning) && sensitive === true && (inReplyTo === undefined || isId(inReplyTo)) && Object.keys(unknown).length === 0;
 }

@@ -77,13 +77,15 @@ const messages = readModelTable({
     // The kind of a `GroupChange`, and the users it added.
     change: 'text',
     added: 'text[]',
+    // JSON.
+    remote: 'text',
   },
   key: ['id'],
   uniqueIndexes: { messages_by_place: '(place)' },
   indexes: { messages_by_sender: '(sender, place)' },
   addedBy: {
     MessageSent: (
-      { messageId: id, text, media = [], contentWarning = null, sensitive = false, inReplyTo = null, change },
+      { messageId: id, text, media = [], contentWarning = null, sensitive = false, inReplyTo = null, change, remote },
       { user, time },
     ) => ({
       id,
@@ -94,6 +96,7 @@ const messages = readModelTable({
       content_warning: contentWarning,
       sensitive,
       in_reply_to: inReplyTo,
+      remote: remote ? JSON.stringify(remote) : null,
       change: change?.kind ?? null,
       added: change?.kind === 'add' ? change.userIds.join(' ') : null,
     }),

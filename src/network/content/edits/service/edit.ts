@@ -118,7 +118,7 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
   };
 }
 
-function hasContent(post: PostRow, { text, details }: Content): boolean {
+export function hasContent(post: PostRow, { text, details }: Content): boolean {
   const after = rowAfterEdit(post, { type: 'PostEdited', postId: post.id, number: 0, text, details }, 0);
   return isDeepStrictEqual({ ...post, edited: null, linkPreview: null }, { ...after, edited: null, linkPreview: null });
 }

@@ -279,7 +279,16 @@ const ignoredEventTypes: ReadonlySet<EventType> = new Set([
   ...(['DefaultVisibilityChosen', 'DefaultSensitivityChosen', 'DefaultLanguageChosen', 'TrackerLaunched', 'TrackerStopped'] as const),
   ...(['TagFollowed', 'TagUnfollowed', 'ListCreated', 'ListRenamed', 'ListDeleted', 'ListMemberAdded', 'ListMemberRemoved'] as const),
   ...(['PostScheduled', 'ScheduledPostCanceled', 'ScheduledPostPublished', 'ScheduledPostFailed'] as const),
-  ...(['PollVoted', 'PollEnded', 'PostPinned', 'PostUnpinned', 'AnswerRuleChanged', 'ThreadLeft', 'ThreadRejoined'] as const),
+  ...([
+    'PollVoted',
+    'VoteReplaced',
+    'PollEnded',
+    'PostPinned',
+    'PostUnpinned',
+    'AnswerRuleChanged',
+    'ThreadLeft',
+    'ThreadRejoined',
+  ] as const),
   ...([
     'MessageSent',
     'MessageDeleted',

@@ -16,6 +16,7 @@ import { changeColumn } from '../../groups/group-sql.ts';
 import { messageTime } from '../events.ts';
 import type { ConversationId, MessageId } from '../events.ts';
 import { isReadable, wasDelivered } from './rules.ts';
+import type { RemoteContent } from '../../../model/remote.ts';
 
 export interface Reads {
   readonly database: Queryable;
@@ -33,6 +34,7 @@ export interface MessageRow {
   readonly contentWarning: string | null;
   readonly sensitive: boolean;
   readonly inReplyTo: MessageId | PostId | null;
+  readonly remote: RemoteContent | null;
   /** If this is set, `text` describes it. */
   readonly change: ChangeRow | null;
   /** The members who liked it, except those whom the viewer cannot see. */
@@ -45,7 +47,7 @@ export const messageRows: Rows<Columns, MessageRow> = {
   columns: `delivery.place, ${userColumns}, json_build_object(
     'id', messages.id, 'conversationId', delivery.conversation, 'createdAt', sent_at, 'text', messages.text, 'media', messages.media::json,
     'contentWarning', messages.content_warning, 'sensitive', messages.sensitive, 'inReplyTo', messages.in_reply_to,
-    'change', ${changeColumn},
+    'change', ${changeColumn}, 'remote', messages.remote::json,
     'likerIds', array(select liked.user_id from ${live}.message_likes liked
       where liked.message_id = messages.id and not ${isBlocked('delivery.user_id', 'liked.user_id')} order by liked.place)) as message`,
   from: `delivery join ${live}.messages on messages.id = delivery.message_id join ${live}.users on users.id = delivery.sender`,

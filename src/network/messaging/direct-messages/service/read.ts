@@ -107,7 +107,7 @@ export async function loadOwnMessageFromLog(
     (await loadConversation(context, conversationOf(event, viewerId))) ??
     (await findConversationWith(context.services.database, viewerId, event.to));
   const { messageId: id, text, media = [], contentWarning = null, sensitive = false, inReplyTo = null } = event;
-  const content = { text, media, contentWarning, sensitive, inReplyTo, change: null, likerIds: [] };
+  const content = { text, media, contentWarning, sensitive, inReplyTo, change: null, remote: null, likerIds: [] };
   return { message: { id, conversationId: conversation.id, position, createdAt: commit.time, ...content }, conversation };
 }
 

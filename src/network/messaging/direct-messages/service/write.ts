@@ -17,7 +17,7 @@ import type { PostRow } from '../../../model/post-row.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import type { SendMessage } from '../commands.ts';
 import { conversationIdOf, messageEvents, parseMessageId } from '../events.ts';
-import type { MessageDetails, MessageId } from '../events.ts';
+import type { MessageDetails, MessageId, MessageSent } from '../events.ts';
 import { canWrite, contactStatusOf } from '../policy.ts';
 import type { ConversationRow } from '../queries/conversations.ts';
 import { findMessage } from '../queries/messages.ts';
@@ -77,6 +77,20 @@ export async function sendMessage(context: Context, input: SendMessageInput): Pr
   return toResult(reply, 'text', { messageId });
 }
 
+/** Like `sendMessage`, for a remote user's message that federation has already converted and shortened. */
+export async function receiveMessage(context: Context, to: readonly string[], message: Omit<MessageSent, 'type' | 'to'>): Promise<Result> {
+  const conversation = await findDestination(context, { to });
+  if (conversation === undefined) return fail('user-not-found', 'to');
+  const addressees = findAddressees(context, conversation, { shownMembers: to });
+  const command: SendMessage = {
+    ...message,
+    type: 'SendMessage',
+    ...addressTo(conversation, viewerOf(context), addressees),
+    ...contactStatusOf(conversation),
+  };
+  return findRefusal(conversation, addressees, 'to') ?? toResult(await sendCommand(context, command, null), 'text');
+}
+
 export async function deleteMessage(context: Context, { id, commandId }: MessageInput): Promise<Result<{ readonly deletedId: MessageId }>> {
   viewerOf(context);
   const messageId = parseMessageId(id);
@@ -105,7 +119,10 @@ async function changeLike(
   return toResult(await sendCommand(context, commandFor(message), commandId), 'id', { messageId });
 }
 
-async function findDestination(context: Context, { conversationId, to }: SendMessageInput): Promise<ConversationRow | undefined> {
+async function findDestination(
+  context: Context,
+  { conversationId, to }: Pick<SendMessageInput, 'conversationId' | 'to'>,
+): Promise<ConversationRow | undefined> {
   const find = () => getConversation(context, { id: conversationId, with: to });
   const conversation = await find();
   // The block may have ended a moment ago.
@@ -116,7 +133,7 @@ async function findDestination(context: Context, { conversationId, to }: SendMes
 function findAddressees(
   { services }: Context,
   { otherIds, group }: ConversationRow,
-  { shownMembers }: SendMessageInput,
+  { shownMembers }: Pick<SendMessageInput, 'shownMembers'>,
 ): readonly UserId[] {
   if (!shownMembers || !group) return otherIds;
   const handles = shownMembers.slice(0, limits.conversationPeopleMax).flatMap((handle) => parseAccountInput(handle) ?? []);

@@ -1,0 +1,55 @@
+import { limits } from '../../../config/limits.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import { parseMessageId } from '../../messaging/direct-messages/events.ts';
+import { deleteMessage, receiveMessage } from '../../messaging/direct-messages/service/write.ts';
+import type { Context } from '../../model/context.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
+import type { Result } from '../../model/result.ts';
+import type { RemoteActor } from '../actors/actor.ts';
+import { resolveActor } from '../actors/resolve.ts';
+import { findObject, findRemoteObjects, remoteObjectId } from '../objects/queries.ts';
+import type { KnownObject } from '../objects/queries.ts';
+import { findLocalAddressees } from '../posts/mentions.ts';
+import { isLocalUri } from '../protocol/local-uris.ts';
+import { remoteContext } from '../server/services.ts';
+import type { FederatingServices } from '../server/services.ts';
+import { ignoreFetchFailure } from '../tasks/task.ts';
+import type { Note } from '../vocabulary/note.ts';
+
+const othersMax = limits.conversationPeopleMax - 1;
+
+/** Direct messages cannot be edited here, so a new version replaces the message. */
+export async function storeMessage(services: FederatingServices, author: RemoteActor, note: Note): Promise<void> {
+  const { uri, updatedAt = 0 } = note.details.remote;
+  const context = remoteContext(services, author);
+  const findVersions = async (): Promise<KnownObject[]> => {
+    await waitForLogTail(services);
+    return (await findRemoteObjects(services.database, uri)).filter(({ authorId, isMessage }) => isMessage && authorId === author.userId);
+  };
+  if (newestOf(await findVersions()) <= updatedAt) await deliver(services, context, note);
+  const versions = await findVersions();
+  for (const { id, updatedAt: version } of versions) if ((version ?? 0) < newestOf(versions)) await deleteMessage(context, { id });
+}
+
+const newestOf = (versions: readonly KnownObject[]): number => Math.max(0, ...versions.map(({ updatedAt }) => updatedAt ?? 0));
+
+/** If the recipients cannot form one conversation, because they are too many or one blocks the sender, each gets a copy. */
+async function deliver(services: FederatingServices, context: Context, note: Note): Promise<void> {
+  const { language: _language, ...details } = note.details;
+  const locals = (await findLocalAddressees(services, note)).map(({ handle }) => handle);
+  const parent = note.parentUri === undefined ? undefined : await findObject(services, note.parentUri);
+  const send = (to: readonly string[], copy: string): Promise<Result> => {
+    const messageId = parseMessageId(remoteObjectId(viewerOf(context), `${details.remote.uri} ${details.remote.updatedAt ?? 0} ${copy}`))!;
+    return receiveMessage(context, to, { ...details, messageId, text: note.text, ...(parent && { inReplyTo: parent.id }) });
+  };
+  if (locals.length === 0) return;
+  if (note.addressees.length <= othersMax && (await send([...locals, ...(await findRemoteRecipients(services, note))], '')).ok) return;
+  for (const handle of locals) await send([handle], handle);
+}
+
+/** A recipient whose server does not respond is left out, so replies reach fewer people, never more. */
+async function findRemoteRecipients(services: FederatingServices, { addressees }: Note): Promise<string[]> {
+  const uris = addressees.filter((uri) => !isLocalUri(services.federation.origin, uri));
+  const actors = await Promise.all(uris.map((uri) => resolveActor(services, uri).catch(ignoreFetchFailure)));
+  return actors.flatMap((actor) => (actor && !actor.isSuspended ? actor.handle : []));
+}

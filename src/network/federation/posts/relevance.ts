@@ -1,0 +1,52 @@
+import { limits } from '../../../config/limits.ts';
+import type { UserId } from '../../../events/ids.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
+import { live } from '../../model/live-schema.ts';
+import type { RemoteActor } from '../actors/actor.ts';
+import { findObject } from '../objects/queries.ts';
+import { isLocalUri } from '../protocol/local-uris.ts';
+import type { FederatingServices } from '../server/services.ts';
+import type { Note } from '../vocabulary/note.ts';
+import { findLocalAddressees } from './mentions.ts';
+
+/**
+ * Whether a local user has followed the author since before `time`. A pending follow counts, because the Accept may arrive after the first post.
+ */
+export async function hasLocalFollower(db: Queryable, author: UserId, time = Number.MAX_SAFE_INTEGER): Promise<boolean> {
+  const from = (table: string): string => `select from ${live}.${table} where followee = $1 and followed_at <= $2`;
+  return (
+    (
+      await db.query({
+        name: 'has-local-follower',
+        text: `${from('follows')} union all ${from('follow_requests')} limit 1`,
+        values: [author, time],
+      })
+    ).length > 0
+  );
+}
+
+/** Whether a post addresses a local user, or refers to a local post. */
+export async function addressesUs(services: FederatingServices, note: Note): Promise<boolean> {
+  if ((await findLocalAddressees(services, note)).length > 0) return true;
+  const isLocalPost = async (uri: string | undefined) =>
+    uri !== undefined && isLocalUri(services.federation.origin, uri) && (await findObject(services, uri)) !== undefined;
+  return note.audience !== 'direct' && ((await isLocalPost(note.parentUri)) || isLocalPost(note.quotedUri));
+}
+
+/** Anything else is dropped, so that no server can fill the log with what nobody here asked for. */
+export async function concernsUs(services: FederatingServices, note: Note, author: RemoteActor | undefined): Promise<boolean> {
+  if (note.audience === 'direct') return addressesUs(services, note);
+  if ((author && (await hasLocalFollower(services.database, author.userId))) || (await addressesUs(services, note))) return true;
+  return note.audience !== 'followers' && note.parentUri !== undefined && (await findObject(services, note.parentUri)) !== undefined;
+}
+
+/** Whether a Create may still be on its way for a post that has arrived in another way. Such a post is treated as delivered. */
+export async function isExpected(services: FederatingServices, note: Note, author: RemoteActor | undefined): Promise<boolean> {
+  // Most servers state whole seconds.
+  const time = note.details.remote.publishedAt! + 1_000;
+  if (services.clock.now() - time > limits.federationRetryMs) return false;
+  return (
+    (author && note.audience !== 'direct' && (await hasLocalFollower(services.database, author.userId, time))) ||
+    addressesUs(services, note)
+  );
+}

@@ -1,0 +1,83 @@
+import { userIdOf } from '../../../events/ids.ts';
+import { sendCommand } from '../../../gateway/send-command.ts';
+import type { Handle } from '../../../platform/handle.ts';
+import { receiveEdit } from '../../content/edits/service/receive.ts';
+import type { PostDetails } from '../../content/posts/details.ts';
+import { receivePost } from '../../content/posts/service/receive.ts';
+import type { ReceivedPost } from '../../content/posts/service/receive.ts';
+import { parseMessageId } from '../../messaging/direct-messages/events.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
+import type { RemoteActor } from '../actors/actor.ts';
+import { findActor } from '../actors/queries.ts';
+import { isRetracted } from '../ledger/queries.ts';
+import { storeMessage } from '../messages/store.ts';
+import { findObject, findRemoteObjects, remoteObjectId } from '../objects/queries.ts';
+import { recordReach } from '../outbox/enqueue.ts';
+import { haveSameOrigin } from '../protocol/document.ts';
+import { isLocalUri } from '../protocol/local-uris.ts';
+import { remoteContext } from '../server/services.ts';
+import type { FederatingServices } from '../server/services.ts';
+import type { Note } from '../vocabulary/note.ts';
+import { findLocalAddressees, findMentions } from './mentions.ts';
+
+/** `delivered` posts are new in timelines and notify their addressees. `fetched` ones appear only in threads, profiles and search. */
+export type Arrival = 'delivered' | 'fetched';
+
+/** Creates or updates a post or a direct message. Any order of versions and deletions gives the same result. */
+export async function storeNote(services: FederatingServices, author: RemoteActor, note: Note, arrival: Arrival): Promise<void> {
+  const object = { actorUri: author.uri, uri: note.details.remote.uri };
+  if (author.isSuspended) return;
+  if (!(await isRetracted(services.database, object))) {
+    await (note.audience === 'direct' ? storeMessage(services, author, note) : storePost(services, author, note, arrival));
+    // A concurrent Delete may have found nothing to delete yet.
+    if (!(await isRetracted(services.database, object))) return;
+  }
+  await deleteObject(services, author, object.uri);
+}
+
+export async function deleteObject(services: FederatingServices, author: RemoteActor, uri: string): Promise<void> {
+  await waitForLogTail(services);
+  for (const { id, authorId, isMessage } of await findRemoteObjects(services.database, uri)) {
+    if (authorId !== author.userId) continue;
+    const command = isMessage
+      ? ({ type: 'DeleteMessage', messageId: parseMessageId(id)! } as const)
+      : ({ type: 'DeletePost', postId: id, authorId } as const);
+    // Otherwise the end of a suspension would bring it back.
+    await sendCommand(remoteContext(services, author), { ...command, ...(author.isSuspended && { byOperator: true }) }, null);
+  }
+}
+
+async function storePost(services: FederatingServices, author: RemoteActor, note: Note, arrival: Arrival): Promise<void> {
+  const context = remoteContext(services, author);
+  const { uri, publishedAt, updatedAt } = note.details.remote;
+  const postId = remoteObjectId(author.userId, uri);
+  const [mentions, parent] = await Promise.all([findMentions(services, note), findParent(services, author, note)]);
+  const details: PostDetails = {
+    ...note.details,
+    ...(note.audience !== 'public' && { visibility: note.audience === 'unlisted' ? 'unlisted' : 'followers' }),
+    mentions,
+  };
+  const version = { postId, text: note.text, details };
+  const history = arrival === 'fetched' ? { publishedAt: publishedAt! } : undefined;
+  const result = await receivePost(context, { ...version, parent, history, quotePolicy: note.quotePolicy });
+  const isNew = result.ok && result.isNew;
+  if (!isNew && updatedAt !== undefined) await receiveEdit(context, version);
+  if (isNew && parent?.isLocal) await recordReach(services.database, parent.authorId, author.userId);
+}
+
+async function findParent(services: FederatingServices, author: RemoteActor, note: Note): Promise<ReceivedPost['parent']> {
+  const { parentUri, addressees, audience } = note;
+  if (parentUri === undefined || parentUri === note.details.remote.uri) return undefined;
+  const [found, isLocal] = [await findObject(services, parentUri), isLocalUri(services.federation.origin, parentUri)];
+  if (found && !found.isMessage) {
+    // The user who is replied to can always read a reply here. Elsewhere they can only if it addresses them.
+    const mayLink =
+      !isLocal || audience !== 'followers' || (await findLocalAddressees(services, note)).some(({ id }) => id === found.authorId);
+    if (mayLink) return { postId: found.id, authorId: found.authorId, isLocal };
+  }
+  // If the guess is right and the parent arrives later, it gets this id. Otherwise the post counts as a reply to a stranger.
+  const likelyAuthor = [...addressees, author.uri].find((each) => haveSameOrigin(each, parentUri));
+  const known = likelyAuthor === undefined ? undefined : await findActor(services.database, likelyAuthor);
+  const authorId = known?.userId ?? userIdOf('@' as Handle, services.namespace);
+  return { postId: remoteObjectId(authorId, parentUri), authorId, isLocal: false };
+}

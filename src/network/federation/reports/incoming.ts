@@ -1,0 +1,36 @@
+import { limits } from '../../../config/limits.ts';
+import { reportItems } from '../../moderation/reports/service/file.ts';
+import type { ActivityHandler } from '../inbox/incoming.ts';
+import { markApplied, recordActivity } from '../ledger/queries.ts';
+import { identify } from '../ledger/reversible.ts';
+import { findObject } from '../objects/queries.ts';
+import { hostOf, listOf, urisOf } from '../protocol/document.ts';
+import { isLocalUri, parseActorUri } from '../protocol/local-uris.ts';
+import { findFederatedUserByUri } from '../server/local-users.ts';
+import { contextFor, remoteContext } from '../server/services.ts';
+import { cleanText } from '../vocabulary/text.ts';
+
+const objectsMax = 20;
+
+/** Files a report in the name of the sender, which is usually a server's own actor. */
+export const handleFlag: ActivityHandler = async (incoming) => {
+  const { services, activity, actorUri } = incoming;
+  const { database, federation } = services;
+  if (federation.domains.ruleFor(hostOf(actorUri))?.rejectReports) return true;
+  const uris = urisOf(listOf(activity['object']).slice(0, objectsMax)).filter((uri) => isLocalUri(federation.origin, uri));
+  const objects = (await Promise.all(uris.map((uri) => findObject(services, uri)))).filter((object) => object !== undefined);
+  const named = uris.find((uri) => parseActorUri(federation.origin, uri));
+  const user =
+    named || !objects[0]
+      ? await findFederatedUserByUri(services, named)
+      : await contextFor(services, null).loaders.users.load(objects[0].authorId);
+  if (!user) return true;
+
+  const [reporter, flag] = [await incoming.ensureActor(), { actorUri, uri: identify(incoming).uri }];
+  if (!(await recordActivity(database, flag, { userId: reporter.userId, kind: 'Flag', target: user.handle }))) return true;
+  const items = objects.flatMap(({ id, authorId }) => (authorId === user.id ? id : []));
+  const comment = cleanText(activity['content'], limits.reportReasonGraphemesMax);
+  await reportItems(remoteContext(services, reporter), { handle: user.handle, items, category: hostOf(actorUri), comment });
+  await markApplied(database, flag);
+  return true;
+};
