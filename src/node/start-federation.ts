@@ -19,6 +19,8 @@ import { beginDelivering } from '../network/federation/outbox/checkpoint.ts';
 import { startCollector } from '../network/federation/outbox/collector.ts';
 import { OutboxSender } from '../network/federation/outbox/sender.ts';
 import { startTaskWorker } from '../network/federation/tasks/worker.ts';
+import { createLookups } from '../network/federation/lookup/service.ts';
+import type { Fediverse } from '../network/model/fediverse.ts';
 
 type Ports = GatewayPorts & { readonly outbound: OutboundGate; readonly internet: Internet };
 
@@ -48,7 +50,9 @@ export async function startFederation(local: NetworkServices, ports: Ports, conf
     authenticator: new Authenticator(client, ports.clock),
     newAccounts: new MinuteCounter(ports.clock, limits.remoteAccountsPerMinuteMax),
   };
-  const services = Object.assign(local, { federation, fediverse: { isActive: () => isFederating(local) } });
+  const services = Object.assign(local, { federation });
+  const fediverse: Fediverse = { isActive: () => isFederating(services), ...createLookups(services) };
+  Object.assign(services, { fediverse });
   if (services.membersOnly.isOn) ports.logger.warn({}, 'federation is paused while the site is members-only');
 
   await beginDelivering(services);

@@ -48,4 +48,10 @@ export const federationLimits = {
   domainRulesMax: 50_000,
   /** Length of a domain rule's comment. A longer one is shortened. */
   domainCommentLengthMax: 300,
+  /** Earlier posts of a thread that are fetched for one reply. */
+  remoteAncestorsMax: 20,
+  /** Replies to a remote post, or recent posts of a remote user, that are fetched. */
+  remoteBackfillMax: 20,
+  /** Lookups on other servers per user and minute, for each gateway process. */
+  lookupsPerMinuteMax: 60,
 } as const;

@@ -1,9 +1,26 @@
-import type { NetworkServices } from './context.ts';
+import type { NetworkServices, Context } from './context.ts';
+import type { Handle } from '../../platform/handle.ts';
+import type { PostRow } from './post-row.ts';
+import type { UserRow } from './user-row.ts';
 
 /** What use cases need from federation, which is built on top of them. */
 export interface Fediverse {
   /** False while federation is paused. */
   isActive(): boolean;
+  /**
+   * Fetches the account or post that a remote address or URL names. It finds nothing for any other text.
+   * @throws UNAUTHENTICATED, RATE_LIMITED, or BAD_USER_INPUT if the server is blocked or does not respond.
+   */
+  resolve(context: Context, text: string): Promise<Resolved>;
+  /** Returns a remote account, and asks its server only if it is unknown. It gives up after a few seconds. */
+  findAccount(context: Context, handle: Handle): Promise<UserRow | undefined>;
+  /** Starts to fetch the replies to a remote post in the background, if a member is reading it. */
+  fetchReplies(context: Context, post: PostRow): Promise<void>;
+}
+
+export interface Resolved {
+  readonly user?: UserRow | undefined;
+  readonly post?: PostRow | undefined;
 }
 
 declare module './context.ts' {

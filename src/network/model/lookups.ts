@@ -6,7 +6,7 @@ import { userIdOf } from '../../events/ids.ts';
 import type { PostRow } from './post-row.ts';
 import type { Context } from './context.ts';
 import { loadOrWait } from './read-your-writes.ts';
-import { normalizeAddress } from '../../text/addresses.ts';
+import { normalizeAddress, isRemoteHandle } from '../../text/addresses.ts';
 
 /** Parses a local handle leniently, in the forms that users type or paste. */
 export function parseHandleInput(input: string): Handle | undefined {
@@ -27,6 +27,13 @@ export async function findUserId(input: string, context: Context): Promise<UserI
   const handle = parseAccountInput(input, context.services.publicUrl);
   const userId = handle && userIdOf(handle, context.services.namespace);
   return userId && (await loadOrWait(context, context.loaders.users, userId))?.id;
+}
+
+/** Like `findUserId`, but also looks for an unknown `name@host` on its server. */
+export async function findOrFetchUserId(input: string, context: Context): Promise<UserId | undefined> {
+  const { fediverse, publicUrl } = context.services;
+  const handle = fediverse && parseAccountInput(input, publicUrl);
+  return handle && isRemoteHandle(handle) ? (await fediverse.findAccount(context, handle))?.id : findUserId(input, context);
 }
 
 /** Returns undefined if the post does not exist or the viewer may not see it. */

@@ -25,4 +25,20 @@ export const federationErrorTexts = {
     ja: 'アカウントはこのサイト内に限定されています。他のサーバーとやり取りするにはプライバシー設定を変更してください。',
     ar: 'حسابك مقتصر على هذا الموقع. غيّر ذلك في إعدادات الخصوصية للتواصل مع خوادم أخرى.',
   },
+  'error.domainBlocked': {
+    en: 'This site does not connect to {host}.',
+    de: 'Diese Website verbindet sich nicht mit {host}.',
+    es: 'Este sitio no se conecta con {host}.',
+    fr: 'Ce site ne se connecte pas à {host}.',
+    ja: 'このサイトは {host} に接続しません。',
+    ar: 'هذا الموقع لا يتصل بـ {host}.',
+  },
+  'error.serverUnreachable': {
+    en: '{host} did not respond. Check the address, or try again later.',
+    de: '{host} hat nicht geantwortet. Prüfe die Adresse oder versuche es später erneut.',
+    es: '{host} no respondió. Comprueba la dirección o inténtalo más tarde.',
+    fr: '{host} n’a pas répondu. Vérifie l’adresse ou réessaie plus tard.',
+    ja: '{host} から応答がありません。アドレスを確認するか、後でもう一度お試しください。',
+    ar: 'لم يستجب {host}. تحقق من العنوان أو حاول لاحقًا.',
+  },
 } as const satisfies Texts;

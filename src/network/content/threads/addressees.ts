@@ -10,6 +10,7 @@ import { isInAudience } from '../../visibility/sql.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { createPostLoader } from '../../model/post-loader.ts';
 import { mentionedHandles } from '../posts/details.ts';
+import { handlesIn } from '../../../text/addresses.ts';
 
 // Everyone who was notified about a post is also notified about replies to it. Users who left the thread stay listed, so that leaving is private.
 
@@ -53,7 +54,7 @@ export async function findReplyAddressees(parent: PostRow, text: string, without
   if (others.length === 0 || text.length > limits.postBytesMax) return [];
   // Older nodes cannot read `to`, so replies omit it during an upgrade.
   if (cluster.nodes().some(({ understands }) => understands.events < addresseesGeneration)) return [];
-  const mentioned = extractEntities(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
+  const mentioned = handlesIn(text).map((handle) => userIdOf(handle as Handle, namespace));
   return others.filter((user) => !mentioned.includes(user) && !without.includes(user));
 }
 

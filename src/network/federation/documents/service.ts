@@ -20,6 +20,8 @@ import type { FederatingServices } from '../server/services.ts';
 import { writeActor } from './actor.ts';
 import { wrap } from './content.ts';
 import { writePost } from './post.ts';
+import { parseMessageId } from '../../messaging/direct-messages/events.ts';
+import { writeMessage } from '../messages/document.ts';
 
 /** What other servers can fetch. `gone` means status 410, and undefined means 404. */
 export type Served = Document | 'gone' | undefined;
@@ -66,7 +68,10 @@ export async function getObject(services: FederatingServices, id: string, reader
   const postId = parsePostId(id);
   if (postId === undefined) return undefined;
   const post = await findPost(postId, contextFor(services, reader));
-  if (post === undefined) return (await wasDeletedPost(services.database, postId)) ? 'gone' : undefined;
+  if (post === undefined) {
+    const message = reader && (await writeMessage(services, reader, parseMessageId(id)!));
+    return message ?? ((await wasDeletedPost(services.database, postId)) ? 'gone' : undefined);
+  }
   if (post.remote || (await isLocalOnly(services, post.author.id))) return undefined;
   if (reader) await recordReach(services.database, post.author.id, reader);
   return writePost(services, post);

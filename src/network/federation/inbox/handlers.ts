@@ -6,11 +6,17 @@ import { handleVote } from '../polls/votes.ts';
 import { handleDelete, handleNote } from '../posts/handlers.ts';
 import { announce, handleAnnounce, like } from '../reactions/incoming.ts';
 import { handleFlag } from '../reports/incoming.ts';
+import { handlePinChange } from '../fetches/backfill.ts';
+import { block } from '../relationships/blocks.ts';
+import { handleFollowAnswer } from '../relationships/following.ts';
 
 /** The handlers of each activity type, in the order in which they are tried. Other activities are acknowledged and dropped. */
 export const activityHandlers: readonly (readonly [type: string, handler: ActivityHandler])[] = [
   ['Follow', handleFollow],
-  ['Undo', undoHandler([follow, like, announce])],
+  ['Accept', handleFollowAnswer],
+  ['Reject', handleFollowAnswer],
+  ['Block', reversibleHandler(block)],
+  ['Undo', undoHandler([follow, block, like, announce])],
   // A vote is addressed like a direct message, so it is tried first.
   ['Create', handleVote],
   ['Create', handleNote],
@@ -21,5 +27,7 @@ export const activityHandlers: readonly (readonly [type: string, handler: Activi
   ['Like', reversibleHandler(like)],
   ['EmojiReact', reversibleHandler(like)],
   ['Announce', handleAnnounce],
+  ['Add', handlePinChange],
+  ['Remove', handlePinChange],
   ['Flag', handleFlag],
 ];

@@ -10,6 +10,7 @@ import type { PeerRequest, Sender } from './authenticator.ts';
 import { activityHandlers } from './handlers.ts';
 import { ActivityRefused } from './incoming.ts';
 import type { Incoming } from './incoming.ts';
+import { handleForwarded } from '../fetches/forwarded.ts';
 
 /**
  * Verifies an activity and applies it. `accepted` means that it is authentic, and durably stored if it concerns this server.
@@ -18,7 +19,7 @@ import type { Incoming } from './incoming.ts';
 export async function receiveActivity(
   services: FederatingServices,
   request: PeerRequest & { readonly body: Buffer },
-): Promise<'accepted' | 'ignored'> {
+): Promise<'accepted' | 'unverified'> {
   const activity = parseDocument(request.body);
   if (activity === undefined)
     throw new ActivityRefused(400, `The body must be a JSON object with at most ${limits.federationDocumentDepthMax} levels.`);
@@ -27,11 +28,14 @@ export async function receiveActivity(
 
   // Large servers announce every deleted account to everyone. Their keys can no longer be fetched.
   const deletesActor = hasType(activity, 'Delete') && uriOf(activity['object']) === actorUri;
-  if (deletesActor && (await findActor(services.database, actorUri)) === undefined) return 'ignored';
+  if (deletesActor && (await findActor(services.database, actorUri)) === undefined) return 'unverified';
 
   const { authenticator } = services.federation;
   const sender = await authenticator.authenticate(services, request, actorUri);
-  if (sender.uri !== actorUri) throw new ActivityRefused(403, 'The activity was not signed by its actor.');
+  if (sender.uri !== actorUri) {
+    if (sender.known) await handleForwarded(services, activity);
+    return 'unverified';
+  }
   if (!haveSameOrigin(uriOf(activity['id']) ?? actorUri, actorUri))
     throw new ActivityRefused(403, "The activity's id belongs to another server.");
 

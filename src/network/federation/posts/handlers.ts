@@ -1,18 +1,22 @@
 import { findActor } from '../actors/queries.ts';
 import { ActivityRefused } from '../inbox/incoming.ts';
-import type { ActivityHandler } from '../inbox/incoming.ts';
+import type { ActivityHandler, Incoming } from '../inbox/incoming.ts';
 import { recordRetraction } from '../ledger/queries.ts';
 import { findObject } from '../objects/queries.ts';
-import { documentOf, hasType, uriOf } from '../protocol/document.ts';
+import { documentOf, hasType, uriOf, haveSameOrigin, hostOf, urisOf } from '../protocol/document.ts';
 import { isPost, readNote } from '../vocabulary/note.ts';
 import { concernsUs, isExpected } from './relevance.ts';
 import { deleteObject, storeNote } from './store.ts';
+import { findMissingReferences } from '../fetches/fetch-post.ts';
+import { completeNoteTask, syncPosts } from '../fetches/tasks.ts';
+import { enqueueTasks } from '../tasks/task.ts';
 
 /** Handles Create and Update alike, because either can arrive first. */
 export const handleNote: ActivityHandler = async (incoming) => {
   const { services, activity, actorUri, known, followersUri } = incoming;
   const object = documentOf(activity['object']);
-  if (object === undefined || !isPost(object)) return false;
+  if (object === undefined) return handleReference(incoming);
+  if (!isPost(object)) return false;
   // Some servers address only the activity.
   const addressed = (object['to'] ?? object['cc']) ? object : { ...object, to: activity['to'], cc: activity['cc'] };
   const note = readNote(addressed, { origin: services.federation.origin, followersUri, now: services.clock.now() });
@@ -22,9 +26,25 @@ export const handleNote: ActivityHandler = async (incoming) => {
   const isWanted = hasType(activity, 'Create')
     ? await concernsUs(services, note, known)
     : (await isExpected(services, note, known)) || (await findObject(services, note.details.remote.uri)) !== undefined;
-  if (isWanted) await storeNote(services, await incoming.ensureActor(), note, 'delivered');
+  if (!isWanted) return true;
+  const [author, [missing]] = [await incoming.ensureActor(), await findMissingReferences(services, note)];
+  await (missing === undefined
+    ? storeNote(services, author, note, 'delivered')
+    : enqueueTasks(services, completeNoteTask, [{ input: note, host: hostOf(missing), userId: author.userId }]));
   return true;
 };
+
+/** The activity has only the id of its post. */
+async function handleReference({ services, activity, known }: Incoming): Promise<boolean> {
+  if (known)
+    await syncPosts(
+      services,
+      urisOf(activity['object'])
+        .slice(0, 1)
+        .filter((uri) => haveSameOrigin(uri, known.uri)),
+    );
+  return true;
+}
 
 /** The deletion is remembered even if its author is unknown, because the Create may still come. */
 export const handleDelete: ActivityHandler = async ({ services, activity, actorUri, commandId }) => {

@@ -4,12 +4,22 @@ import { likeMessage, unlikeMessage } from '../../messaging/direct-messages/serv
 import type { Context } from '../../model/context.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { ActivityHandler } from '../inbox/incoming.ts';
-import { reversibleHandler } from '../ledger/reversible.ts';
-import type { Reversible } from '../ledger/reversible.ts';
+import { reversibleHandler, identify, perform } from '../ledger/reversible.ts';
+import type { Reversible, Performed } from '../ledger/reversible.ts';
 import { findObject } from '../objects/queries.ts';
 import { recordReach } from '../outbox/enqueue.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { readAudience } from '../vocabulary/audience.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { findActorById } from '../actors/queries.ts';
+import { createBudget, fetchPost } from '../fetches/fetch-post.ts';
+import { handleForwarded } from '../fetches/forwarded.ts';
+import { hasLocalFollower } from '../posts/relevance.ts';
+import { documentOf, hasType, hostOf, uriOf } from '../protocol/document.ts';
+import type { Document } from '../protocol/document.ts';
+import { isLocalUri } from '../protocol/local-uris.ts';
+import { enqueueTasks } from '../tasks/task.ts';
+import type { Task } from '../tasks/task.ts';
 
 async function findObjectId(services: FederatingServices, uri: string): Promise<string | undefined> {
   return (await findObject(services, uri))?.id;
@@ -42,7 +52,36 @@ async function noteCopy(context: Context, postId: PostId): Promise<void> {
 }
 
 export const handleAnnounce: ActivityHandler = async (incoming) => {
+  const { services, activity, known } = incoming;
   // Reposts are public here, so one for followers only is dropped.
-  if (!['public', 'unlisted'].includes(readAudience(incoming.activity, null))) return true;
-  return reversibleHandler(announce)(incoming);
+  if (!['public', 'unlisted'].includes(readAudience(activity, null))) return true;
+  const isFollowed = known !== undefined && (await hasLocalFollower(services.database, known.userId));
+  const postUri = readAnnounced(activity);
+  if (postUri === undefined) {
+    if (isFollowed) await handleForwarded(services, documentOf(activity['object']) ?? {});
+  } else if (isFollowed || isLocalUri(services.federation.origin, postUri)) {
+    const target = await findObjectId(services, postUri);
+    if (target) await perform(services, announce, { actor: await incoming.ensureActor(), target, ...identify(incoming) });
+    else if (isFollowed)
+      await enqueueTasks(services, fetchRepostTask, [
+        { input: { ...identify(incoming), userId: known.userId, postUri }, host: hostOf(postUri), userId: known.userId },
+      ]);
+  }
+  return true;
+};
+
+/** Groups, such as Lemmy's communities, announce their members' whole activities. Only a new thread counts as a repost. */
+function readAnnounced({ object }: Document): string | undefined {
+  const inner = documentOf(object);
+  if (inner?.['object'] === undefined) return uriOf(object);
+  return hasType(inner, 'Create') && !documentOf(inner['object'])?.['inReplyTo'] ? uriOf(inner['object']) : undefined;
+}
+
+export const fetchRepostTask: Task<Pick<Performed, 'uri' | 'published'> & { readonly userId: UserId; readonly postUri: string }> = {
+  name: 'fetch repost',
+  async run(services, { userId, postUri, ...activity }) {
+    const actor = await findActorById(services.database, userId);
+    const target = actor && (await fetchPost(services, postUri, createBudget(true)));
+    if (target) await perform(services, announce, { ...activity, actor, target });
+  },
 };

@@ -3,7 +3,7 @@ import type { Position } from '../../../events/position.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
-import { findUserId } from '../../model/lookups.ts';
+import { findUserId, findOrFetchUserId } from '../../model/lookups.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { fail, toResult } from '../../model/result.ts';
 import { changeRelationship } from '../relationships/service.ts';
@@ -13,7 +13,7 @@ import { checkReach } from '../../identity/privacy/reach.ts';
 /** Following a private account sends a follow request. */
 export async function followUser(context: Context, { handle, commandId }: OtherUserInput): Promise<RelationshipResult> {
   viewerOf(context);
-  const followeeId = await findUserId(handle, context);
+  const followeeId = await findOrFetchUserId(handle, context);
   if (followeeId === undefined) return fail('user-not-found', 'handle');
   const unreachable = await checkReach(context, await context.loaders.users.load(followeeId), 'handle');
   if (unreachable) return unreachable;

@@ -29,6 +29,7 @@ import type { PostDraft } from '../../posts/rule.ts';
 import type { EditPost } from '../commands.ts';
 import { rowAfterEdit } from '../events.ts';
 import { mentionedHandles } from '../../posts/details.ts';
+import { resolveMentions } from '../../posts/remote-mentions.ts';
 
 /** An omitted field keeps its value, and null removes it. */
 export interface EditPostInput extends PostActionInput, Omit<PostOptions, 'visibility'> {
@@ -111,10 +112,18 @@ async function mergeContent(context: Context, post: PostRow, input: ParsedInput)
   const { media = [] } = attached ?? post;
   if (input.poll && !post.poll) return fail('no-poll', 'poll');
   const poll = input.poll && post.poll && editPoll(post.poll, input.poll, context.services);
+  const newText = text === post.text ? text : normalizeText(text ?? '', context);
+  const { mentions } = newText === post.text ? post : await resolveMentions(context, newText);
   return {
     ok: true,
-    text: text === post.text ? text : normalizeText(text ?? '', context),
-    details: { ...options, ...(poll && { poll }), ...(data && { data }), ...(media.length > 0 && { media }) },
+    text: newText,
+    details: {
+      ...options,
+      ...(mentions && { mentions }),
+      ...(poll && { poll }),
+      ...(data && { data }),
+      ...(media.length > 0 && { media }),
+    },
   };
 }
 

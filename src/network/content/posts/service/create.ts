@@ -20,6 +20,7 @@ import { sendPostCommand } from '../rule.ts';
 import type { PostDraft } from '../rule.ts';
 import { resolveQuoteTarget, resolveReplyTarget } from '../targets.ts';
 import type { QuotePolicy } from '../../../model/quote-policy.ts';
+import { resolveMentions } from '../remote-mentions.ts';
 
 export interface CreatePostInput extends PostOptions, IdempotentInput {
   readonly text: string;
@@ -91,6 +92,7 @@ export async function preparePost(context: Context, input: CreatePostInput): Pro
 
   const details: PostDetails = {
     ...options,
+    ...(await resolveMentions(context, text)),
     ...(replyRestriction && { answers: replyRestriction }),
     ...(parent.addressees && { to: parent.addressees }),
     ...(poll && { poll }),

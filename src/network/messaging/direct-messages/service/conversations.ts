@@ -9,7 +9,7 @@ import { badUserInput } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import type { Page, PageRange } from '../../../../projections/pages.ts';
 import type { Context } from '../../../model/context.ts';
-import { findUserId } from '../../../model/lookups.ts';
+import { findUserId, findOrFetchUserId } from '../../../model/lookups.ts';
 import { waitForAtLeast, waitForLogTail } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
 import type { UserRow } from '../../../model/user-row.ts';
@@ -123,7 +123,7 @@ async function findById(context: Context, text: string): Promise<ConversationRow
 async function findByHandles(context: Context, handles: readonly string[]): Promise<ConversationRow | undefined> {
   const viewerId = viewerOf(context);
   const found =
-    handles.length > limits.conversationPeopleMax ? [] : await Promise.all(handles.map((handle) => findUserId(handle, context)));
+    handles.length > limits.conversationPeopleMax ? [] : await Promise.all(handles.map((handle) => findOrFetchUserId(handle, context)));
   if (!found.every((other) => other !== undefined)) return undefined;
   const others = [...new Set(found)].filter((other) => other !== viewerId);
   if (others.length === 0 || others.length >= limits.conversationPeopleMax)

@@ -24,6 +24,8 @@ import { findMessage } from '../queries/messages.ts';
 import type { MessageRow } from '../queries/messages.ts';
 import { getConversation } from './conversations.ts';
 import { claimAttachments } from '../../../instance/media/service/claim.ts';
+import { all } from '../../../../platform/maybe-promise.ts';
+import { checkReach } from '../../../identity/privacy/reach.ts';
 
 /** Needs either `to` or `conversationId`. */
 export interface SendMessageInput extends IdempotentInput {
@@ -59,7 +61,7 @@ export async function sendMessage(context: Context, input: SendMessageInput): Pr
   const { media } = attached;
 
   const addressees = findAddressees(context, conversation, input);
-  const refusal = findRefusal(conversation, addressees, recipientField);
+  const refusal = findRefusal(conversation, addressees, recipientField) ?? (await checkRecipients(context, conversation, recipientField));
   const command: SendMessage = {
     type: 'SendMessage',
     messageId: newTimedId(services.clock, services.random) as MessageId,
@@ -139,6 +141,12 @@ function findAddressees(
   const handles = shownMembers.slice(0, limits.conversationPeopleMax).flatMap((handle) => parseAccountInput(handle) ?? []);
   const shown = new Set(handles.map((handle) => userIdOf(handle, services.namespace)));
   return otherIds.filter((user) => shown.has(user));
+}
+
+async function checkRecipients(context: Context, { reachable }: ConversationRow, field: string): Promise<Failure | undefined> {
+  await context.services.hydration.attachCache(context.loaders);
+  const recipients = await all(reachable.map((user) => context.loaders.shownUser(user)));
+  return checkReach(context, recipients.find((user) => user?.remote) ?? null, field);
 }
 
 function findRefusal(conversation: ConversationRow, addressees: readonly UserId[], recipientField: string): Failure | undefined {

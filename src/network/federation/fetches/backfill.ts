@@ -1,0 +1,82 @@
+import { limits } from '../../../config/limits.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { listPinnedPosts, pinPost, unpinPost } from '../../content/pins/service.ts';
+import type { PostId } from '../../model/post-id.ts';
+import type { RemoteActor } from '../actors/actor.ts';
+import { findActorById } from '../actors/queries.ts';
+import { refreshActor } from '../actors/resolve.ts';
+import type { ActivityHandler } from '../inbox/incoming.ts';
+import { findRemoteObjects } from '../objects/queries.ts';
+import { documentOf, documentsOf, hasType, haveSameOrigin, hostOf, isUri, listOf, uriOf, urisOf } from '../protocol/document.ts';
+import { remoteContext } from '../server/services.ts';
+import type { FederatingServices } from '../server/services.ts';
+import { enqueueTasks, ignoreFetchFailure } from '../tasks/task.ts';
+import type { Task } from '../tasks/task.ts';
+import { createBudget, fetchPost, storeFetched } from './fetch-post.ts';
+import { syncPosts } from './tasks.ts';
+
+const pagesMax = 4;
+
+/** The first items of a collection. Its pages must be on the server of `owner`. */
+async function readCollection({ federation }: FederatingServices, collection: unknown, owner: string): Promise<unknown[]> {
+  const items: unknown[] = [];
+  let next = collection;
+  for (let pages = 0; pages < pagesMax && items.length < limits.remoteBackfillMax; pages += 1) {
+    const page =
+      isUri(next) && haveSameOrigin(next, owner) ? await federation.client.fetchDocument(next).catch(ignoreFetchFailure) : documentOf(next);
+    if (page === undefined) break;
+    items.push(...listOf(page['orderedItems'] ?? page['items']).slice(0, limits.remoteBackfillMax - items.length));
+    next = page['next'] ?? (pages === 0 ? page['first'] : undefined);
+  }
+  return items;
+}
+
+async function syncUnknown(services: FederatingServices, uris: readonly string[]): Promise<void> {
+  for (const uri of uris) if ((await findRemoteObjects(services.database, uri)).length === 0) await syncPosts(services, [uri]);
+}
+
+/** Updates a post, and fetches the replies that its server lists. */
+export const fetchRepliesTask: Task<string> = {
+  name: 'fetch replies',
+  async run(services, uri) {
+    const document = await services.federation.client.fetchDocument(uri);
+    await storeFetched(services, document, createBudget(true));
+    await syncUnknown(services, urisOf(await readCollection(services, document['replies'], uri)));
+  },
+};
+
+/** Updates a profile, and fetches its pinned and latest posts. */
+export const fetchProfileTask: Task<UserId> = {
+  name: 'fetch profile',
+  async run(services, userId) {
+    const actor = await findActorById(services.database, userId);
+    const document = actor && !actor.isSuspended && (await refreshActor(services, actor));
+    if (!document) return;
+    await syncPins(services, actor);
+    const created = documentsOf(await readCollection(services, document['outbox'], actor.uri)).filter((each) => hasType(each, 'Create'));
+    // Replies would bring their whole threads.
+    await syncUnknown(services, urisOf(created.map(({ object }) => object).filter((object) => !documentOf(object)?.['inReplyTo'])));
+  },
+};
+
+export function fetchProfile(services: FederatingServices, { userId, uri }: RemoteActor): Promise<void> {
+  return enqueueTasks(services, fetchProfileTask, [{ input: userId, host: hostOf(uri), userId }]);
+}
+
+async function syncPins(services: FederatingServices, actor: RemoteActor): Promise<void> {
+  const featured = actor.featuredUri && (await services.federation.client.fetchDocument(actor.featuredUri).catch(ignoreFetchFailure));
+  if (!featured) return;
+  const [context, budget, wanted] = [remoteContext(services, actor), createBudget(true), new Array<PostId>()];
+  for (const uri of urisOf(await readCollection(services, featured, actor.uri)).slice(0, limits.pinsMax)) {
+    const id = await fetchPost(services, uri, budget).catch(ignoreFetchFailure);
+    if (id) wanted.unshift(id);
+  }
+  for (const { id } of await listPinnedPosts(context, actor.userId)) if (!wanted.includes(id)) await unpinPost(context, { id });
+  for (const id of wanted) await pinPost(context, { id });
+}
+
+/** Add and Remove have no order, so the collection itself is fetched. */
+export const handlePinChange: ActivityHandler = async ({ services, activity, known }) => {
+  if (known && uriOf(activity['target']) === known.featuredUri) await fetchProfile(services, known);
+  return true;
+};
