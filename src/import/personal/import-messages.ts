@@ -45,10 +45,10 @@ export async function importMessages(messages: readonly ArchivedMessage[], impor
   reportProgress(messages.length);
 }
 
-/** All participants must be active, because the message would otherwise end up in a different conversation. */
+/** All participants must be local and active, because the message would otherwise end up in a different conversation. */
 async function findSkipReason(database: Queryable, from: UserId, to: readonly UserId[]): Promise<string | undefined> {
   const present = await database.query({
-    text: `select from ${live}.users where id = any($1::uuid[]) and not ${isInactive('users.id')}`,
+    text: `select from ${live}.users where id = any($1::uuid[]) and host is null and not ${isInactive('users.id')}`,
     values: [plainArray([from, ...to])],
   });
   if (to.length === 0 || present.length <= to.length) return 'messages from or to somebody who has no account here, or is suspended';

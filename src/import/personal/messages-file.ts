@@ -122,9 +122,9 @@ function parseMessage({
 }: JsonRecord): Omit<ArchivedMessage, 'id' | 'folder'> | string {
   const time = typeof at === 'string' && /^\d{4}-.+(?:Z|[+-]\d\d:\d\d)$/.test(at) ? Date.parse(at) : NaN;
   if (!(time >= 0)) return '"at" must be a timestamp, such as "2026-01-31T12:00:00Z"';
-  const from = handleIn(sender);
+  const from = participantIn(sender);
   if (from === undefined) return '"from" is not a valid handle';
-  const to = Array.isArray(others) ? [...new Set(others.map(handleIn))] : [undefined];
+  const to = Array.isArray(others) ? [...new Set(others.map(participantIn))] : [undefined];
   if (!to.every((handle) => handle !== undefined) || to.length >= limits.conversationPeopleMax)
     return `"to" must be a list of at most ${limits.conversationPeopleMax - 1} handles`;
   if (typeof text !== 'string' || !isStorable(text) || text.length > limits.postBytesMax) return '"text" is missing, damaged or too long';
@@ -133,5 +133,8 @@ function parseMessage({
   const details: MessageDetails = { ...(contentWarning && { contentWarning }), ...(sensitive === true && { sensitive }) };
   return { time, from, to, text, details, images: parseAttachments({ attachment: pictures }, []).images ?? [] };
 }
+
+/** Messages with remote users are valid in an export, although they are not imported. */
+const participantIn = (value: unknown): Handle | undefined => handleIn(value) ?? (normalizeAddress(String(value)) as Handle | undefined);
 
 const handleIn = (value: unknown): Handle | undefined => (typeof value === 'string' ? parseHandle(value) : undefined);

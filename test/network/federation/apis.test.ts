@@ -1,0 +1,190 @@
+import { join } from 'node:path';
+import { createRestAPIClient, createStreamingAPIClient } from 'masto';
+import type { mastodon } from 'masto';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { getEvents } from '../../support/event-feed.ts';
+import { mentioning, startScriptedPeer } from '../../support/federation/scripted-peer.ts';
+import type { Json, ScriptedPeer, ScriptedUser } from '../../support/federation/scripted-peer.ts';
+import { startFederatedSystem } from '../../support/federation/system.ts';
+import type { FederatedSystem } from '../../support/federation/system.ts';
+import { newApp, requestAsApp, untilSubscribed } from '../../support/oauth-app.ts';
+import { serverKey } from '../../support/server-api.ts';
+import { tempDir } from '../../support/temp-dir.ts';
+import { signUp, userClient } from '../../support/user-client.ts';
+import type { UserClient } from '../../support/user-client.ts';
+import { readZip } from '../../support/zip.ts';
+
+const published = '2020-02-03T00:00:00.000Z';
+
+let peer: ScriptedPeer;
+let system: FederatedSystem;
+let ada: UserClient;
+let bob: ScriptedUser;
+let accessToken: string;
+let masto: mastodon.rest.Client;
+
+const emojiTag = (): Json => ({ type: 'Emoji', name: ':owl:', icon: { url: `${peer.origin}/owl.png` } });
+const mentioningAda = (): Json => mentioning(`${system.origin}/users/ada`);
+/** Unlike `masto`, this validates the response against Mastodon's schema. */
+const get = async (path: string, token = accessToken) => (await requestAsApp(system.origin, `GET /api/${path}`, token)).body;
+const run = (job: JobName, args: Json) =>
+  system.runJob({ job, arguments: args }, { signal: new AbortController().signal, report: () => undefined });
+
+beforeAll(async () => {
+  peer = await startScriptedPeer();
+  system = await startFederatedSystem([peer.origin], { serverKeys: serverKey });
+  [ada] = await signUp(system.origin, 'ada');
+  await run('set-operator', { handle: 'ada' });
+  accessToken = await (await newApp(system.origin)).logIn(ada.token!);
+  masto = createRestAPIClient({ url: system.origin, accessToken });
+  bob = peer.user('bob.b', { name: 'Bob :owl:', summary: 'Friend of @ada', url: `${peer.origin}/@bob`, published, tag: [emojiTag()] });
+  await bob.send(system, 'Follow', `${system.origin}/users/ada`);
+  await system.settled();
+});
+
+afterAll(async () => {
+  await system?.stop();
+  peer?.stop();
+});
+
+/** Delivers a post that mentions Ada, and returns it as GraphQL shows it. */
+async function receive(content: string, more: Json = {}, author = bob): Promise<Json> {
+  const note = author.note(content, { ...mentioningAda(), ...more });
+  await author.send(system, 'Create', note);
+  await system.caughtUp();
+  const { user } = await ada.ask(`{ user(handle: "${author.handle}") { posts { edges { node { id url remote { uri } } } } } }`);
+  const { id, url } = user.posts.edges.find(({ node }: Json) => node.remote.uri === note['id']).node;
+  return { id, url, uri: note['id'], number: url.split('/').at(-1) };
+}
+
+describe('a remote user', () => {
+  test('has their own origin, date and lock in GraphQL', async () => {
+    const query = `{ about { federates } viewer { remote { uri } } user(handle: "@${bob.handle}") { locked createdAt remote { uri emojis { shortcode url } } } }`;
+    expect(await ada.ask(query)).toEqual({
+      about: { federates: true },
+      viewer: { remote: null },
+      user: {
+        locked: false,
+        createdAt: published,
+        remote: { uri: bob.uri, emojis: [{ shortcode: 'owl', url: expect.stringContaining(`${system.origin}/media/`) }] },
+      },
+    });
+  });
+
+  test('is a Mastodon account whose bio mentions nobody here', async () => {
+    expect(await get(`v1/accounts/lookup?acct=${bob.handle}`)).toMatchObject({
+      username: 'bob.b',
+      acct: bob.handle,
+      uri: bob.uri,
+      url: `${peer.origin}/@bob`,
+      locked: false,
+      created_at: published,
+      note: '<p>Friend of @ada</p>',
+      emojis: [{ shortcode: 'owl' }],
+    });
+  });
+
+  test('is neither a sign-up nor a member', async () => {
+    const handlesOf = async (types: string) => (await getEvents(system.origin, { types })).map(({ data }: Json) => data.handle);
+    expect(await handlesOf('user.created')).toEqual(['ada']);
+    expect(await handlesOf('user.discovered')).toEqual([bob.handle]);
+    expect(await handlesOf('user.created,user.discovered')).toEqual(['ada', bob.handle]);
+    expect((await get('v1/instance')).stats.user_count).toBe(1);
+    expect(await run('list-users', {})).toMatchObject({ total: 1 });
+  });
+
+  test('gets no session, link or role through GraphQL', async () => {
+    const [visitor, server] = [userClient(system.origin, ''), userClient(system.origin, '', serverKey)];
+    const handle = `handle: "${bob.handle}"`;
+    const credentials = `${handle}, password: "correct horse"`;
+    expect({
+      register: await visitor.act('register', credentials),
+      login: await visitor.act('login', credentials),
+      ensure: await server.act('ensureUser', `${handle}, externalId: "1"`),
+      link: await server.act('linkUser', `${handle}, externalId: "1"`),
+      reset: await ada.act('giveResetLink', credentials),
+      role: await ada.act('setModerator', `${handle}, moderator: true`),
+    }).toEqual({
+      register: 'handle-invalid',
+      login: 'wrong-credentials',
+      ensure: 'handle-invalid',
+      link: 'user-not-found',
+      reset: 'remote-account',
+      role: 'remote-account',
+    });
+  });
+
+  test.each(['create-user', 'password', 'reset-link', 'set-operator', 'export-user'] as const)('is refused by the job %s', async (job) => {
+    await expect(run(job, { handle: bob.handle })).rejects.toMatchObject({ code: 'HANDLE_INVALID' });
+  });
+
+  test('cannot be the author of an import', async () => {
+    await expect(run('import', { author: bob.handle })).rejects.toMatchObject({ code: 'HANDLE_INVALID' });
+  });
+
+  test('can be moderated from the command line', async () => {
+    const zoe = peer.user('zoë', { id: `${peer.origin}/users/zoe` });
+    const { id, url } = await receive('Spam', {}, zoe);
+    expect(await ada.ask(`{ postByUrl(url: "${encodeURI(url)}") { id } }`)).toEqual({ postByUrl: { id } });
+    await run('delete-post', { id: encodeURI(url) });
+    await system.caughtUp();
+    expect(await ada.ask(`{ post(id: "${id}") { id } }`)).toEqual({ post: null });
+    for (const job of ['suspend-user', 'restore-user', 'delete-user'] as const)
+      expect(await run(job, { handle: `@${zoe.handle}` })).toMatchObject({ handle: zoe.handle });
+  });
+});
+
+describe('a remote post', () => {
+  test('names its origin in the Mastodon API and the event feed', async () => {
+    const url = `${peer.origin}/@bob/1`;
+    const { id, uri, number } = await receive('&lt;b&gt; :owl:', { url, published, tag: [...mentioningAda()['tag'], emojiTag()] });
+    expect(await get(`v1/statuses/${number}`)).toMatchObject({
+      uri,
+      url,
+      created_at: published,
+      content: '<p>&lt;b&gt; :owl:</p>',
+      mentions: [{ acct: 'ada' }],
+      emojis: [{ shortcode: 'owl' }],
+    });
+    expect((await masto.v1.statuses.$select(number).reblog()).uri).toContain(system.origin);
+    expect((await getEvents(system.origin, { types: 'post.created' })).at(-1)!.data).toMatchObject({
+      postId: id,
+      remoteUri: uri,
+      createdAt: published,
+    });
+  });
+
+  test('can have a poll without an end', async () => {
+    const { id, number } = await receive('Tea?', { type: 'Question', oneOf: [{ name: 'Yes' }, { name: 'No' }] });
+    expect((await get(`v1/statuses/${number}`)).poll).toMatchObject({ expires_at: null, expired: false });
+    expect((await ada.ask(`{ post(id: "${id}") { poll { endless } } }`)).post.poll.endless).toBe(true);
+  });
+
+  test('is only linked from server-rendered pages', async () => {
+    const own = await ada.post('Question');
+    const { url, uri } = await receive('Their words', { inReplyTo: `${system.origin}/objects/${own.id}` });
+    const context = contextFor(system.services, null);
+    const [thread, post, profile] = await Promise.all([
+      postPage(context, 'en', own.url),
+      postPage(context, 'en', url),
+      profilePage(context, 'en', bob.handle, null),
+    ]);
+    expect(thread!.body.markup).toContain(`href="${uri}"`);
+    expect([post, profile]).toMatchObject([{ unlisted: true, url: uri }, { unlisted: true }]);
+    for (const page of [thread, post, profile]) expect(JSON.stringify(page) + page!.body.markup).not.toMatch(/Their words|Friend of/);
+  });
+});
+
+test('an export has addresses that work elsewhere, and can be imported despite remote messages', async () => {
+  const eve = peer.user('eve');
+  await eve.send(system, 'Follow', `${system.origin}/users/ada`);
+  await ada.act('sendMessage', `to: ["${bob.handle}"], text: "Psst"`);
+  await masto.v1.accounts.$select((await masto.v1.accounts.lookup({ acct: eve.handle })).id).block();
+  const { number, uri } = await receive('Keep this');
+  await masto.v1.statuses.$select(number).bookmark();
+  const file = join(await tempDir('remote-export'), 'export.zip');
+  await run('export-user', { handle: 'ada', file });
+  expect(readZip(file, 'blocked_accounts.csv')).toBe(`${eve.handle}\n`);
+  expect(readZip(file, 'bookmarks.csv')).toBe(`${uri}\n`);
+  expect(JSON.stringify(await run('import', { messages: file }))).toContain('who has no account here');
+});
