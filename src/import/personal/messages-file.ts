@@ -16,6 +16,7 @@ import { ImportFileError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
 import { type JsonRecord, readRecords } from '../text/records.ts';
 import { type FileUser, handleOf } from '../users.ts';
+import { normalizeAddress } from '../../text/addresses.ts';
 
 // An export contains both sides of a conversation, but its owner can edit it, so only the owner's own messages are trusted. Conversations
 // are displayed in log order, so the exports of several users are merged by time.

@@ -13,6 +13,10 @@ import { tempDir } from '../../support/temp-dir.ts';
 import { signUp, userClient } from '../../support/user-client.ts';
 import type { UserClient } from '../../support/user-client.ts';
 import { readZip } from '../../support/zip.ts';
+import { postPage } from '../../../src/api/pages/post.ts';
+import { profilePage } from '../../../src/api/pages/profile.ts';
+import { contextFor } from '../../../src/network/federation/server/services.ts';
+import type { JobName } from '../../../src/operations/control/protocol.ts';
 
 const published = '2020-02-03T00:00:00.000Z';
 

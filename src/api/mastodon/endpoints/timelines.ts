@@ -12,6 +12,8 @@ import type { Call } from '../route.ts';
 import { invalid } from '../transport/errors.ts';
 import { listPinnedPosts } from '../../../network/content/pins/service.ts';
 import { listBookmarkedPosts, listLikedPosts } from '../../../network/content/reactions/service.ts';
+import { isInScope } from '../../../network/feeds/timelines/scope.ts';
+import type { TimelineScope } from '../../../network/feeds/timelines/scope.ts';
 
 /** Mastodon's limit for each of `any`, `all` and `none`. */
 const extraTagsMax = 4;
@@ -26,7 +28,7 @@ export const timelineRoutes = [
 ];
 
 export async function respondWithStatuses(call: Call, all: Reader<PostRow>, isTimeline = true): Promise<object[]> {
-  if (call.params.flag('remote')) return [];
+  if (call.params.flag('remote') && !call.context.services.fediverse) return [];
   const read = call.params.flag('only_media') ? filterReader(all, ({ media }) => Boolean(media?.length)) : all;
   return respondWithPage(call, { read, size: 20, isTimeline, serialize: (row) => toStatus(row, call.context) });
 }
@@ -37,7 +39,7 @@ function home(call: Call) {
 }
 
 function publicTimeline(call: Call) {
-  const read = fromConnection('public', (page) => getPublicTimeline(call.context, page));
+  const read = fromConnection('public', (page) => getPublicTimeline(call.context, { ...page, scope: parseScope(call) }));
   return respondWithStatuses(call, read);
 }
 
@@ -46,7 +48,9 @@ function tagged(call: Call) {
   const readers = [...parseTags('name', call), ...parseTags('any', call)]
     .filter((tag) => tag !== undefined)
     .map(({ name }) => fromConnection(`tag/${name}`, (page) => getHashtagTimeline(call.context, { ...page, tag: name })));
-  const isWanted = (post: PostRow) => all.every((tag) => hasTag(post, tag)) && !none.some((tag) => hasTag(post, tag));
+  const scope = parseScope(call);
+  const isWanted = (post: PostRow) =>
+    isInScope(post, scope) && all.every((tag) => hasTag(post, tag)) && !none.some((tag) => hasTag(post, tag));
   return respondWithStatuses(call, filterReader(mergeReaders(readers), isWanted));
 }
 
@@ -70,6 +74,12 @@ function reactedPosts(kind: 'likes' | 'bookmarks', call: Call) {
   const list = kind === 'likes' ? listLikedPosts : listBookmarkedPosts;
   const read = fromConnection(kind, (page) => list(call.context, page));
   return respondWithStatuses(call, read, false);
+}
+
+function parseScope({ params }: Call): TimelineScope {
+  const [local = false, remote = false] = [params.flag('local'), params.flag('remote')];
+  if (local === remote) return 'ALL';
+  return local ? 'LOCAL' : 'REMOTE';
 }
 
 /** An invalid hashtag is undefined, and matches no post. */

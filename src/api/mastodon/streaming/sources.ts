@@ -13,6 +13,7 @@ import { toStreamedStatus } from './new-status.ts';
 import { watchPostChanges } from '../../../network/content/edits/service/read.ts';
 import { watchNotifications } from '../../../network/feeds/notifications/service.ts';
 import { watchFilterChanges } from '../../../network/graph/filters/service/watch.ts';
+import type { PostRow } from '../../../network/model/post-row.ts';
 
 // Translates subscription items into Mastodon's streaming events. The use cases decide who receives them.
 
@@ -32,11 +33,16 @@ export interface Listener {
 /** Events without a payload are skipped. */
 type Event = readonly [name: string, payload: object | string | null | undefined];
 
-export function relayPosts<Item extends FeedItem>(listener: Listener, field: string, stream: LiveStream<Item>, onlyMedia = false): void {
+export function relayPosts<Item extends FeedItem>(
+  listener: Listener,
+  field: string,
+  stream: LiveStream<Item>,
+  isWanted: (post: PostRow) => boolean = () => true,
+): void {
   relay(listener, field, stream, async (item, context) => {
     if (item instanceof Removal) return [['delete', toNumericId(item.entry.position)]];
     const post = item instanceof PostItem && item.entry?.row;
-    return post && (!onlyMedia || post.media?.length) ? [['update', await toStreamedStatus(post, context)]] : [];
+    return post && isWanted(post) ? [['update', await toStreamedStatus(post, context)]] : [];
   });
 }
 

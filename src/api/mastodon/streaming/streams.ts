@@ -9,25 +9,30 @@ import { relayEdits, relayFilterChanges, relayNotifications, relayPosts } from '
 import type { Listener } from './sources.ts';
 import { watchHashtagTimeline, watchHomeTimelineChanges, watchPublicTimeline } from '../../../network/feeds/timelines/service.ts';
 import { watchListTimeline } from '../../../network/feeds/lists/service/read.ts';
+import { isInScope } from '../../../network/feeds/timelines/scope.ts';
+import type { TimelineScope } from '../../../network/feeds/timelines/scope.ts';
+import type { PostRow } from '../../../network/model/post-row.ts';
 
 /** A stream's name as it appears in messages, such as `["user"]` or `["hashtag", "cats"]`. */
 export type StreamName = readonly [kind: string, parameter?: string];
 
 type Open = (listener: Listener, parameter: string) => Promise<void> | void;
 
+const hasMedia = ({ media }: PostRow): boolean => Boolean(media?.length);
+
 const publicTimeline =
-  (onlyMedia: boolean): Open =>
+  (scope: TimelineScope, isWanted?: (post: PostRow) => boolean): Open =>
   (listener) => {
-    relayPosts(listener, 'publicTimeline', watchPublicTimeline(listener.context, {}), onlyMedia);
+    relayPosts(listener, 'publicTimeline', watchPublicTimeline(listener.context, { scope }), isWanted);
   };
 
-const hashtag: Open = (listener, tag) => {
-  if (parseHashtag(tag) === undefined)
-    throw new MastodonError(400, '"tag" can contain only letters, digits and underscores, and must include a letter.');
-  relayPosts(listener, 'hashtagTimeline', watchHashtagTimeline(listener.context, { tag }));
-};
-
-const otherServers: Open = () => undefined;
+const hashtag =
+  (scope: TimelineScope): Open =>
+  (listener, tag) => {
+    if (parseHashtag(tag) === undefined)
+      throw new MastodonError(400, '"tag" can contain only letters, digits and underscores, and must include a letter.');
+    relayPosts(listener, 'hashtagTimeline', watchHashtagTimeline(listener.context, { tag }), (post) => isInScope(post, scope));
+  };
 
 const streams: Readonly<Record<string, Open>> = {
   async user(listener) {
@@ -52,14 +57,14 @@ const streams: Readonly<Record<string, Open>> = {
     const id = await requireListId(numericId, context);
     relayPosts(listener, 'listTimeline', await watchListTimeline(context, { id }, true));
   },
-  hashtag,
-  'hashtag:local': hashtag,
-  public: publicTimeline(false),
-  'public:local': publicTimeline(false),
-  'public:media': publicTimeline(true),
-  'public:local:media': publicTimeline(true),
-  'public:remote': otherServers,
-  'public:remote:media': otherServers,
+  hashtag: hashtag('ALL'),
+  'hashtag:local': hashtag('LOCAL'),
+  public: publicTimeline('ALL'),
+  'public:local': publicTimeline('LOCAL'),
+  'public:media': publicTimeline('ALL', hasMedia),
+  'public:local:media': publicTimeline('LOCAL', hasMedia),
+  'public:remote': publicTimeline('REMOTE'),
+  'public:remote:media': publicTimeline('REMOTE', hasMedia),
 };
 
 export const streamKinds = Object.keys(streams);

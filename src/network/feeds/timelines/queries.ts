@@ -10,6 +10,8 @@ import { live } from '../../model/live-schema.ts';
 import { isMeantFor, canViewPost, isListedFor } from '../../visibility/sql.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { readPagesWithHistory } from './history-pages.ts';
+import { publicEntriesSql } from './scope.ts';
+import type { TimelineScope } from './scope.ts';
 
 // Each list selects entries of (place, post_id, reposted_by). `place` is the log position of the post, or of the repost, like or bookmark.
 
@@ -21,16 +23,21 @@ export interface ProfileFilter {
 }
 
 /** `$3` is the viewer, or null for an anonymous one. */
-const publicTimeline: List = {
-  name: 'public-timeline',
+const publicTimeline = (scope: TimelineScope): List => ({
+  name: `public-timeline ${scope}`,
   schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
-  entries: (condition) => `
-    select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not history and remote is null and ${isListedFor('$3::uuid')} and ${condition}`,
-};
+  entries: (condition) => publicEntriesSql(scope, '$3::uuid', condition),
+});
 
-export function readPublicTimeline(db: Queryable, logId: LogId, viewer: UserId | null, range: PageRange): Promise<Page<PostRow>> {
-  return readPage(db, logId, publicTimeline, entryRows, range, [viewer]);
+export function readPublicTimeline(
+  db: Queryable,
+  logId: LogId,
+  viewer: UserId | null,
+  range: PageRange,
+  scope: TimelineScope = 'LOCAL',
+): Promise<Page<PostRow>> {
+  return readPage(db, logId, publicTimeline(scope), entryRows, range, [viewer]);
 }
 
 /** `$4` is the tag. */

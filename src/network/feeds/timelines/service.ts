@@ -7,7 +7,7 @@ import { postEdge } from '../../model/edges.ts';
 import type { Connection, PageArguments } from '../../../gateway/connections.ts';
 import type { CursorKind, ResumeArguments } from '../../../gateway/cursors.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
-import type { Context } from '../../model/context.ts';
+import type { Context, NetworkServices } from '../../model/context.ts';
 import { apiError, badUserInput } from '../../../gateway/errors.ts';
 import { isViewerInactive, loadViewer } from '../../model/viewer.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
@@ -16,12 +16,13 @@ import { findUserId } from '../../model/lookups.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { parseHashtag } from '../../../text/entities.ts';
 import type { Hashtag } from '../../../text/entities.ts';
-import { readHashtagTimeline } from './queries.ts';
+import { readHashtagTimeline, readPublicTimeline } from './queries.ts';
 import { createPageLoader } from '../../model/page-loader.ts';
 import type { PostStream } from './subscriptions/live-feed.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
+import type { TimelineScope } from './scope.ts';
 
 export interface CountsOption {
   /** Pass false if you do not read the counts of posts and their authors. They may then be stale, which is cheaper. */
@@ -33,6 +34,11 @@ type PageInput = PageArguments & AtLeast;
 export interface HomeInput extends PageInput {
   /** Whether to include the viewer's own posts and reposts. The default is true. */
   readonly own?: boolean | null;
+}
+
+interface ScopeInput {
+  /** The default is `LOCAL`. */
+  readonly scope?: TimelineScope | null;
 }
 
 export interface ProfileInput extends PageArguments {
@@ -60,13 +66,25 @@ export async function getHomeTimeline(
 
 export async function getPublicTimeline(
   context: Context,
-  input: PageInput,
+  input: PageInput & ScopeInput,
   { counts = true }: CountsOption = {},
 ): Promise<Connection<PostRow>> {
   const { services, loaders, viewerId } = context;
   const range = pageRange(input, 'public', services.logId);
   await waitForAtLeast(context, ['network'], input.atLeast);
-  return withoutMutedWords(context, 'public', range, (part) => services.timelinePages.public(viewerId, part, counts && loaders));
+  const scope = scopeOf(input, services);
+  if (scope === 'LOCAL')
+    return withoutMutedWords(context, 'public', range, (part) => services.timelinePages.public(viewerId, part, counts && loaders));
+  const { database, logId, hydration } = services;
+  await hydration.attachCache(loaders);
+  return withoutMutedWords(context, 'public', range, async (part) =>
+    toConnection(await readPublicTimeline(database, logId, viewerId, part, scope), logId, (row) => postEdge('public', row)),
+  );
+}
+
+/** Mastodon apps ask for `ALL` by default. Without federation, they get the local timeline, which is served from memory. */
+function scopeOf({ scope }: ScopeInput, { fediverse }: NetworkServices): TimelineScope {
+  return !scope || (scope === 'ALL' && !fediverse) ? 'LOCAL' : scope;
 }
 
 export async function getHashtagTimeline(context: Context, input: PageInput & { readonly tag: string }): Promise<Connection<PostRow>> {
@@ -125,8 +143,12 @@ export async function watchUserTimeline(
   return services.liveFeed.userTimeline(viewerId, authorId, resumePosition(input, `user/${authorId}`, services), counts);
 }
 
-export function watchPublicTimeline({ services, viewerId }: Context, input: ResumeArguments, { counts }: CountsOption = {}): PostStream {
-  return services.liveFeed.publicTimeline(viewerId, null, resumePosition(input, 'public', services), counts);
+export function watchPublicTimeline(
+  { services, viewerId }: Context,
+  input: ResumeArguments & ScopeInput,
+  { counts }: CountsOption = {},
+): PostStream {
+  return services.liveFeed.publicTimeline(viewerId, null, resumePosition(input, 'public', services), counts, scopeOf(input, services));
 }
 
 export function watchHashtagTimeline(

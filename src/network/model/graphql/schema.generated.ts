@@ -54,6 +54,8 @@ export type SuggestionSource = 'INVITER' | 'FRIENDS' | 'CHOSEN' | 'POPULAR' | 'N
 
 export type SuspendedRelation = 'FOLLOWERS' | 'FOLLOWING' | 'REQUESTS';
 
+export type TimelineScope = 'LOCAL' | 'REMOTE' | 'ALL';
+
 export type TrackerSource = 'STARLING' | 'BLUESKY_JETSTREAM' | 'MASTODON_STREAMING' | 'NDJSON_FILE';
 
 export type WhoMayAnswer = 'EVERYBODY' | 'FOLLOWED' | 'MENTIONED' | 'NOBODY';
@@ -2535,6 +2537,7 @@ export interface FieldArguments {
     readonly atLeast?: Position | null;
   };
   'Query.publicTimeline': {
+    readonly scope: TimelineScope | null;
     readonly first?: number | null;
     readonly after?: string | null;
     readonly last?: number | null;
@@ -2648,6 +2651,7 @@ export interface FieldArguments {
     readonly ids?: ReadonlyArray<string> | null;
   };
   'Subscription.publicTimeline': {
+    readonly scope: TimelineScope | null;
     readonly after?: string | null;
     readonly since?: Position | null;
   };

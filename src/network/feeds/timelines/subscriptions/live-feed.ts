@@ -26,6 +26,7 @@ import { postChangeEventTypes } from '../../../content/edits/events.ts';
 import { PostWatchers } from '../../../content/edits/watchers.ts';
 import type { LiveUpdates, Watchers } from '../../../model/live/watchers.ts';
 import { ItemLoader } from './item-loader.ts';
+import type { TimelineScope } from '../scope.ts';
 
 // The subscriptions of one gateway. For each batch from the log, the feed:
 //
@@ -106,9 +107,15 @@ export class LiveFeed implements LiveUpdates {
     return this.#subscribe('userTimeline', { kind: 'user', ownerId, viewerId }, since, counts);
   }
 
-  /** All public posts that the viewer may see, optionally filtered by hashtag. */
-  publicTimeline(viewerId: UserId | null, tag: string | null, since: Position | undefined, counts = true): PostStream {
-    return this.#subscribe(tag === null ? 'publicTimeline' : 'hashtagTimeline', { kind: 'public', tag, viewerId }, since, counts);
+  /** The public posts with a hashtag or, without one, those in `scope`. */
+  publicTimeline(
+    viewerId: UserId | null,
+    tag: string | null,
+    since: Position | undefined,
+    counts = true,
+    scope: TimelineScope = 'LOCAL',
+  ): PostStream {
+    return this.#subscribe(tag === null ? 'publicTimeline' : 'hashtagTimeline', { kind: 'public', tag, scope, viewerId }, since, counts);
   }
 
   notifications(viewerId: UserId, since: Position | undefined): LiveStream<NotificationItem> {

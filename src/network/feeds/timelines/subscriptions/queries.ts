@@ -12,6 +12,8 @@ import { live } from '../../../model/live-schema.ts';
 import { isMeantFor, canViewPost, isListedFor } from '../../../visibility/sql.ts';
 import { mentionsColumn, resolvedPost } from '../../../model/resolved-post.ts';
 import type { MentionsColumn, ResolvedPost } from '../../../model/resolved-post.ts';
+import { publicEntriesSql } from '../scope.ts';
+import type { TimelineScope } from '../scope.ts';
 
 /** A deleted post or an undone repost. */
 export interface RemovedEntry {
@@ -100,11 +102,11 @@ const userTimeline: CatchUpQuery = {
     ) entries where not ${isBlocked('$1::uuid', '$4::uuid')} order by place limit $3`,
 };
 
-const publicTimeline: CatchUpQuery = {
-  name: 'public-hand-over',
+const publicTimeline = (scope: TimelineScope): CatchUpQuery => ({
+  name: `public-hand-over ${scope}`,
   with: hiddenFrom('$1::uuid'),
-  entries: `select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not history and remote is null and ${isListedFor('$1::uuid')} and ${afterCursor}`,
-};
+  entries: publicEntriesSql(scope, '$1::uuid', afterCursor),
+});
 
 /** `$4` is the tag. */
 const hashtagTimeline: CatchUpQuery = {
@@ -192,9 +194,10 @@ export async function readPublicCatchUp(
   tag: string | null,
   after: Position | undefined,
   limit: number,
+  scope: TimelineScope = 'LOCAL',
 ): Promise<CatchUp> {
   const values = [viewer, placeOrNull(after), limit + 1];
-  const [timeline, more] = tag === null ? [publicTimeline, []] : [hashtagTimeline, [tag]];
+  const [timeline, more] = tag === null ? [publicTimeline(scope), []] : [hashtagTimeline, [tag]];
   return (await readCatchUp(db, logId, timeline, [...values, ...more])).catchUp;
 }
 

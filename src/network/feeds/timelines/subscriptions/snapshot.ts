@@ -59,7 +59,7 @@ export async function readSnapshot(
     case 'user':
       return toSnapshot(await readModel.userCatchUp(viewerId, timeline.ownerId, after, limit), [timeline.ownerId]);
     case 'public':
-      return toSnapshot(await readModel.publicCatchUp(viewerId, timeline.tag, after, limit), []);
+      return toSnapshot(await readModel.publicCatchUp(viewerId, timeline.tag, after, limit, timeline.scope), []);
     case 'notifications': {
       const { position, rows } = await readModel.notifications(timeline.viewerId, { take: 'last', count: limit + 1, before: after });
       return { position, view: createView(viewerId, []), missed: rows.toReversed().map((row) => NotificationItem.of(row)) };

@@ -7,6 +7,8 @@ import type { TimelineView } from '../rules.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import type { ListId } from '../../lists/events.ts';
 import { isListedFor, isMeantFor } from '../../../visibility/policy.ts';
+import { isInScope } from '../scope.ts';
+import type { TimelineScope } from '../scope.ts';
 
 /** The timeline that a subscription watches. `viewerId` is null for an anonymous viewer. */
 export type Timeline =
@@ -15,8 +17,8 @@ export type Timeline =
   | { readonly kind: 'list'; readonly listId: ListId; readonly viewerId: UserId }
   /** The profile of one user as a viewer sees it. */
   | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null }
-  /** All public posts, optionally filtered by hashtag. */
-  | { readonly kind: 'public'; readonly tag: string | null; readonly viewerId: UserId | null }
+  /** The public posts with a hashtag or, without one, those in `scope`. */
+  | { readonly kind: 'public'; readonly tag: string | null; readonly scope: TimelineScope; readonly viewerId: UserId | null }
   | { readonly kind: 'notifications'; readonly viewerId: UserId };
 
 export type FeedStream = LiveStream<FeedItem>;
@@ -47,7 +49,7 @@ export function shows({ timeline, view }: Pick<Audience, 'timeline' | 'view'>, {
   if (timeline.kind === 'public')
     return (
       isListedFor(view, entry, authorState) &&
-      (timeline.tag === null ? !entry.row.remote : entry.hashtags.some(({ key }) => key === timeline.tag))
+      (timeline.tag === null ? isInScope(entry.row, timeline.scope) : entry.hashtags.some(({ key }) => key === timeline.tag))
     );
   if (view.owners.has(ownerId) && isMeantFor(view, entry, authorState) && showsInHome(view, entry, authorState)) return true;
   return view.tags !== undefined && showsByFollowedTag(view, entry, authorState, view.tags);
@@ -66,6 +68,13 @@ export function isHome({ kind }: Timeline): boolean {
 
 export function timelineKey(timeline: Timeline): string {
   const { kind, viewerId } = timeline;
-  const subject = kind === 'user' ? timeline.ownerId : kind === 'public' ? timeline.tag : kind === 'list' ? timeline.listId : null;
+  const subject =
+    kind === 'user'
+      ? timeline.ownerId
+      : kind === 'public'
+        ? `${timeline.scope} ${timeline.tag ?? ''}`
+        : kind === 'list'
+          ? timeline.listId
+          : null;
   return `${kind}/${subject ?? ''}/${viewerId ?? ''}`;
 }
