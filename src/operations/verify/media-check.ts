@@ -11,6 +11,8 @@ import { isErasedPreview } from '../../network/content/link-previews/events.ts';
 import { readFiles } from '../../media/store/read-files.ts';
 import { profileImageKinds } from '../../network/identity/accounts/events.ts';
 import { readUploads } from '../../network/instance/media/uploads.ts';
+import { uploadsAmong } from '../../network/model/image.ts';
+import type { Image } from '../../network/model/image.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
@@ -41,8 +43,8 @@ export function createMediaCheck(address: StoreAddress, database: Database | und
   const images = createSorter<ImageRecord>(sorting);
 
   function recordEvent(event: DomainEvent, stream: StreamName, place: number): void {
-    const recordUse = (by: string, attached: readonly { readonly id: string }[]) =>
-      uses.add(stream, place, { by, ids: attached.map(({ id }) => id) });
+    const recordUse = (by: string, attached: readonly Image[]) =>
+      uses.add(stream, place, { by, ids: uploadsAmong(attached).map(({ id }) => id) });
     if (event.type === 'PostCreated' && event.details?.media) recordUse(`post ${event.postId}`, event.details.media);
     if (event.type === 'PostEdited') recordUse(`post ${event.postId}`, event.details?.media ?? []);
     // Only a post without attachments gets a preview.
