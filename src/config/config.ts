@@ -52,6 +52,7 @@ import {
   parseServerKeys,
   parseSpace,
   parseSwitch,
+  parseCacheMegabytes,
 } from './parse-settings.ts';
 import { findFederationObstacle } from './federation.ts';
 
@@ -104,6 +105,7 @@ export interface Config {
   readonly previewOrigins: readonly string[];
   readonly federation: boolean;
   readonly federationOrigins: readonly string[];
+  readonly remoteMediaCacheMb: number;
   readonly internetAccess: readonly InternetFeature[];
   /** The site's public URL, without a trailing slash. Defaults to the address that the gateway listens on. */
   readonly publicUrl: string | undefined;
@@ -235,6 +237,7 @@ export function readConfig(
     previewOrigins: read('previewOrigins', parsePrivateOrigins) ?? [],
     federation: read('federation', parseSwitch) ?? false,
     federationOrigins: read('federationOrigins', parsePrivateOrigins) ?? [],
+    remoteMediaCacheMb: read('remoteMediaCache', parseCacheMegabytes) ?? 1_024,
     internetAccess: read('internetAccess', parseInternetAccess) ?? internetFeatures,
     origins: read('origins', parseOrigins) ?? [],
     publicUrl: read('publicUrl', parsePublicUrl),

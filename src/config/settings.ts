@@ -140,6 +140,12 @@ export const settings = {
     description:
       'comma-separated ActivityPub servers to allow on your private network or over plain HTTP, such as http://127.0.0.1:4001 (default: only public HTTPS servers)',
   },
+  remoteMediaCache: {
+    environment: 'STARLING_REMOTE_MEDIA_CACHE',
+    flag: 'remote-media-cache',
+    placeholder: 'MB',
+    description: 'disk space for cached images from other servers (default: 1024)',
+  },
   internetAccess: {
     environment: 'STARLING_INTERNET_ACCESS',
     flag: 'internet-access',

@@ -70,6 +70,7 @@ export { webPushFeature } from './feeds/web-push/feature.ts';
 export { remoteActorsFeature } from './federation/actors/feature.ts';
 export { domainsFeature } from './federation/domains/feature.ts';
 export { ledgerFeature } from './federation/ledger/feature.ts';
+export { remoteMediaFeature } from './federation/media/feature.ts';
 export { remoteObjectsFeature } from './federation/objects/feature.ts';
 export { federationOutboxFeature } from './federation/outbox/feature.ts';
 export { remoteContentFeature } from './federation/remote-content/feature.ts';

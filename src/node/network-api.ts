@@ -65,6 +65,7 @@ import type { ShutdownStack } from './shutdown-stack.ts';
 import { actAs } from '../network/identity/external-users/service/sessions.ts';
 import { guardFields } from '../api/access/fields.ts';
 import { noteFederationOff } from '../network/federation/outbox/checkpoint.ts';
+import { startMediaProxy } from './start-media-proxy.ts';
 
 /** The build output of the web client. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
@@ -203,6 +204,7 @@ async function start(
     const { startFederation } = await import('./start-federation.ts');
     await startFederation(services, { ...ports, outbound, internet: internetFor('federation') }, config, stack);
   } else await noteFederationOff(database);
+  await startMediaProxy(services, ports.log, config, stack);
   if (siblings.isFirst) {
     await applyOperatorChanges(services);
     stack.push('expiry of invitations', startInvitationExpiry(services));

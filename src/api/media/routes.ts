@@ -11,7 +11,7 @@ import { addLogoRoutes } from './logo.ts';
 import { isMediaKey, MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { createLogLimiter } from '../../platform/log-limiter.ts';
 import { parseCaption } from '../../network/instance/media/caption.ts';
-import { crops, isImageId } from '../../network/model/image.ts';
+import { crops, isImageId, isRemoteImage } from '../../network/model/image.ts';
 import type { Purpose } from '../../network/model/image.ts';
 import {
   cancelUpload,
@@ -98,8 +98,9 @@ function parseFields(fields: ReadonlyMap<string, string>) {
 }
 
 function addDownload(app: FastifyInstance, services: NetworkServices): void {
-  const { images } = services;
+  const { images, remoteMedia } = services;
   const serve = createFileServer(() => images.requireStorage().store);
+  const serveRemote = remoteMedia && createFileServer(() => remoteMedia.store);
   const authorize = createDownloadAuthorizer(services);
 
   type Download = { Params: { id: string; variant: string }; Querystring: { signature?: unknown } };
@@ -111,7 +112,10 @@ function addDownload(app: FastifyInstance, services: NetworkServices): void {
       if (!isMediaKey(key)) throw new MediaError('media-not-found');
       const caching = await authorize(id, query.signature);
       if (caching === undefined) throw new MediaError('media-not-found');
-      const { status, headers, body } = await serve(key, raw, caching);
+      const { status, headers, body } =
+        serveRemote && isRemoteImage({ id })
+          ? await serveRemote(await remoteMedia.load(id, variant === 'small' ? 'small' : 'original'), raw, caching)
+          : await serve(key, raw, caching);
       return reply.code(status).headers(headers).send(body);
     },
   });

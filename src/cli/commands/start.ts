@@ -21,6 +21,7 @@ export const spec: CommandSpec = {
     'previewOrigins',
     'federation',
     'federationOrigins',
+    'remoteMediaCache',
     'internetAccess',
     'publicUrl',
     'keepAlive',

@@ -32,6 +32,12 @@ export const federationLimits = {
   remotePostLengthMax: 20_000,
   /** Attachments in a remote post. */
   remoteAttachmentsMax: 20,
+  /** Remote images that one gateway process downloads at the same time. One server can use a quarter of them. */
+  remoteMediaDownloadsMax: 12,
+  /** Remote images that can wait for their download in one gateway process. One server can use a quarter of them. */
+  remoteMediaWaitingMax: 512,
+  /** Time to download a remote image. */
+  remoteMediaTimeoutMs: 20_000,
   /** Mentions in a remote post. */
   remoteMentionsMax: 50,
   /** Options in a remote poll. A larger poll is shown as a link. */

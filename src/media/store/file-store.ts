@@ -14,9 +14,11 @@ export async function openFileStore(folder: string): Promise<MediaStore> {
   return fileStoreAt(folder);
 }
 
+export const storedPath = (folder: string, key: MediaKey): string => join(folder, key.slice(0, 2), checkKey(key));
+
 /** Does not create the folder. */
 export function fileStoreAt(folder: string): MediaStore {
-  const pathOf = (key: MediaKey): string => join(folder, key.slice(0, 2), checkKey(key));
+  const pathOf = (key: MediaKey): string => storedPath(folder, key);
 
   /** A missing file returns undefined. A missing root folder, such as an unmounted disk, is an error because the file may still exist. */
   async function ignoreMissingFile(cause: unknown): Promise<undefined> {

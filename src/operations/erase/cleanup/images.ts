@@ -1,3 +1,4 @@
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { nameOfStore } from '../../../config/addresses/media-store.ts';
 import type { StoreAddress } from '../../../config/addresses/media-store.ts';
@@ -16,6 +17,7 @@ import { JobFailed } from '../../jobs/job-failed.ts';
 import type { ErasurePlan, ErasureScope } from '../plan.ts';
 import { markErasedImages } from './mark-images.ts';
 import { live } from '../../../network/model/live-schema.ts';
+import { remoteCacheFolder } from '../../../media/remote-cache.ts';
 
 const imagesPerBatch = 500;
 
@@ -33,6 +35,8 @@ export async function eraseImages(
   try {
     const storage = address && (await openStorage(address, node.clock, ports));
     await storage?.removeAbandoned();
+    // Images that are still shown are downloaded again.
+    if (address) await rm(remoteCacheFolder(address, node.log.namespace), { recursive: true, force: true, maxRetries: 5 });
     const orphans = storage ? await restoreLostRows(ports, storage.store, plan) : 0;
     const contested = await markErasedImages(node, ports, plan, scope);
     const images = storage ? await deleteMarked(ports, storage.store) : 0;

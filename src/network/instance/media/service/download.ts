@@ -1,6 +1,6 @@
 import DataLoader from 'dataloader';
 import type { NetworkServices } from '../../../model/context.ts';
-import { isImageId } from '../../../model/image.ts';
+import { isImageId, isRemoteImage } from '../../../model/image.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { evidenceSigningInput, memberSigningInput, redraftSigningInput } from '../urls.ts';
 
@@ -16,7 +16,7 @@ export function createDownloadAuthorizer(services: NetworkServices): AuthorizeDo
   return async (id, signature) => {
     if (!isImageId(id)) return undefined;
     if (signatures.verify(evidenceSigningInput(id), signature)) return 'private';
-    let access = await accesses.load(id);
+    let access = await (services.remoteMedia && isRemoteImage({ id }) ? services.remoteMedia.accessTo(id) : accesses.load(id));
     if (signatures.verify(redraftSigningInput(id), signature)) return access === 'none' ? undefined : 'private';
     if (signatures.verify(id, signature)) return access === 'none' || access === 'redraft' ? undefined : 'private';
     const isMembersOnly = services.membersOnly.isOn;
