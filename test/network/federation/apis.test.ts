@@ -17,6 +17,7 @@ import { postPage } from '../../../src/api/pages/post.ts';
 import { profilePage } from '../../../src/api/pages/profile.ts';
 import { contextFor } from '../../../src/network/federation/server/services.ts';
 import type { JobName } from '../../../src/operations/control/protocol.ts';
+import { eventually } from '../../support/wait-for.ts';
 
 const published = '2020-02-03T00:00:00.000Z';
 
@@ -100,7 +101,7 @@ describe('a remote user', () => {
   test('gets no session, link or role through GraphQL', async () => {
     const [visitor, server] = [userClient(system.origin, ''), userClient(system.origin, '', serverKey)];
     const handle = `handle: "${bob.handle}"`;
-    const credentials = `${handle}, password: "correct horse"`;
+    const credentials = `${handle}, password: "correct horse battery"`;
     expect({
       register: await visitor.act('register', credentials),
       login: await visitor.act('login', credentials),
@@ -191,4 +192,133 @@ test('an export has addresses that work elsewhere, and can be imported despite r
   expect(readZip(file, 'blocked_accounts.csv')).toBe(`${eve.handle}\n`);
   expect(readZip(file, 'bookmarks.csv')).toBe(`${uri}\n`);
   expect(JSON.stringify(await run('import', { messages: file }))).toContain('who has no account here');
+});
+
+describe('the federated timeline', () => {
+  const textsOf = (statuses: readonly Json[]): string[] => statuses.map(({ content }) => /\w+(?= )/.exec(content)![0]);
+
+  test('has the public posts in each scope, in pages, live and after resuming', async () => {
+    await system.caughtUp();
+    const { position, startCursor } = (await ada.ask('{ publicTimeline(scope: ALL) { pageInfo { position startCursor } } }')).publicTimeline
+      .pageInfo;
+    const expected = { '': ['near', 'nearer'], 'scope: REMOTE': ['far', 'farther'], 'scope: ALL': ['near', 'far', 'nearer', 'farther'] };
+    const listen = (scope: string) => ada.listen<Json>(`publicTimeline(${scope} since: "${position}") { node { text } }`);
+    const subscriptions = Object.keys(expected).map(listen);
+    await untilSubscribed(system.origin, 'publicTimeline', 3);
+    await ada.post('near');
+    await receive('far');
+    await receive('followers only', { to: [bob.followers] });
+    await receive('unlisted', { to: [bob.followers], cc: ['as:Public'] });
+    await ada.post('nearer');
+    await receive('farther');
+
+    for (const [index, [scope, texts]] of Object.entries(expected).entries()) {
+      const edges = texts.map((text) => ({ node: { text } }));
+      const { publicTimeline } = await ada.ask(
+        `{ publicTimeline(${scope} last: 10, before: "${startCursor}") { edges { node { text } } } }`,
+      );
+      expect(publicTimeline.edges.toReversed()).toEqual(edges);
+      for (const subscription of [subscriptions[index]!, listen(scope)]) {
+        await eventually(() => subscription.entries.length >= edges.length, 'the posts arrive');
+        expect(subscription.entries).toEqual(edges);
+        await subscription.stop();
+      }
+    }
+  });
+
+  test('is the default of Mastodon apps', async () => {
+    const streaming = createStreamingAPIClient({ streamingApiUrl: system.origin.replace('http', 'ws'), accessToken });
+    onTestFinished(() => streaming.close());
+    await untilSubscribed(system.origin, 'publicTimeline', 0);
+    const streams = [
+      streaming.public.subscribe(),
+      streaming.public.local.subscribe(),
+      streaming.public.remote.subscribe(),
+      streaming.hashtag.local.subscribe({ tag: 'owls' }),
+    ];
+    const firstStatuses = Promise.all(streams.map(async (stream) => (await stream.values().next()).value.payload));
+    await untilSubscribed(system.origin, 'publicTimeline', 3);
+    await untilSubscribed(system.origin, 'hashtagTimeline', 1);
+    await receive('far #owls');
+    await ada.post('near #owls');
+    expect(textsOf(await firstStatuses)).toEqual(['far', 'near', 'far', 'near']);
+    expect(textsOf(await masto.v1.timelines.public.list({ limit: 2 }))).toEqual(['near', 'far']);
+    expect(textsOf(await masto.v1.timelines.public.list({ limit: 1, remote: true }))).toEqual(['far']);
+    expect((await masto.v1.timelines.public.list({ local: true })).every(({ account }) => account.acct === 'ada')).toBe(true);
+    expect(textsOf(await get('v1/timelines/tag/owls?local=true'))).toEqual(['near']);
+    expect(textsOf(await get('v1/timelines/tag/owls?remote=true'))).toEqual(['far']);
+  });
+});
+
+describe('search', () => {
+  const resolve = async (text: string, client = ada) =>
+    (await client.ask(`{ resolve(text: "${text}") { user { handle } post { text } } }`)).resolve;
+
+  test('contacts another server only when a logged-in user asks for it', async () => {
+    const { handle } = peer.user('cleo');
+    expect(await resolve(handle, userClient(system.origin, ''))).toEqual({ user: null, post: null });
+    expect((await get(`v2/search?q=${handle}&resolve=true`, '')).accounts).toEqual([]);
+    expect((await masto.v2.search.list({ q: handle })).accounts).toEqual([]);
+    expect(peer.requests.join()).not.toContain('cleo');
+    expect((await masto.v2.search.list({ q: `@${handle}`, resolve: true })).accounts).toMatchObject([{ acct: handle }]);
+  });
+
+  test('completes the address of a known user', async () => {
+    for (const q of ['bo', 'bob.b', '@Bob.b@', 'bob.b@127', bob.handle])
+      expect(await masto.v1.accounts.search.list({ q }), q).toMatchObject([{ acct: bob.handle }]);
+    expect(await masto.v1.accounts.search.list({ q: `ada@${peer.host}` })).toEqual([]);
+  });
+
+  test('resolves remote and local URLs', async () => {
+    const dora = peer.user('dora');
+    const { id } = dora.note('Found');
+    expect(await masto.v2.search.list({ q: id, resolve: true })).toMatchObject({ accounts: [], statuses: [{ uri: id }] });
+    expect(await resolve(id)).toEqual({ user: null, post: { text: 'Found' } });
+    for (const text of [dora.uri, `${system.origin}/@${dora.handle}`]) expect((await resolve(text)).user).toEqual({ handle: dora.handle });
+    expect((await resolve(`ada@${system.host}`)).user).toEqual({ handle: 'ada' });
+    expect((await resolve((await ada.post('Mine')).url)).post).toEqual({ text: 'Mine' });
+  });
+
+  test('does not reveal a stored followers-only post', async () => {
+    const [outsider] = await signUp(system.origin, 'outsider');
+    const { uri, url } = await receive('Secret', { to: [bob.followers] });
+    for (const text of [uri, url]) expect((await resolve(text, outsider)).post).toBeNull();
+    const searchOnly = await (await newApp(system.origin, 'read:search')).logIn(ada.token!);
+    expect((await get(`v2/search?q=${uri}&resolve=true`, searchOnly)).statuses).toEqual([]);
+    expect((await get(`v2/search?q=${uri}&resolve=true`)).statuses).toHaveLength(1);
+  });
+
+  test('finds a known user while their server is down', async () => {
+    peer.intercept = (request, response) => request.url!.includes('webfinger') && Boolean(response.writeHead(503).end());
+    onTestFinished(() => void (peer.intercept = undefined));
+    expect((await resolve(bob.handle)).user).toEqual({ handle: bob.handle });
+    await expect(resolve(`nobody@${peer.host}`)).rejects.toThrow(peer.host);
+    expect((await masto.v2.search.list({ q: `nobody@${peer.host}`, resolve: true })).accounts).toEqual([]);
+  });
+});
+
+test('opening a remote thread fetches its replies', async () => {
+  const id = `${peer.origin}/notes/thread`;
+  const reply = bob.note('Missing', { inReplyTo: id });
+  const { number } = await receive('Start', { id, replies: { type: 'Collection', items: [reply['id']] } });
+  const read = async () => (await masto.v1.statuses.$select(number).context.fetch()).descendants;
+  await eventually(async () => (await read()).length > 0, 'the reply is fetched');
+  expect(await read()).toMatchObject([{ uri: reply['id'] }]);
+});
+
+test('a direct status reaches exactly the remote users whom it mentions', async () => {
+  const [finn, gus] = [peer.user('finn'), peer.user('gus')];
+  const send = (status: string, inReplyToId: string | null = null) =>
+    masto.v1.statuses.create({ status, inReplyToId, visibility: 'direct' });
+  const first = await send(`@${finn.handle} @${gus.handle} to both`);
+  await send(`@${finn.handle} to one`, first.id);
+  await expect(send(`@${finn.handle} @nobody@${peer.host} to none`)).rejects.toThrow('nobody@');
+  await system.settled();
+  const recipientsOf = (text: string) => peer.received.find(({ object }) => object.content?.includes(text))?.['object'].to.toSorted();
+  expect(['to both', 'to one', 'to none'].map(recipientsOf)).toEqual([[finn.uri, gus.uri], [finn.uri], undefined]);
+
+  const reply = finn.note(':owl:', { to: mentioningAda()['cc'], cc: [], tag: [...mentioningAda()['tag'], emojiTag()] });
+  await finn.send(system, 'Create', reply);
+  await system.caughtUp();
+  expect((await get('v1/conversations'))[0].last_status).toMatchObject({ uri: reply['id'], emojis: [{ shortcode: 'owl' }] });
 });

@@ -6,7 +6,7 @@ import { searchCursorKind, searchForHashtags, searchForPosts, searchForUsers } f
 import type { SearchInput } from '../../../network/feeds/search/service.ts';
 import { getUser } from '../../../network/identity/accounts/service/profile.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { parseHandleInput } from '../../../network/model/lookups.ts';
+import { parseHandleInput, parseAccountInput } from '../../../network/model/lookups.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
 import { toAccount } from '../entities/account.ts';
@@ -20,6 +20,9 @@ import { publicRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { orNotFound, MastodonError } from '../transport/errors.ts';
 import { withoutHost } from './accounts.ts';
+import { findKnownReference, isLookupFailure, resolveReference } from '../../../network/feeds/search/resolve.ts';
+import type { Resolved } from '../../../network/model/fediverse.ts';
+import { addressOfHandle } from '../../../text/addresses.ts';
 
 /** Capped because every result before the offset has to be read. */
 const offsetMax = 1_000;
@@ -58,26 +61,30 @@ async function searchAll(call: Call) {
   return { accounts, statuses, hashtags };
 }
 
-async function findUsers(text: string, { params, context }: Call): Promise<readonly UserRow[]> {
-  if (isUrl(text)) {
-    const [, handle = ''] = /^\/(?:@|users\/)(\w+)$/.exec(toLocalPath(text, context)) ?? [];
-    return awaitNonNull([getUser(context, { handle })]);
-  }
+async function findUsers(text: string, call: Call): Promise<readonly UserRow[]> {
+  const { params, context } = call;
+  if (isUrl(text)) return awaitNonNull([lookUp(text, call).then(({ user }) => user ?? null)]);
   const name = withoutHost(text, context);
   // Apps look a user up this way before they unblock or unmute them, with or without the @.
-  const query = parseHandleInput(name) ? `@${parseHandleInput(name)}` : name;
-  // A remote address must not match a local user with the same name.
-  const users = /\w@\w/.test(name) ? [] : await topResults(searchForUsers, query, context);
+  const query = parseAccountInput(name) ? `@${parseAccountInput(name)}` : name;
+  const users = await (/\S@/.test(name) ? findByAddress(query, call) : topResults(searchForUsers, query, context));
   if (!params.flag('following') || context.viewerId === null) return users;
   return awaitNonNull(users.map(async (user) => ((await context.loaders.relations.load(user.id)).follows ? user : null)));
+}
+
+/** The address may be incomplete. It must not match a local user with the same name. */
+async function findByAddress(address: string, call: Call): Promise<readonly UserRow[]> {
+  const resolved = call.params.flag('resolve') && (await lookUp(address, call)).user;
+  if (resolved) return [resolved];
+  const prefix = address.replace(/^@/, '').toLowerCase();
+  const matches = await topResults(searchForUsers, address, call.context);
+  return matches.filter(({ handle }) => handle === prefix || addressOfHandle(handle).startsWith(prefix));
 }
 
 async function findPosts(query: string, count: number, call: Call): Promise<readonly PostRow[]> {
   const { params, context } = call;
   if (isUrl(query)) {
-    const url = toLocalPath(query, context);
-    const [, id] = /^\/objects\/(.+)/.exec(url) ?? [];
-    const post = await (id ? getPost(context, { id }) : getPostByUrl(context, { url }));
+    const { post } = await lookUp(query, call);
     return post && !isOutsideScopes(post, context) ? [post] : [];
   }
   const author = params.text('account_id');
@@ -105,7 +112,12 @@ async function topResults<Row>(find: (context: Context, input: SearchInput) => P
 
 const isUrl = (text: string) => /^https?:\/\/\S+$/.test(text);
 
-/** Returns an empty string for external URLs, which are never fetched. */
-function toLocalPath(url: string, { clientInfo: { publicUrl } }: Context): string {
-  return url.startsWith(`${publicUrl}/`) ? url.slice(publicUrl.length).replace(/\/?(?:[?#].*)?$/, '') : '';
+/** Apps send `resolve` while the user is still typing, so a failed lookup is not an error. */
+function lookUp(text: string, { params, context }: Call): Promise<Resolved> {
+  return context.loaders.once(`lookup ${text}`, () =>
+    (params.flag('resolve') ? resolveReference : findKnownReference)(context, text).catch((error: unknown) => {
+      if (isLookupFailure(error)) return {};
+      throw error;
+    }),
+  );
 }

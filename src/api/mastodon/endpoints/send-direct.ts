@@ -6,7 +6,7 @@ import { loadMessageConversation } from '../../../network/messaging/direct-messa
 import { loadMessage, loadOwnMessageFromLog } from '../../../network/messaging/direct-messages/service/read.ts';
 import { sendMessage } from '../../../network/messaging/direct-messages/service/write.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { findUserId } from '../../../network/model/lookups.ts';
+import { findUserId, findOrFetchUserId } from '../../../network/model/lookups.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import { extractEntities } from '../../../text/entities.ts';
 import { toDirectStatus } from '../entities/direct.ts';
@@ -17,6 +17,10 @@ import { deriveCommandId, completeWrite } from '../complete-write.ts';
 import { resolveMedia } from './media.ts';
 import { loadOwnUser } from './profile.ts';
 import { postUrl } from '../../../network/content/posts/presentation.ts';
+import { limits } from '../../../config/limits.ts';
+import { isSiteFederating } from '../../../network/model/fediverse.ts';
+import type { UserRow } from '../../../network/model/user-row.ts';
+import { handlesIn, isRemoteHandle } from '../../../text/addresses.ts';
 
 /** Sends a status with `direct` visibility as a direct message. */
 export async function sendDirect(call: Call, input: string, parent: PostRow | MessageRow | undefined) {
@@ -24,12 +28,12 @@ export async function sendDirect(call: Call, input: string, parent: PostRow | Me
   if ((params.text('visibility') ?? 'direct') !== 'direct') throw invalid('A reply to a direct message must also be a direct message.');
   const media = await resolveMedia(call);
   if (params.has('poll') || params.has('quoted_status_id')) throw unsupported('polls or quotes in direct messages');
-  const { handles } = extractEntities(normalizeText(input, context));
+  const handles = handlesIn(normalizeText(input, context));
   const recipients = await (parent && 'sender' in parent
     ? resolveReplyRecipients(handles, parent, context)
     : resolveMentionedRecipients(handles, context));
   // A message is not part of a thread, so it links to the post that it replies to.
-  const text = parent && 'author' in parent ? `${input}\n\n${postUrl(context, parent)}` : input;
+  const text = parent && 'author' in parent ? `${input}\n\n${parent.remote?.url ?? postUrl(context, parent)}` : input;
   const sending = sendMessage(context, {
     ...recipients,
     text,
@@ -43,20 +47,35 @@ export async function sendDirect(call: Call, input: string, parent: PostRow | Me
   return isLate ? loadStatusFromLog(position!, context) : toDirectStatus(orNotFound(await loadMessage(context, messageId)), context);
 }
 
-async function resolveMentionedRecipients(handles: readonly string[], context: Context) {
+/** Without federation, `@name@host` is plain text, unless it names a member of the conversation. */
+function mentionsAmong(handles: readonly string[], members: readonly UserRow[], { services }: Context): string[] {
+  return handles.filter(
+    (handle) => !isRemoteHandle(handle) || isSiteFederating(services) || members.some((user) => user.handle === handle),
+  );
+}
+
+async function resolveMentionedRecipients(named: readonly string[], context: Context) {
+  const handles = mentionsAmong(named, [], context);
   if (handles.length === 0) throw invalid('Mention at least one recipient in your direct message.');
-  for (const handle of handles) if (!(await findUserId(handle, context))) throw invalid(`There is no @${handle} on this server.`);
+  for (const handle of handles.slice(0, limits.conversationPeopleMax))
+    if (!(await findOrFetchUserId(handle, context)))
+      throw invalid(
+        isRemoteHandle(handle)
+          ? `Could not find @${handle}. Check the address, or try again later.`
+          : `There is no @${handle} on this server.`,
+      );
   return { to: [...handles] };
 }
 
 /** A mention in a reply adds no recipient, but removing a member's mention leaves that member out. */
-async function resolveReplyRecipients(handles: readonly string[], parent: MessageRow, context: Context) {
+async function resolveReplyRecipients(named: readonly string[], parent: MessageRow, context: Context) {
   const { id, otherIds, group } = orNotFound(await loadMessageConversation(context, parent));
   // The use case explains why this is refused.
   if (group?.hasLeft) return { conversationId: id };
+  const others = await awaitNonNull(otherIds.map((user) => context.loaders.users.load(user)));
+  const handles = mentionsAmong(named, others, context);
   if (handles.length === 0 && BigInt(group?.extendedAt ?? 0) > BigInt(positionParameter(parent.position)))
     throw invalid('Someone has joined this group since that message. Mention the recipients, or reply to a newer message.');
-  const others = await awaitNonNull(otherIds.map((user) => context.loaders.users.load(user)));
   const to = others.map(({ handle }) => handle).filter((handle) => handles.includes(handle));
   if (handles.length > 0 && to.length === 0)
     throw invalid('Mention at least one member of this conversation. To write to someone else, start a new direct message.');

@@ -12,9 +12,10 @@ import { orNotFound } from '../transport/errors.ts';
 import { toAccount, toUnavailableAccount } from './account.ts';
 import { toAttachment } from './attachment.ts';
 import { toMentions } from './status.ts';
-import { formatTime } from './time.ts';
+import { formatTime, formatTimeOrNull } from './time.ts';
 import { toQuoteApproval } from '../quote-policy.ts';
 import { textToHtml } from '../../../network/model/text-html.ts';
+import { toEmojis } from './emoji.ts';
 
 /** A message as a status. It mentions the conversation's current members, because apps address a reply to the mentioned users. */
 export async function toDirectStatus(message: MessageRow, context: Context, conversation?: ConversationRow) {
@@ -32,7 +33,7 @@ export async function toDirectStatus(message: MessageRow, context: Context, conv
   return {
     id,
     created_at: formatTime(message.createdAt),
-    edited_at: null,
+    edited_at: formatTimeOrNull(message.remote?.updatedAt),
     account,
     content: textToHtml(message.text, root, mentioned),
     reblog: null,
@@ -42,7 +43,7 @@ export async function toDirectStatus(message: MessageRow, context: Context, conv
     sensitive: message.sensitive,
     spoiler_text: message.contentWarning ?? '',
     language: null,
-    uri: `${url}#${id}`,
+    uri: message.remote?.uri ?? `${url}#${id}`,
     url,
     replies_count: 0,
     reblogs_count: 0,
@@ -54,7 +55,7 @@ export async function toDirectStatus(message: MessageRow, context: Context, conv
     quote_approval: toQuoteApproval('nobody', false),
     application: null,
     media_attachments: message.media.map((image) => toAttachment({ ...image, signed: true }, context)),
-    emojis: [],
+    emojis: toEmojis(message.remote, context),
     mentions,
     tags: [],
     favourited: message.likerIds.includes(viewerOf(context)),

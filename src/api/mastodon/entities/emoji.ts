@@ -3,7 +3,7 @@ import type { Context } from '../../../network/model/context.ts';
 import type { RemoteOrigin } from '../../../network/model/remote.ts';
 
 /** Only content from other servers has custom emoji. */
-export function toEmojis(remote: RemoteOrigin | undefined, context: Context) {
+export function toEmojis(remote: RemoteOrigin | null | undefined, context: Context) {
   return (remote?.emojis ?? []).map(({ shortcode, image }) => ({
     shortcode,
     url: imageUrl(context, image, 'original'),

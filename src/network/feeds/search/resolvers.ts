@@ -1,11 +1,13 @@
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { SearchResult } from '../../model/graphql/schema.generated.ts';
 import { searchForHashtags, searchForPosts, searchForUsers } from './service.ts';
+import { resolveReference } from './resolve.ts';
 
 const searches = { POSTS: searchForPosts, USERS: searchForUsers, HASHTAGS: searchForHashtags };
 
 export const resolvers = {
   Query: {
+    resolve: (_, { text }, context) => resolveReference(context, text),
     search: (_, args, context) => searches[args.type](context, args),
   },
 } satisfies Resolvers;

@@ -1066,6 +1066,7 @@ export interface ObjectTypes {
     readonly likeCount: number;
     readonly media: ReadonlyArray<Source<'Media'>>;
     readonly number: string;
+    readonly remote?: Source<'RemoteOrigin'> | null;
     readonly sender: Source<'User'>;
     readonly sensitive: boolean;
     readonly text: string;
@@ -1529,6 +1530,7 @@ export interface ObjectTypes {
     readonly publicTimeline: Source<'PostConnection'>;
     readonly registrationOpen: boolean;
     readonly removedTrends: ReadonlyArray<Source<'RemovedTrend'>>;
+    readonly resolve: Source<'Resolved'>;
     readonly scheduledPosts: ReadonlyArray<Source<'ScheduledPost'>>;
     readonly search: Source<'SearchConnection'>;
     readonly sendsMail: boolean;
@@ -1631,6 +1633,10 @@ export interface ObjectTypes {
     readonly post?: Source<'Post'> | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
     readonly viewer?: Source<'User'> | null;
+  };
+  Resolved: {
+    readonly post?: Source<'Post'> | null;
+    readonly user?: Source<'User'> | null;
   };
   RevokeHiddenQuotesPayload: {
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
@@ -2546,6 +2552,9 @@ export interface FieldArguments {
   };
   'Query.removedTrends': {
     readonly first: number | null;
+  };
+  'Query.resolve': {
+    readonly text: string;
   };
   'Query.scheduledPosts': {
     readonly atLeast?: Position | null;

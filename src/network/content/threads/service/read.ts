@@ -46,12 +46,14 @@ export function listAncestors({ services, viewerId }: Context, post: PostRow, co
 
 /** All replies below a post, depth first, with older replies before newer ones. */
 export async function listDescendants(
-  { services, loaders, viewerId }: Context,
+  context: Context,
   post: PostRow,
   { first, skip }: { readonly first?: number | null; readonly skip?: number | null },
 ): Promise<readonly PostRow[]> {
   if (!first || first < 1 || first > postsMax) throw badUserInput(`"first" must be from 1 to ${postsMax}, not ${first}.`);
   if (skip && skip < 0) throw badUserInput(`"skip" must be 0 or more, not ${skip}.`);
+  const { services, loaders, viewerId } = context;
+  if (post.remote) await services.fediverse?.fetchReplies(context, post);
   // Most posts have no replies.
   if ((await loaders.cache?.withCounts(post))?.replyCount === 0) return [];
   return readDescendants(services.database, services.logId, viewerId, post.id, skip ?? 0, first);
@@ -64,10 +66,12 @@ export async function listAncestorLines(context: Context, { id, inReplyTo }: Pos
 
 export async function listDescendantLines(
   context: Context,
-  { id }: PostRow,
+  post: PostRow,
   { first, after }: { readonly first: number; readonly after?: string | null },
 ): Promise<ThreadLine[]> {
   if (first < 1 || first > linesMax) throw badUserInput(`"first" must be from 1 to ${linesMax}, not ${first}.`);
+  const { id, remote } = post;
+  if (remote) await context.services.fediverse?.fetchReplies(context, post);
   const cursor = typeof after === 'string' ? parsePostId(after) : null;
   const range = { viewer: context.viewerId, post: id, count: first };
   const ids = cursor === undefined ? undefined : await readDescendantIds(context.services.database, range, cursor);
