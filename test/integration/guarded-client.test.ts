@@ -123,3 +123,13 @@ test('the system connector uses the addresses that it is given', async () => {
   expect(String((await get('/direct')).body)).toBe('direct');
   await expect(get(`https://localhost:${site.port}/`)).rejects.toThrow(/SSL/);
 });
+
+test('repeats a request on a new connection only if a reused one was closed', async () => {
+  const { get, connections } = setUp();
+  site.serve('/stale', ({ socket }, response) => void (connections.length === 1 ? socket.destroy() : response.end()));
+  site.serve('/broken', ({ socket }) => void socket.destroy());
+  await get('/one');
+  expect(await get('/stale')).toMatchObject({ status: 200 });
+  await expect(get('/broken')).rejects.toThrow('socket hang up');
+  expect(connections).toHaveLength(3);
+});

@@ -79,7 +79,17 @@ export function createGuardedClient(clock: Clock, { internet, privateOrigins }: 
         reject(signal.reason as Error);
         request.destroy(signal.reason as Error);
       });
-      request.on('response', resolve).on('error', reject);
+      let hasResponse = false;
+      request.on('response', (response) => {
+        hasResponse = true;
+        resolve(response);
+      });
+      request.on('error', (error: NodeJS.ErrnoException) => {
+        // A server may close an idle connection just as we reuse it. snac2 closes each one without announcing it.
+        const wasStale = request.reusedSocket && !hasResponse && !signal.aborted && ['ECONNRESET', 'EPIPE'].includes(error.code ?? '');
+        if (wasStale) resolve(send(url, options, signal, body));
+        else reject(error);
+      });
       request.on('close', () => reject(new Error('the connection closed without a response')));
       request.end(body);
     });

@@ -86,11 +86,17 @@ export async function startSnac(origin: string) {
     handle: `bob@${host}`,
     api,
     statusesWith,
-    log: () => log,
+    log: () => log.replaceAll(/^.* (?:mastoapi|timeline_link)_.*\n/gm, ''),
     /** Runs a command of its CLI as bob. */
     command: (name: string, ...args: string[]) => run(name, 'bob', ...args),
     /** Waits for a status in bob's home timeline. */
     shows: (text: string): Promise<Json> => eventually(async () => (await statusesWith(text))[0], `snac2 shows "${text}"`, 60_000, 100),
+    /** Waits for a notification about a status, and returns the status. */
+    async mentions(text: string): Promise<Json> {
+      const find = async () =>
+        ((await api('GET', 'notifications?limit=40')) as Json[]).find(({ status }) => status?.content.includes(text));
+      return (await eventually(find, `snac2 notifies about "${text}"`, 30_000, 200))['status'];
+    },
     async stop(): Promise<void> {
       child.kill('SIGTERM');
       await ended;

@@ -2,7 +2,7 @@ import * as vocab from '@fedify/vocab';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startFedify } from '../../support/federation/fedify.ts';
 import type { Fedify } from '../../support/federation/fedify.ts';
-import { relatedHandles, messageTexts, readPost, repliesTo } from '../../support/federation/reads.ts';
+import { relatedHandles, messageTexts, readPost, repliesTo, arrivesAtHome } from '../../support/federation/reads.ts';
 import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
 import type { FederatedSystem } from '../../support/federation/system.ts';
 import { upload } from '../../support/images.ts';
@@ -96,4 +96,32 @@ test('fay replies, likes, reposts, votes, writes privately and reports', async (
 
   await fedify.send(adaUri, new vocab.Undo({ ...fedify.own(), object: liked.id }));
   await expect.poll(() => readPost(ada, post.id)).toMatchObject({ likeCount: 0 });
+});
+
+test('ada follows fay, gets the missing start of a thread, and writes back', async () => {
+  const first = fedify.serve((own) => new vocab.Note({ ...own, content: 'Never delivered', to: vocab.PUBLIC_COLLECTION }));
+  await ada.act('follow', `handle: "${fedify.handle}"`);
+  await expect.poll(() => relatedHandles(ada, 'following')).toEqual([fedify.handle]);
+  const second = await create({ content: 'Continued', replyTarget: first.id, to: vocab.PUBLIC_COLLECTION });
+  const { id } = await arrivesAtHome(ada, 'Continued');
+  expect(await readPost(ada, id, 'inReplyTo { text }')).toEqual({ inReplyTo: { text: 'Never delivered' } });
+
+  await ada.act('like', `id: "${id}"`);
+  const liked = await fedify.take(vocab.Like, second.id!.href);
+  await ada.act('unlike', `id: "${id}"`);
+  await fedify.take(vocab.Undo, liked.id!.href);
+  await ada.act('sendMessage', `to: ["${fedify.handle}"], text: "Our secret"`);
+  const message = await objectOf(fedify.take(vocab.Create));
+  expect([message.content, message.toIds, message.ccIds]).toEqual(['<p>Our secret</p>', [fedify.uri], []]);
+});
+
+test('blocks work in both directions', async () => {
+  await ben.act('block', `handle: "${fedify.handle}"`);
+  const blocked = await fedify.take(vocab.Block, fedify.uri.href);
+  await ben.act('unblock', `handle: "${fedify.handle}"`);
+  await fedify.take(vocab.Undo, blocked.id!.href);
+
+  await fedify.send(adaUri, new vocab.Block({ ...fedify.own(), object: blocked.actorId }));
+  await system.caughtUp();
+  expect(await ben.act('follow', `handle: "${fedify.handle}"`)).toBe('blocked');
 });

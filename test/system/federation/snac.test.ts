@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { relatedHandles, messageTexts, notificationKinds, readPost, repliesTo } from '../../support/federation/reads.ts';
+import { relatedHandles, messageTexts, notificationKinds, readPost, repliesTo, arrivesAtHome } from '../../support/federation/reads.ts';
 import { hasSnac, startSnac } from '../../support/federation/snac.ts';
 import type { Snac } from '../../support/federation/snac.ts';
 import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
@@ -58,6 +58,23 @@ describe.skipIf(!hasSnac)('with snac2', () => {
     await expect.poll(() => repliesTo(ben, id), patiently).toMatchObject([{ text: 'Both tall ones', author: { handle: snac.handle } }]);
     await expect.poll(() => messageTexts(ada, snac.handle), patiently).toEqual(['Just between us']);
     expect((await notificationKinds(ada)).toSorted()).toEqual(['FOLLOW', 'LIKE', 'REPLY', 'REPOST']);
+  });
+
+  test('ada follows bob by his address, and they talk', async () => {
+    expect(await ada.act('follow', `handle: "@${snac.handle}"`)).toBeUndefined();
+    await expect.poll(() => relatedHandles(ada, 'following'), patiently).toEqual([snac.handle]);
+    const status = await snac.api('POST', 'statuses', { status: 'A kingfisher', visibility: 'private' });
+    const { id, visibility } = await arrivesAtHome(ada, 'A kingfisher');
+    expect([visibility, await readPost(ben, id)]).toEqual(['FOLLOWERS', null]);
+
+    await ada.act('like', `id: "${id}"`);
+    await ada.post('Where was it?', { inReplyTo: id });
+    await ada.act('sendMessage', `to: ["${snac.handle}"], text: "Our secret"`);
+    await ben.post(`Hello @${snac.handle}`);
+    expect(await snac.mentions('Where was it?')).toMatchObject({ in_reply_to_id: status.id });
+    expect(await snac.mentions('Our secret')).toMatchObject({ visibility: 'direct' });
+    expect(await snac.api('GET', `statuses/${status.id}`)).toMatchObject({ favourites_count: 1 });
+    await snac.mentions('Hello');
   });
   // NEXT
 });
