@@ -13,6 +13,7 @@ export const areas = [
   { folder: 'graph', page: 'relationships.md', title: 'Follows, blocks and filters' },
   { folder: 'messaging', page: 'direct-messages.md', title: 'Direct messages' },
   { folder: 'moderation', page: 'moderation.md', title: 'Reports and moderation' },
+  { folder: 'federation', page: 'federation.md', title: 'Federation' },
   { folder: 'instance', page: 'site.md', title: 'Site information and media' },
   { folder: 'reporting', page: 'monitoring.md', title: 'Events, monitoring and trackers' },
   { folder: 'model', page: 'common.md', title: 'Common types' },

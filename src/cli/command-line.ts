@@ -46,6 +46,10 @@ export const commands: Readonly<Record<string, { readonly summary: string; load(
     summary: 'create, list and revoke invitation links',
     load: async () => (await import('./commands/invitation.ts')).group,
   },
+  federation: {
+    summary: 'check federation, and block or allow other servers',
+    load: async () => (await import('./commands/federation.ts')).group,
+  },
   webhook: { summary: 'resend or skip webhook events', load: async () => (await import('./commands/webhook.ts')).group },
   outbound: {
     summary: 'let a recovered system send email, Web Push and webhooks',

@@ -37,6 +37,8 @@ export function asOperator(node: Node, context: JobContext): CommandLine {
       about: createAbout(node),
       registrationMode,
       outboxRelay,
+      systemStreams: { log, database, clock, projections },
+      cluster,
     },
     send: (userId, command) => send(node, userId, command, context),
     waitForLogTail: () => waitUntilReadable(node, context),

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { confirmedEnd } from '../../events/confirmed-end.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import type { EventType } from '../../events/event-types.ts';
+import type { EventType, DomainEvent } from '../../events/event-types.ts';
 import { streamOwner } from '../../events/ids.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
@@ -22,6 +22,8 @@ import type { ImportRun } from './imports.ts';
 import { exceeds } from './point.ts';
 import type { Bounds } from './point.ts';
 import type { Repair } from './repairs.ts';
+import { domainRulesStream } from '../../network/federation/domains/events.ts';
+import { serverIdentityStream } from '../../network/federation/server/events.ts';
 
 /** Describes a log on both sides of the recovery point. */
 export interface Survey {
@@ -53,6 +55,9 @@ interface Omitted {
   hasMigration: boolean;
   /** True if these commits leave the site members-only. */
   isMembersOnly: boolean;
+  /** These two are carried over: other servers have cached the key, and a blocked server must stay blocked. */
+  serverKey: DomainEvent | undefined;
+  readonly domainRules: DomainEvent[];
 }
 
 /** Their migration has no command id by which to recognize it. */
@@ -74,6 +79,8 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
     trackers: new Set(),
     hasMigration: false,
     isMembersOnly: false,
+    serverKey: undefined,
+    domainRules: [],
   };
   const digest = createRedactionDigest();
   let isUpgraded = false;
@@ -98,6 +105,8 @@ export async function surveyLog(log: EventLog, bounds: Bounds, { signal, report 
     if (commit.metadata?.commandId.startsWith('Migrate') || (!isUpgraded && migratedSettings.has(commit.events[0].type)))
       omitted.hasMigration = true;
     if (commit.stream === membersOnlyStream) omitted.isMembersOnly = commit.events[0].type === 'MembersOnlyEnabled';
+    if (commit.stream === serverIdentityStream) return void (omitted.serverKey = commit.events[0]);
+    if (commit.stream === domainRulesStream) return void omitted.domainRules.push(...commit.events);
     erased.omit(commit);
     if (streamOwner(commit.stream) !== undefined && !accounts.has(commit.stream)) return;
     for (const event of commit.events) {

@@ -12,6 +12,8 @@ import { readCommits } from '../log-copy/read-commits.ts';
 import type { RecoveryContext } from './source.ts';
 import { createRedactionDigest } from './survey.ts';
 import type { Survey } from './survey.ts';
+import { domainEventsPerCommit, domainRulesStream } from '../../network/federation/domains/events.ts';
+import { serverIdentityStream } from '../../network/federation/server/events.ts';
 
 type Context = Pick<RecoveryContext, 'ports' | 'job'>;
 
@@ -23,10 +25,10 @@ export async function writeLog(source: EventLog, survey: Survey, directory: stri
   await copyKeptCommits(source, survey, directory, context);
   const log = await openLmdbLog({ eventTypes, directory, ...context.ports });
 
-  async function append(stream: StreamName, events: DomainEvent[]): Promise<void> {
+  async function append(stream: StreamName, events: DomainEvent[], perCommit: number = limits.eventsPerCommitMax): Promise<void> {
     while (events.length > 0) {
       context.job.signal.throwIfAborted();
-      const next = events.splice(0, limits.eventsPerCommitMax) as unknown as NonEmpty<DomainEvent>;
+      const next = events.splice(0, perCommit) as unknown as NonEmpty<DomainEvent>;
       await log.append(stream, await log.head(stream), { time: context.ports.clock.now(), events: next });
     }
   }
@@ -35,6 +37,8 @@ export async function writeLog(source: EventLog, survey: Survey, directory: stri
     await append(outboundStream, [{ type: 'OutboundBlocked' }]);
     // Going back in time must not publish a site that is private today.
     if (survey.omitted.isMembersOnly) await append(membersOnlyStream, [{ type: 'MembersOnlyEnabled' }]);
+    if (survey.omitted.serverKey) await append(serverIdentityStream, [survey.omitted.serverKey]);
+    await append(domainRulesStream, [...survey.omitted.domainRules], domainEventsPerCommit);
     for (const [stream, repairs] of survey.repairs) {
       const name = survey.accounts.get(stream) ?? '';
       const events = repairs.filter((repair) => repair !== 'password');

@@ -25,6 +25,10 @@ import { silentLogger } from '../../../src/platform/logger.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { readAll } from '../../support/whole-log.ts';
+import { domainRulesStream } from '../../../src/network/federation/domains/events.ts';
+import { DomainRules } from '../../../src/network/federation/domains/rules.ts';
+import { serverIdentityStream } from '../../../src/network/federation/server/events.ts';
+import { readLastEvent } from '../../../src/network/model/system-stream.ts';
 
 const job = { signal: new AbortController().signal, report: () => undefined };
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
@@ -62,6 +66,20 @@ test.for([
   const recovered = await writeLog(log, survey, await tempDir('recovered'), { ports, job });
   onTestFinished(() => recovered.close());
   expect(await readMembersOnly(recovered)).toMatchObject({ isOn });
+});
+
+test('keeps the latest server key and the domain rules from after the recovery point', async () => {
+  const { log } = await createLog(10);
+  const key = { type: 'ServerKeyCreated', origin: 'https://example.org', sealedKey: 'new' } as const;
+  const head = await log.append(serverIdentityStream, 'no-stream', { time: 40, events: [{ ...key, sealedKey: 'old' }] });
+  await log.append(serverIdentityStream, head, { time: 41, events: [key] });
+  const rule = { domain: 'spam.example', severity: 'suspend', rejectMedia: false, rejectReports: false, comment: '' } as const;
+  await log.append(domainRulesStream, 'no-stream', { time: 42, events: [{ type: 'DomainRuleSet', ...rule }] });
+  const survey = await surveyLog(log, { commit: Infinity, time: 30 }, job);
+  const recovered = await writeLog(log, survey, await tempDir('recovered'), { ports, job });
+  onTestFinished(() => recovered.close());
+  expect((await readLastEvent(recovered, serverIdentityStream, 'ServerKeyCreated')).event).toMatchObject(key);
+  expect((await new DomainRules(recovered).refresh()).ruleFor('a.spam.example')).toEqual(rule);
 });
 
 describe('the recovery point', () => {

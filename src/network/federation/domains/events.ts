@@ -1,18 +1,11 @@
 import type { StreamName } from '../../../events/ids.ts';
 import { defineEmptyEvent, defineEvent, defineIdEvent } from '../../../events/event-types.ts';
+import type { DomainRule } from '../../../text/domain-rule.ts';
 
 export const domainRulesStream = 'domain-rules' as StreamName;
 
-/** `allow` restricts nothing. It admits a domain in allow-list mode, and exempts a subdomain from its parent's rule. `none` only applies the flags. */
-export const severities = ['suspend', 'limit', 'none', 'allow'] as const;
-
-export interface DomainRule {
-  readonly domain: string;
-  readonly severity: (typeof severities)[number];
-  readonly rejectMedia: boolean;
-  readonly rejectReports: boolean;
-  readonly comment: string;
-}
+/** This many of the longest rules fit in a commit. */
+export const domainEventsPerCommit = 250;
 
 export type DomainRuleSet = { readonly type: 'DomainRuleSet' } & DomainRule;
 export type DomainRuleRemoved = { readonly type: 'DomainRuleRemoved'; readonly domain: string };

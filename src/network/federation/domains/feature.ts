@@ -2,16 +2,19 @@ import type { Feature } from '../../model/feature.ts';
 import { domainCommands } from './commands.ts';
 import { domainEvents } from './events.ts';
 import { domainMeasures } from './table.ts';
+import { domainErrors } from './errors.ts';
 
 export const domainsFeature: Feature<'domains'> = {
   events: domainEvents,
   commands: [domainCommands],
   tables: [domainMeasures],
+  errors: domainErrors,
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it stores nothing about local users' },
 };
 
 declare module '../../model/feature.ts' {
   interface FeatureTypes {
-    domains: { events: typeof domainEvents; commands: [typeof domainCommands] };
+    domains: { events: typeof domainEvents; commands: [typeof domainCommands]; errors: typeof domainErrors };
   }
 }

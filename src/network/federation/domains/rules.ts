@@ -2,7 +2,8 @@ import type { EventLog } from '../../../events/event-log.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 import { domainRulesStream } from './events.ts';
-import type { DomainMeasure, DomainRule } from './events.ts';
+import type { DomainMeasure } from './events.ts';
+import type { DomainRule } from '../../../text/domain-rule.ts';
 
 declare module '../server/services.ts' {
   interface Federation {
@@ -48,9 +49,19 @@ export class DomainRules {
     });
   }
 
+  /** For trying out a change. */
+  copy(): DomainRules {
+    const copy = new DomainRules(this.#log);
+    for (const [domain, rule] of this.#rules) copy.#rules.set(domain, rule);
+    copy.isAllowList = this.isAllowList;
+    return copy;
+  }
+
   apply(event: DomainEvent): void {
-    if (event.type === 'DomainRuleSet') this.#rules.set(event.domain, event);
-    else if (event.type === 'DomainRuleRemoved') this.#rules.delete(event.domain);
+    if (event.type === 'DomainRuleSet') {
+      const { type: _, ...rule } = event;
+      this.#rules.set(rule.domain, rule);
+    } else if (event.type === 'DomainRuleRemoved') this.#rules.delete(event.domain);
     else this.isAllowList = event.type === 'AllowListEnabled';
   }
 

@@ -22,6 +22,8 @@ export interface AccountState {
   /** Never reset, because handles are not reused. */
   registered: boolean;
   isRemote: boolean;
+  /** The measure that a remote account has only because of its domain's rule. Staff cannot lift it for a single account. */
+  domainMeasure?: 'suspend' | 'limit' | 'none';
   standing: 'active' | 'suspended' | 'deleted';
 }
 
@@ -59,7 +61,7 @@ export type DeleteAccount = { readonly type: 'DeleteAccount' } & OperatorFlag;
 export type SuspendAccount = { readonly type: 'SuspendAccount' } & Required<OperatorFlag>;
 export type RestoreAccount = { readonly type: 'RestoreAccount' } & Required<OperatorFlag>;
 
-const rejections = ['handle-taken', 'account-suspended', 'remote-account'] as const;
+const rejections = ['handle-taken', 'account-suspended', 'remote-account', 'restricted-by-domain'] as const;
 type AccountCommandDefinition<Command extends { readonly type: string }> = CommandDefinition<
   Command,
   AccountState,
@@ -211,7 +213,10 @@ const restoreAccount: AccountCommandDefinition<RestoreAccount> = {
   parse: () => ({ type: 'RestoreAccount', byOperator: true }),
   fingerprintFields: () => [],
   conflictKey: () => undefined,
-  decide: (_, { standing }) => (standing === 'suspended' ? accept({ type: 'AccountRestored' }) : accept()),
+  decide(_, { standing, domainMeasure }) {
+    if (domainMeasure === 'suspend') return reject('restricted-by-domain');
+    return standing === 'suspended' ? accept({ type: 'AccountRestored' }) : accept();
+  },
 };
 
 /** These would give someone a way to log in to a remote account, or give it a role. */

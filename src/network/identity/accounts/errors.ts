@@ -3,6 +3,7 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 
 export const accountErrors = {
   'handle-taken': serverMessage('error.handleTaken'),
+  'restricted-by-domain': serverMessage('error.restrictedByDomain'),
   'remote-account': serverMessage('error.remoteAccount'),
   'not-federating': serverMessage('error.notFederating'),
   'account-local-only': serverMessage('error.localOnly'),

@@ -19,8 +19,17 @@ export interface CommandLine {
   /** The services that also exist on a node without a gateway. */
   readonly services: Pick<
     NetworkServices,
-    'database' | 'namespace' | 'evidenceLog' | 'clock' | 'random' | 'logger' | 'about' | 'registrationMode' | 'outboxRelay'
-  >;
+    | 'database'
+    | 'namespace'
+    | 'evidenceLog'
+    | 'clock'
+    | 'random'
+    | 'logger'
+    | 'about'
+    | 'registrationMode'
+    | 'outboxRelay'
+    | 'systemStreams'
+  > & { readonly cluster: Pick<NetworkServices['cluster'], 'understands'> };
   /** Sends a command to a user's actor, without rate limits, and waits until its effect can be read. */
   send(userId: UserId, command: Command): Promise<CommandResult>;
   /** Unlike the wait in a request, this one continues for as long as some node is applying events. */

@@ -10,6 +10,8 @@ export type AppealState = 'OPEN' | 'GRANTED' | 'DECLINED';
 
 export type DirectoryOrder = 'ACTIVE' | 'NEW';
 
+export type DomainSeverity = 'SUSPEND' | 'LIMIT' | 'NONE' | 'ALLOW';
+
 export type FilterAction = 'WARN' | 'BLUR' | 'HIDE';
 
 export type FilterContext = 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD' | 'ACCOUNT';
@@ -117,6 +119,14 @@ export interface BookmarkInput {
 export interface CancelScheduledPostInput {
   readonly id: string;
   readonly commandId?: string | null;
+}
+
+export interface ChangeDomainRulesInput {
+  readonly set?: ReadonlyArray<DomainRuleInput> | null;
+  readonly remove?: ReadonlyArray<string> | null;
+  readonly allowList?: boolean | null;
+  readonly keepExisting?: boolean | null;
+  readonly dryRun?: boolean | null;
 }
 
 export interface ChangeEmailInput {
@@ -245,6 +255,14 @@ export interface DescribeSiteInput {
 export interface DismissAnnouncementInput {
   readonly id: string;
   readonly commandId?: string | null;
+}
+
+export interface DomainRuleInput {
+  readonly domain: string;
+  readonly severity: DomainSeverity;
+  readonly rejectMedia: boolean;
+  readonly rejectReports: boolean;
+  readonly comment: string;
 }
 
 export interface EditAnnouncementInput {
@@ -724,6 +742,11 @@ export interface ObjectTypes {
     readonly quoted?: Source<'Evidence'> | null;
     readonly reports: ReadonlyArray<Source<'Report'>>;
   };
+  ChangeDomainRulesPayload: {
+    readonly changes?: number | null;
+    readonly impact?: Source<'DomainRuleImpact'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
   ChangePrivacyPayload: {
     readonly commandId?: string | null;
     readonly position?: Position | null;
@@ -804,6 +827,23 @@ export interface ObjectTypes {
     readonly deletedId?: string | null;
     readonly position?: Position | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  DomainPolicy: {
+    readonly allowList: boolean;
+    readonly csv: string;
+    readonly rules: ReadonlyArray<Source<'DomainRule'>>;
+  };
+  DomainRule: {
+    readonly comment: string;
+    readonly domain: string;
+    readonly rejectMedia: boolean;
+    readonly rejectReports: boolean;
+    readonly severity: DomainSeverity;
+  };
+  DomainRuleImpact: {
+    readonly accounts: number;
+    readonly incomingFollows: number;
+    readonly outgoingFollows: number;
   };
   Email: {
     readonly address: string;
@@ -1158,6 +1198,7 @@ export interface ObjectTypes {
     readonly bookmark: Source<'BookmarkPayload'>;
     readonly cancelEmailChange: Source<'MailPayload'>;
     readonly cancelScheduledPost: Source<'ScheduledPostPayload'>;
+    readonly changeDomainRules: Source<'ChangeDomainRulesPayload'>;
     readonly changeEmail: Source<'MailPayload'>;
     readonly changePassword: Source<'SessionPayload'>;
     readonly changePrivacy: Source<'ChangePrivacyPayload'>;
@@ -1500,6 +1541,7 @@ export interface ObjectTypes {
     readonly conversations: Source<'ConversationConnection'>;
     readonly defaultQuotePolicy: QuotePolicy;
     readonly directory: Source<'UserConnection'>;
+    readonly domainPolicy: Source<'DomainPolicy'>;
     readonly email?: Source<'Email'> | null;
     readonly emailDigests: boolean;
     readonly filters: ReadonlyArray<Source<'Filter'>>;
@@ -1934,6 +1976,12 @@ export interface FieldArguments {
   'Conversation.others': {
     readonly first?: number | null;
   };
+  'DomainPolicy.csv': {
+    readonly allowed: boolean;
+  };
+  'DomainPolicy.rules': {
+    readonly search: string;
+  };
   'List.members': {
     readonly first?: number | null;
     readonly after?: string | null;
@@ -2017,6 +2065,9 @@ export interface FieldArguments {
   };
   'Mutation.cancelScheduledPost': {
     readonly input: CancelScheduledPostInput;
+  };
+  'Mutation.changeDomainRules': {
+    readonly input: ChangeDomainRulesInput;
   };
   'Mutation.changeEmail': {
     readonly input: ChangeEmailInput;

@@ -32,7 +32,7 @@ export interface ModerationState {
   moderated: ModerationStatus;
 }
 
-const rejections = ['already-decided', 'cannot-appeal', 'account-deleted', 'post-not-found'] as const;
+const rejections = ['already-decided', 'cannot-appeal', 'account-deleted', 'post-not-found', 'restricted-by-domain'] as const;
 type State = ModerationState & AccountState & PostsState & MessagesState;
 type ModerationCommand<Type extends string, Fields> = CommandDefinition<
   { readonly type: Type } & Readonly<Fields>,
@@ -71,6 +71,11 @@ const decide: ModerationCommand<'Decide', Decide> = {
     // Reports outlive an account, and can still be closed.
     if (state.standing === 'deleted' && measures.length > 0) return reject('account-deleted');
     if (postId && !state.posts?.has(postId) && !state.deletedPosts?.has(postId) && !hasSent(state, postId)) return reject('post-not-found');
+    if (
+      (state.domainMeasure === 'limit' && measures.includes('UNLIMIT')) ||
+      (state.domainMeasure === 'suspend' && measures.includes('RESTORE'))
+    )
+      return reject('restricted-by-domain');
     return accept({ ...decided, type: 'ModerationDecided' }, ...profileRemovals(decided), ...effectsOf(decided, state));
   },
 };
@@ -83,12 +88,15 @@ function profileRemovals({ measures }: DecisionFields): UserEvent[] {
   return events;
 }
 
-function effectsOf({ postId, measures }: DecisionFields, { posts, messages, standing, moderated: { limitedBy } }: State): UserEvent[] {
+function effectsOf(
+  { postId, measures }: DecisionFields,
+  { posts, messages, standing, domainMeasure, moderated: { limitedBy } }: State,
+): UserEvent[] {
   const events: UserEvent[] = [];
   if (measures.includes('DELETE') && postId && posts?.has(postId)) events.push({ type: 'PostDeleted', postId, byOperator: true });
   if (measures.includes('DELETE') && postId && messages?.has(postId))
     events.push({ type: 'MessageDeleted', messageId: parseMessageId(postId)! });
-  if (measures.includes('LIMIT') && !limitedBy) events.push({ type: 'AccountLimited' });
+  if (measures.includes('LIMIT') && !limitedBy && domainMeasure !== 'limit') events.push({ type: 'AccountLimited' });
   if (measures.includes('UNLIMIT') && limitedBy) events.push({ type: 'AccountUnlimited' });
   if (measures.includes('SUSPEND') && standing === 'active') events.push({ type: 'AccountSuspended' });
   if (measures.includes('RESTORE') && standing === 'suspended') events.push({ type: 'AccountRestored' });

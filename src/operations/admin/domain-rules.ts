@@ -1,0 +1,74 @@
+import { readFile, stat } from 'node:fs/promises';
+import { optional, oneOf, booleanArg, defineJob, pathArg, textArg } from '../jobs/job.ts';
+import type { Node } from '../../node/node.ts';
+import type { RuleChange } from '../../network/federation/domains/plan.ts';
+import { changeDomainRules, getDomainPolicy } from '../../network/federation/domains/service.ts';
+import type { RuleChangeOutcome } from '../../network/federation/domains/service.ts';
+import { readDomainList } from '../../text/domain-list.ts';
+import { severities } from '../../text/domain-rule.ts';
+import type { JobContext } from '../jobs/context.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import { asOperator, toJobError } from './as-operator.ts';
+
+const listBytesMax = 32 * 1024 * 1024;
+
+async function change(node: Node, context: JobContext, input: RuleChange & { readonly dryRun: boolean }): Promise<RuleChangeOutcome> {
+  const result = await changeDomainRules(asOperator(node, context), input);
+  if (!result.ok) throw toJobError(result);
+  return { changes: result.changes, impact: result.impact };
+}
+
+export const domainPolicyJob = defineJob('domain-policy', {}, (node, _, context) => getDomainPolicy(asOperator(node, context)));
+
+export const setDomainRuleJob = defineJob(
+  'set-domain-rule',
+  {
+    domain: textArg,
+    severity: oneOf(severities),
+    rejectMedia: booleanArg,
+    rejectReports: booleanArg,
+    comment: optional(textArg),
+    dryRun: booleanArg,
+  },
+  (node, { dryRun, comment = '', ...rule }, context) => change(node, context, { set: [{ ...rule, comment }], dryRun }),
+);
+
+export const removeDomainRuleJob = defineJob(
+  'remove-domain-rule',
+  { domain: textArg, dryRun: booleanArg },
+  async (node, { domain, dryRun }, context) => {
+    const outcome = await change(node, context, { remove: [domain], dryRun });
+    if (outcome.changes > 0) return outcome;
+    throw new JobFailed('NOT_FOUND', `${JSON.stringify(domain)} has no rule of its own: see "starling federation rules"`);
+  },
+);
+
+export const allowListJob = defineJob('allow-list', { allowList: booleanArg, dryRun: booleanArg }, (node, input, context) =>
+  change(node, context, input),
+);
+
+export const importDomainRulesJob = defineJob(
+  'import-domain-rules',
+  { file: pathArg, severity: optional(oneOf(severities)), dryRun: booleanArg },
+  async (node, { file, severity: defaultSeverity, dryRun }, context) => {
+    const { rules, skipped } = readDomainList(await readList(file));
+    if (rules.length === 0)
+      throw new JobFailed('BAD_FILE', `${file} contains no domains: use Mastodon's CSV format, or one domain on each line`);
+    const set = rules.map(({ severity = defaultSeverity, ...rule }) => {
+      if (severity) return { ...rule, severity };
+      throw new JobFailed('BAD_FILE', `${file} does not say what to do with ${rule.domain}: add --severity suspend, limit or allow`);
+    });
+    const outcome = await change(node, context, { set, keepExisting: true, dryRun });
+    return { ...outcome, covered: set.length - outcome.changes, skipped };
+  },
+);
+
+async function readList(file: string): Promise<string> {
+  try {
+    const found = await stat(file);
+    if (found.isFile() && found.size <= listBytesMax) return await readFile(file, 'utf8');
+  } catch (error) {
+    throw new JobFailed('BAD_FILE', `the server cannot read the list: ${(error as Error).message}`);
+  }
+  throw new JobFailed('BAD_FILE', `${file} must be a regular file of at most ${listBytesMax / 1024 ** 2} MiB`);
+}
