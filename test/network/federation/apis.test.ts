@@ -57,8 +57,7 @@ async function receive(content: string, more: Json = {}, author = bob): Promise<
   const note = author.note(content, { ...mentioningAda(), ...more });
   await author.send(system, 'Create', note);
   await system.caughtUp();
-  const { user } = await ada.ask(`{ user(handle: "${author.handle}") { posts { edges { node { id url remote { uri } } } } } }`);
-  const { id, url } = user.posts.edges.find(({ node }: Json) => node.remote.uri === note['id']).node;
+  const { id, url } = (await ada.ask(`{ resolve(text: "${note['id']}") { post { id url } } }`)).resolve.post;
   return { id, url, uri: note['id'], number: url.split('/').at(-1) };
 }
 

@@ -66,7 +66,7 @@ async function findUsers(text: string, call: Call): Promise<readonly UserRow[]> 
   if (isUrl(text)) return awaitNonNull([lookUp(text, call).then(({ user }) => user ?? null)]);
   const name = withoutHost(text, context);
   // Apps look a user up this way before they unblock or unmute them, with or without the @.
-  const query = parseAccountInput(name) ? `@${parseAccountInput(name)}` : name;
+  const query = parseHandleInput(name) ? `@${parseHandleInput(name)}` : name;
   const users = await (/\S@/.test(name) ? findByAddress(query, call) : topResults(searchForUsers, query, context));
   if (!params.flag('following') || context.viewerId === null) return users;
   return awaitNonNull(users.map(async (user) => ((await context.loaders.relations.load(user.id)).follows ? user : null)));
@@ -77,7 +77,7 @@ async function findByAddress(address: string, call: Call): Promise<readonly User
   const resolved = call.params.flag('resolve') && (await lookUp(address, call)).user;
   if (resolved) return [resolved];
   const prefix = address.replace(/^@/, '').toLowerCase();
-  const matches = await topResults(searchForUsers, address, call.context);
+  const matches = await topResults(searchForUsers, `@${prefix}`, call.context);
   return matches.filter(({ handle }) => handle === prefix || addressOfHandle(handle).startsWith(prefix));
 }
 
