@@ -42,6 +42,8 @@ export interface StarlingSettings {
   readonly federation?: boolean | undefined;
   /** Comma-separated ActivityPub servers to allow on your private network or over plain HTTP, such as http://127.0.0.1:4001 (default: only public HTTPS servers). */
   readonly federationOrigins?: string | readonly string[] | undefined;
+  /** Disk space for cached images from other servers (default: 1024). */
+  readonly remoteMediaCache?: number | undefined;
   /** The features that may contact public hosts that users choose: push, previews, federation, or none. It does not affect pushServices, previewOrigins and federationOrigins (default: all three; with --demo, only push). */
   readonly internetAccess?: string | readonly string[] | undefined;
   /** Comma-separated origins that may call the API from a browser (CORS), such as https://app.example.org, or * for any origin. */

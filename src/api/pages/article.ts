@@ -4,7 +4,6 @@ import { attachmentsOf, displayTextOf, postUrl } from '../../network/content/pos
 import { getQuote } from '../../network/content/quotes/service.ts';
 import { imageUrl } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';
-import { postTime } from '../../network/model/post-id.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
 import { html } from '../../platform/html.ts';
 import type { Html } from '../../platform/html.ts';

@@ -1,12 +1,10 @@
 import { limits } from '../../../config/limits.ts';
 import type { Position } from '../../../events/position.ts';
 import type { Connection } from '../../../gateway/connections.ts';
-import { getPost, getPostByUrl } from '../../../network/content/posts/service/read.ts';
 import { searchCursorKind, searchForHashtags, searchForPosts, searchForUsers } from '../../../network/feeds/search/service.ts';
 import type { SearchInput } from '../../../network/feeds/search/service.ts';
-import { getUser } from '../../../network/identity/accounts/service/profile.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { parseHandleInput, parseAccountInput } from '../../../network/model/lookups.ts';
+import { parseHandleInput } from '../../../network/model/lookups.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
 import { toAccount } from '../entities/account.ts';

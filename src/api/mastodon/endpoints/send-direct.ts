@@ -6,9 +6,8 @@ import { loadMessageConversation } from '../../../network/messaging/direct-messa
 import { loadMessage, loadOwnMessageFromLog } from '../../../network/messaging/direct-messages/service/read.ts';
 import { sendMessage } from '../../../network/messaging/direct-messages/service/write.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { findUserId, findOrFetchUserId } from '../../../network/model/lookups.ts';
+import { findOrFetchUserId } from '../../../network/model/lookups.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
-import { extractEntities } from '../../../text/entities.ts';
 import { toDirectStatus } from '../entities/direct.ts';
 import { awaitNonNull } from '../pagination.ts';
 import type { Call } from '../route.ts';

@@ -16,7 +16,6 @@ import { renderText } from './text.ts';
 import { attachmentsOf, displayTextOf, postUrl } from '../../../network/content/posts/presentation.ts';
 import { listMentionedUsers, getPostSummary } from '../../../network/content/posts/service/read.ts';
 import { getQuote } from '../../../network/content/quotes/service.ts';
-import { postTime } from '../../../network/model/post-id.ts';
 import { getPostPositions } from '../../../network/content/posts/service/positions.ts';
 import { getRepostTime } from '../../../network/content/reactions/service.ts';
 import { canQuote, quotePolicyOf } from '../../../network/content/quotes/policy.ts';

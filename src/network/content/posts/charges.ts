@@ -2,7 +2,6 @@ import { limits } from '../../../config/limits.ts';
 import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { extractEntities } from '../../../text/entities.ts';
 import { bystanderCharge, createCharge, directCharge } from '../../instance/rate-limits/charges.ts';
 import type { Charge } from '../../instance/rate-limits/charges.ts';
 import type { PostDetails } from './details.ts';

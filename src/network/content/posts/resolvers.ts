@@ -4,7 +4,6 @@ import { decodeData } from '../../model/data.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { postTime } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { replyRuleByName } from '../threads/reply-rule.ts';

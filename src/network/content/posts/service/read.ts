@@ -1,7 +1,5 @@
 import DataLoader from 'dataloader';
 import { limits } from '../../../../config/limits.ts';
-import { parseHandle } from '../../../../events/ids.ts';
-import { parseNumericId } from '../../../../events/position.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';

@@ -3,7 +3,6 @@ import type { DomainEvent, EventType } from '../../../../events/event-types.ts';
 import type { LogId, UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
-import { extractEntities } from '../../../../text/entities.ts';
 import type { Relation, ViewerReactions } from '../../../model/viewer-state.ts';
 import { isJustWritten } from '../../../model/post-id.ts';
 import type { PostCreated } from '../../../content/posts/events.ts';

@@ -14,7 +14,6 @@ import type { TimelinePorts } from './ports.ts';
 import type { RetryingReader } from './retrying-reader.ts';
 import { noMentions } from '../../../model/resolved-post.ts';
 import type { ResolvedPost } from '../../../model/resolved-post.ts';
-import { extractEntities } from '../../../../text/entities.ts';
 import type { EntryRef } from '../entry.ts';
 import { mentionedHandles } from '../../../content/posts/details.ts';
 import type { PostContent } from '../../../content/posts/events.ts';

@@ -12,7 +12,6 @@ import { followedTagEventTypes } from '../../../graph/followed-tags/events.ts';
 import { publicTagsOf } from '../../../content/posts/parts.ts';
 import type { EnrichedEvent } from '../log/events.ts';
 import { NotificationItem, Reset } from './items.ts';
-import { extractEntities } from '../../../../text/entities.ts';
 import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
 import { mayNotifyFollowers } from '../../notifications/new-posts.ts';

@@ -5,7 +5,6 @@ import type { PostId } from '../../../model/post-id.ts';
 import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import { findAuthor } from '../queries.ts';
-import { parseNumericId } from '../../../../events/position.ts';
 import { findPostIdAt } from '../../../content/posts/position-queries.ts';
 import { parsePostPath } from '../../../content/posts/path.ts';
 
