@@ -14,8 +14,8 @@ export interface ResolvedPost {
 /** Shared by all posts without mentions, to save memory. */
 export const noMentions: readonly UserId[] = [];
 
-/** Selects the mentions of the row with the alias `post`. Most texts have no at sign, and skip the lookup. */
-export const mentionsColumn = `case when strpos(post.text, '@') > 0 or strpos(post.text, '＠') > 0 then (
+/** Selects the mentions of the row with the alias `post`. Most posts list none and have no at sign, so they skip the lookup. */
+export const mentionsColumn = `case when post.listed_mentions is not null or strpos(post.text, '@') > 0 or strpos(post.text, '＠') > 0 then (
     select json_agg(mentioned.id order by mentions.number) from ${live}.mentions join ${live}.users mentioned using (handle)
     where mentions.post_id = post.id
   ) end as mentioned_ids`;
