@@ -16,6 +16,7 @@ const groups: Readonly<Record<string, readonly SettingName[]>> = {
     'previewOrigins',
     'federation',
     'federationOrigins',
+    'remoteContentDays',
     'remoteMediaCache',
     'internetAccess',
     'extension',

@@ -105,6 +105,7 @@ export interface Config {
   readonly previewOrigins: readonly string[];
   readonly federation: boolean;
   readonly federationOrigins: readonly string[];
+  readonly remoteContentDays: number;
   readonly remoteMediaCacheMb: number;
   readonly internetAccess: readonly InternetFeature[];
   /** The site's public URL, without a trailing slash. Defaults to the address that the gateway listens on. */
@@ -237,6 +238,7 @@ export function readConfig(
     previewOrigins: read('previewOrigins', parsePrivateOrigins) ?? [],
     federation: read('federation', parseSwitch) ?? false,
     federationOrigins: read('federationOrigins', parsePrivateOrigins) ?? [],
+    remoteContentDays: read('remoteContentDays', parseDays) ?? 90,
     remoteMediaCacheMb: read('remoteMediaCache', parseCacheMegabytes) ?? 1_024,
     internetAccess: read('internetAccess', parseInternetAccess) ?? internetFeatures,
     origins: read('origins', parseOrigins) ?? [],

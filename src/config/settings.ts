@@ -140,6 +140,12 @@ export const settings = {
     description:
       'comma-separated ActivityPub servers to allow on your private network or over plain HTTP, such as http://127.0.0.1:4001 (default: only public HTTPS servers)',
   },
+  remoteContentDays: {
+    environment: 'STARLING_REMOTE_CONTENT_DAYS',
+    flag: 'remote-content-days',
+    placeholder: 'DAYS',
+    description: 'how long to keep posts and profiles from other servers that no local user has interacted with (default: 90)',
+  },
   remoteMediaCache: {
     environment: 'STARLING_REMOTE_MEDIA_CACHE',
     flag: 'remote-media-cache',

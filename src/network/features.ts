@@ -69,6 +69,7 @@ export { webPushFeature } from './feeds/web-push/feature.ts';
 
 export { remoteActorsFeature } from './federation/actors/feature.ts';
 export { domainsFeature } from './federation/domains/feature.ts';
+export { remoteExpiryFeature } from './federation/expiry/feature.ts';
 export { ledgerFeature } from './federation/ledger/feature.ts';
 export { remoteMediaFeature } from './federation/media/feature.ts';
 export { remoteObjectsFeature } from './federation/objects/feature.ts';

@@ -21,6 +21,7 @@ import { OutboxSender } from '../network/federation/outbox/sender.ts';
 import { startTaskWorker } from '../network/federation/tasks/worker.ts';
 import { createLookups } from '../network/federation/lookup/service.ts';
 import type { Fediverse } from '../network/model/fediverse.ts';
+import { startExpiry } from '../network/federation/expiry/expire.ts';
 
 type Ports = GatewayPorts & { readonly outbound: OutboundGate; readonly internet: Internet };
 
@@ -57,11 +58,12 @@ export async function startFederation(local: NetworkServices, ports: Ports, conf
 
   await beginDelivering(services);
   stack.push('domain rules', startRefreshingRules(services));
-  if (services.siblings?.isFirst ?? true) startWorkers(services, ports.outbound, stack);
+  if (services.siblings?.isFirst ?? true) startWorkers(services, ports.outbound, config, stack);
 }
 
-function startWorkers(services: FederatingServices, outbound: OutboundGate, stack: ShutdownStack): void {
+function startWorkers(services: FederatingServices, outbound: OutboundGate, config: Config, stack: ShutdownStack): void {
   stack.push('enforcement of domain rules', startEnforcingRules(services));
+  stack.push('expiry of remote content', startExpiry(services, config.remoteContentDays));
   stack.push('collection of activities', startCollector(services, publishers, reactions));
   stack.push('delivery of activities', new OutboxSender(services, outbound, publishers).start());
   const worker = startTaskWorker(services, outbound, tasks);

@@ -37,6 +37,7 @@ const settings: readonly SettingName[] = [
   'publicUrl',
   'federation',
   'federationOrigins',
+  'remoteContentDays',
   'remoteMediaCache',
 ];
 /** These have no flags, and are passed to the gateways unchanged. */
@@ -121,6 +122,7 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
         STARLING_PUBLIC_URL: config.publicUrl ?? '',
         STARLING_FEDERATION: String(config.federation),
         STARLING_FEDERATION_ORIGINS: config.federationOrigins.join(),
+        STARLING_REMOTE_CONTENT_DAYS: String(config.remoteContentDays),
         STARLING_REMOTE_MEDIA_CACHE: String(config.remoteMediaCacheMb),
         STARLING_BACKEND_ONLY: String(config.backendOnly),
         STARLING_INTERNET_ACCESS: (demo ? demoInternetAccess(config.internetAccess) : config.internetAccess).join() || 'none',

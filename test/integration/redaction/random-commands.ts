@@ -154,6 +154,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   PublishScheduledPost: ({ own, id }) => ({ ...own('PostScheduled'), postId: id() }),
   FailScheduledPost: ({ own }) => ({ ...own('PostScheduled'), code: 'post-not-found' }),
   DeletePost: ownPost,
+  ExpirePost: ownPost,
   PinPost: ownPost,
   UnpinPost: ({ own }) => own('PostPinned'),
   LikePost: anyPost,

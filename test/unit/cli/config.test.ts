@@ -15,6 +15,7 @@ describe('readConfig', () => {
       previewOrigins: [],
       federation: false,
       federationOrigins: [],
+      remoteContentDays: 90,
       remoteMediaCacheMb: 1_024,
       internetAccess: ['push', 'previews', 'federation'],
       media: { folder: resolve('data', 'media') },

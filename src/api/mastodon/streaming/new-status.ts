@@ -20,7 +20,6 @@ export async function toStreamedStatus(post: PostRow, context: Context): Promise
     post.quotedId ||
     post.poll ||
     post.mentions?.length ||
-    Boolean(post.mentions?.length) ||
     /[@＠]/.test(post.text);
   if (differsByViewer || post.quotePolicy === 'followers' || post.author.id === viewerId) return toStatus(post, context);
   if (cache.get(post)?.root !== clientInfo.publicUrl)

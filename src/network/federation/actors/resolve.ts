@@ -11,11 +11,12 @@ import { storeActor } from './store.ts';
 import { lookUpAddress } from './webfinger.ts';
 
 /**
- * Returns the actor's account, and fetches the actor only if it is unknown.
+ * Returns the actor's account, and fetches the actor only if it is unknown or its profile has expired.
  * @throws {FetchFailed}
  */
 export async function resolveActor(services: FederatingServices, uri: string): Promise<RemoteActor> {
-  return (await findActor(services.database, uri)) ?? storeActor(services, await services.federation.client.fetchDocument(uri));
+  const known = await findActor(services.database, uri);
+  return known && known.keys.length > 0 ? known : storeActor(services, await services.federation.client.fetchDocument(uri));
 }
 
 /**

@@ -23,7 +23,11 @@ export const remoteActors = readModelTable({
     changed_at: 'bigint not null',
   },
   key: ['user_id'],
-  indexes: { remote_actors_by_uri: '(uri_hash)', remote_actors_by_server: '(server)' },
+  indexes: {
+    remote_actors_by_uri: '(uri_hash)',
+    remote_actors_by_server: '(server)',
+    remote_actors_unexpired: `(place) where keys <> '[]'`,
+  },
   addedBy: {
     RemoteActorChanged: ({ uriHash, actor }, { user, time }) =>
       actor

@@ -3,9 +3,17 @@ import type { RemoteContent } from '../../model/remote.ts';
 import { readModelTable } from '../../model/table.ts';
 import { shortHash } from '../actors/commands.ts';
 
-const toRow = (id: string, remote: RemoteContent | undefined, { user }: EventContext, isMessage: boolean) =>
+const toRow = (id: string, remote: RemoteContent | undefined, { user, time }: EventContext, isMessage: boolean) =>
   remote
-    ? { id, author_id: user, uri_hash: shortHash(remote.uri), uri: remote.uri, is_message: isMessage, updated_at: remote.updatedAt ?? null }
+    ? {
+        id,
+        author_id: user,
+        uri_hash: shortHash(remote.uri),
+        uri: remote.uri,
+        is_message: isMessage,
+        arrived_at: time,
+        updated_at: remote.updatedAt ?? null,
+      }
     : [];
 
 /** The URIs of remote posts and direct messages. */
@@ -18,6 +26,8 @@ export const remoteObjects = readModelTable({
     uri_hash: 'text collate "C" not null',
     uri: 'text not null',
     is_message: 'boolean not null',
+    // Milliseconds since the epoch.
+    arrived_at: 'bigint not null',
     // `RemoteContent.updatedAt` of the version with which the row was created.
     updated_at: 'bigint',
   },

@@ -19,6 +19,8 @@ import { remoteContext } from '../server/services.ts';
 import type { FederatingServices } from '../server/services.ts';
 import type { Note } from '../vocabulary/note.ts';
 import { findLocalAddressees, findMentions } from './mentions.ts';
+import type { PostId } from '../../model/post-id.ts';
+import { hasExpired } from '../expiry/queries.ts';
 
 /** `delivered` posts are new in timelines and notify their addressees. `fetched` ones appear only in threads, profiles and search. */
 export type Arrival = 'delivered' | 'fetched';
@@ -47,10 +49,17 @@ export async function deleteObject(services: FederatingServices, author: RemoteA
   }
 }
 
-async function storePost(services: FederatingServices, author: RemoteActor, note: Note, arrival: Arrival): Promise<void> {
+/** A deleted id is never reused, so a post that returns after its expiry derives a new one from `expiredId`. */
+async function storePost(
+  services: FederatingServices,
+  author: RemoteActor,
+  note: Note,
+  arrival: Arrival,
+  expiredId?: PostId,
+): Promise<void> {
   const context = remoteContext(services, author);
   const { uri, publishedAt, updatedAt } = note.details.remote;
-  const postId = remoteObjectId(author.userId, uri);
+  const postId = remoteObjectId(author.userId, expiredId ?? uri);
   const [mentions, parent] = await Promise.all([findMentions(services, note), findParent(services, author, note)]);
   const details: PostDetails = {
     ...note.details,
@@ -61,6 +70,7 @@ async function storePost(services: FederatingServices, author: RemoteActor, note
   const history = arrival === 'fetched' ? { publishedAt: publishedAt! } : undefined;
   const result = await receivePost(context, { ...version, parent, history, quotePolicy: note.quotePolicy });
   const isNew = result.ok && result.isNew;
+  if (!isNew && (await hasExpired(services.database, postId))) return storePost(services, author, note, 'fetched', postId);
   if (!isNew && updatedAt !== undefined) await receiveEdit(context, version);
   if (isNew && parent?.isLocal) await recordReach(services.database, parent.authorId, author.userId);
 }

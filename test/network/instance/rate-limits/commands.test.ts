@@ -62,6 +62,7 @@ test.each([
       'DeleteRecord',
       'DeleteSuspendedAccount',
       'EndSessions',
+      'ExpirePost',
       'FailScheduledPost',
       'LinkExternalId',
       'MakeNote',

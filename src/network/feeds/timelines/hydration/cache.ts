@@ -269,6 +269,7 @@ const ignoredEventTypes: ReadonlySet<EventType> = new Set([
   'ListReplyPolicyChanged',
   ...(['FollowOptionChosen', 'DefaultQuotePolicyChosen', 'NotificationSenderAccepted'] as const),
   'TrendModerated',
+  'PostExpired',
   ...(['RecordCreated', 'RecordDeleted'] as const),
   'WebhookCheckpointed',
   'DomainMeasureApplied',
