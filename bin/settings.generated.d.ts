@@ -42,6 +42,8 @@ export interface StarlingSettings {
   readonly federation?: boolean | undefined;
   /** Comma-separated ActivityPub servers to allow on your private network or over plain HTTP, such as http://127.0.0.1:4001 (default: only public HTTPS servers). */
   readonly federationOrigins?: string | readonly string[] | undefined;
+  /** How long to keep posts and profiles from other servers that no local user has interacted with (default: 90). */
+  readonly remoteContentDays?: number | undefined;
   /** Disk space for cached images from other servers (default: 1024). */
   readonly remoteMediaCache?: number | undefined;
   /** The features that may contact public hosts that users choose: push, previews, federation, or none. It does not affect pushServices, previewOrigins and federationOrigins (default: all three; with --demo, only push). */
