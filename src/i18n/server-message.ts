@@ -15,6 +15,7 @@ import { relationshipErrorTexts } from './catalogue/server/relationship-errors.t
 import { setupErrorTexts } from './catalogue/server/setup-errors.ts';
 import type { ValuesOf } from './text.ts';
 import { scheduledPostErrorTexts } from './catalogue/server/scheduled-post-errors.ts';
+import { moveErrorTexts } from './catalogue/server/move-errors.ts';
 import { federationErrorTexts } from './catalogue/server/federation-errors.ts';
 
 /** The messages that the APIs send in English and that clients translate. Their ids and parameter names are public, so never change them. */
@@ -31,6 +32,7 @@ export const serverTexts = {
   ...moderationErrorTexts,
   ...nodeEventTexts,
   ...postErrorTexts,
+  ...moveErrorTexts,
   ...federationErrorTexts,
   ...scheduledPostErrorTexts,
   ...rateLimitErrorTexts,

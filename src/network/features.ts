@@ -72,6 +72,7 @@ export { domainsFeature } from './federation/domains/feature.ts';
 export { remoteExpiryFeature } from './federation/expiry/feature.ts';
 export { ledgerFeature } from './federation/ledger/feature.ts';
 export { remoteMediaFeature } from './federation/media/feature.ts';
+export { movesFeature } from './federation/moves/feature.ts';
 export { remoteObjectsFeature } from './federation/objects/feature.ts';
 export { federationOutboxFeature } from './federation/outbox/feature.ts';
 export { remoteContentFeature } from './federation/remote-content/feature.ts';

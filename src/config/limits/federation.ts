@@ -50,6 +50,10 @@ export const federationLimits = {
   federationDeliveriesPerHostMax: 8,
   /** Background fetches that can wait for one server. */
   federationTasksPerHostMax: 10_000,
+  /** Accounts on other servers that one user can name as aliases. */
+  aliasesMax: 10,
+  /** Time before the followers of a remote account are moved again. A further move waits, because each one uses up their rate limits. */
+  moveCooldownMs: 24 * 3_600_000,
   /** Domain rules. */
   domainRulesMax: 50_000,
   /** Length of a domain rule's comment. A longer one is shortened. */

@@ -11,9 +11,14 @@ import { relationPublisher } from './ledger/publisher.ts';
 import { messagePublisher } from './messages/publisher.ts';
 import { fetchRepostTask } from './reactions/incoming.ts';
 import { repeatFollowTask, watchPendingFollow } from './relationships/following.ts';
+import { verifyMoveTask } from './moves/incoming.ts';
+import { movePublisher, transferAfterMove } from './moves/outgoing.ts';
+import { syncRedirectTask, watchRedirect } from './moves/redirects.ts';
+import { transferTask } from './moves/transfer.ts';
 
 export const publishers: readonly Publisher<unknown>[] = [
   profilePublisher,
+  movePublisher,
   postPublisher,
   repostPublisher,
   answerPublisher,
@@ -21,10 +26,13 @@ export const publishers: readonly Publisher<unknown>[] = [
   messagePublisher,
 ];
 
-export const reactions: readonly Reaction[] = [leaveWhenLocalOnly, watchPendingFollow];
+export const reactions: readonly Reaction[] = [leaveWhenLocalOnly, transferAfterMove, watchRedirect, watchPendingFollow];
 
 export const tasks: readonly Task<unknown>[] = [
   leaveFediverseTask,
+  verifyMoveTask,
+  syncRedirectTask,
+  transferTask,
   completeNoteTask,
   syncPostTask,
   fetchRepliesTask,

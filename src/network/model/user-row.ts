@@ -19,6 +19,8 @@ export interface UserRow extends UserCounts {
   readonly bot?: boolean;
   /** Set if the account is on another server. */
   readonly remote?: RemoteProfile;
+  /** The user's new account, which may have been suspended or deleted since. */
+  readonly movedTo?: UserId;
   readonly createdAt: number;
 }
 
@@ -44,6 +46,7 @@ const selection = {
   profile_fields: column<string | null>('users.profile_fields'),
   bot: column<boolean>('users.bot'),
   user_remote: column<string | null>('users.remote_profile'),
+  moved_to: column<UserId | null>('users.moved_to'),
   user_created_at: column<string>('users.created_at'),
   ...countSelection,
 };
@@ -75,6 +78,7 @@ export function userRow(found: UserColumns): UserRow {
     ...(found.profile_fields !== null && { fields: JSON.parse(found.profile_fields) as ProfileField[] }),
     ...(found.bot && { bot: true }),
     ...(found.user_remote !== null && { remote: JSON.parse(found.user_remote) as RemoteProfile }),
+    ...(found.moved_to !== null && { movedTo: found.moved_to }),
   };
   return row satisfies Complete<typeof row, UserRow>;
 }

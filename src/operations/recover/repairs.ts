@@ -39,6 +39,7 @@ export const repairs: { readonly [Type in EventType]?: Repairs<Extract<DomainEve
     header: ({ header }) => !!header && isErasedImage(header) && { type: 'ProfileChanged', header: null },
   },
   EmailAddressSet: { address: ({ address, revision }) => address === '' && { type: 'EmailAddressRemoved', revision: revision + 1 } },
+  AliasAdded: { uri: ({ uri, aliasId }) => uri === '' && { type: 'AliasRemoved', aliasId } },
   InvitationCreated: { code: ({ code, invitationId }) => code === '' && { type: 'InvitationEnded', invitationId } },
   AnnouncementSaved: { text: ({ text, announcementId, by }) => text === '' && { type: 'AnnouncementRemoved', announcementId, by } },
   RecoveryCodeMade: { codeHash: ({ codeHash }) => codeHash === '' && { type: 'RecoveryCodeUsed' } },

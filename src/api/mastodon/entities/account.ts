@@ -18,6 +18,7 @@ import { lineToHtml, textToHtml } from '../../../network/model/text-html.ts';
 import { joinedAt } from '../../../network/model/user-row.ts';
 import { addressOfHandle } from '../../../text/addresses.ts';
 import { toEmojis } from './emoji.ts';
+import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 
 export type Account = ReturnType<typeof serialize>;
 
@@ -47,7 +48,13 @@ const cache = new LRUCache<UserId, CachedAccount>({
 });
 
 /** Requests share the result, so do not modify it. */
-export async function toAccount(user: UserRow, context: Context): Promise<Account> {
+export async function toAccount(user: UserRow, context: Context): Promise<Account & { readonly moved?: Account }> {
+  const target = user.movedTo && (await context.loaders.users.load(user.movedTo));
+  if (!target) return toCachedAccount(user, context);
+  return { ...(await toCachedAccount(user, context)), moved: await toCachedAccount(target, context) };
+}
+
+function toCachedAccount(user: UserRow, context: Context): MaybePromise<Account> {
   return when(getAccountSummary(context, user.id), (summary) => {
     const root = context.clientInfo.publicUrl;
     const urlVersion = imageUrlVersion(context.services);

@@ -8,6 +8,7 @@ import { actorUri, keyUri, serverActorUri } from '../protocol/local-uris.ts';
 import { contextFor } from '../server/services.ts';
 import type { FederatingServices, Federation } from '../server/services.ts';
 import { writeAttachment } from './attachments.ts';
+import { findAliases } from '../moves/queries.ts';
 
 function writeEndpoints({ origin, publicKeyPem }: Federation, id: string): Document {
   return {
@@ -36,9 +37,11 @@ export function writeServerActor({ federation }: FederatingServices): Document {
 export async function writeActor(services: FederatingServices, user: UserRow): Promise<Document> {
   const { origin } = services.federation;
   const id = actorUri(origin, user.handle);
-  const [locked, privacy, icon, image] = await Promise.all([
+  const [locked, privacy, aliases, target, icon, image] = await Promise.all([
     contextFor(services, null).loaders.relations.flag(user.id, 'locked'),
     findPrivacySettings(services.database, user.id),
+    findAliases(services.database, user.id),
+    user.movedTo && contextFor(services, null).loaders.users.load(user.movedTo),
     user.avatar ? writeAttachment(services, user.avatar) : undefined,
     user.header ? writeAttachment(services, user.header) : undefined,
   ]);
@@ -55,6 +58,8 @@ export async function writeActor(services: FederatingServices, user: UserRow): P
     featured: `${id}/featured`,
     manuallyApprovesFollowers: locked,
     discoverable: !privacy.notSuggested,
+    ...(aliases.length > 0 && { alsoKnownAs: aliases.map(({ uri }) => uri) }),
+    movedTo: target?.remote?.uri,
     attachment: (user.fields ?? []).map(({ name, value }) => ({ type: 'PropertyValue', name, value: lineToHtml(value, origin) })),
     icon,
     image,

@@ -4,7 +4,15 @@ import type { Publisher } from '../outbox/publisher.ts';
 import { publicCollection } from '../protocol/document.ts';
 import { writeActor } from './actor.ts';
 
-const profileEvents: ReadonlySet<EventType> = new Set(['ProfileChanged', 'AccountLocked', 'AccountUnlocked']);
+const profileEvents: ReadonlySet<EventType> = new Set([
+  'ProfileChanged',
+  'AccountLocked',
+  'AccountUnlocked',
+  'AliasAdded',
+  'AliasRemoved',
+  'AccountMoved',
+  'AccountMoveCanceled',
+]);
 
 export const profilePublisher: Publisher<'Update' | 'Delete'> = {
   name: 'profile',

@@ -9,6 +9,7 @@ import { handleFlag } from '../reports/incoming.ts';
 import { handlePinChange } from '../fetches/backfill.ts';
 import { block } from '../relationships/blocks.ts';
 import { handleFollowAnswer } from '../relationships/following.ts';
+import { handleMove } from '../moves/incoming.ts';
 
 /** The handlers of each activity type, in the order in which they are tried. Other activities are acknowledged and dropped. */
 export const activityHandlers: readonly (readonly [type: string, handler: ActivityHandler])[] = [
@@ -16,6 +17,7 @@ export const activityHandlers: readonly (readonly [type: string, handler: Activi
   ['Accept', handleFollowAnswer],
   ['Reject', handleFollowAnswer],
   ['Block', reversibleHandler(block)],
+  ['Move', handleMove],
   ['Undo', undoHandler([follow, block, like, announce])],
   // A vote is addressed like a direct message, so it is tried first.
   ['Create', handleVote],

@@ -18,6 +18,7 @@ export async function followUser(context: Context, { handle, commandId }: OtherU
   const unreachable = await checkReach(context, await context.loaders.users.load(followeeId), 'handle');
   if (unreachable) return unreachable;
   if (await hasBlockWith(followeeId, context)) return fail('blocked', 'handle');
+  if (await isClosedByMove(followeeId, context)) return fail('account-moved', 'handle');
   const reply = await sendCommand(context, { type: 'FollowUser', followeeId }, commandId);
   const isStale = reply.accepted && reply.repeated && (await hasNoFollow(followeeId, reply.position, context));
   // The second command has its own id, because the result of the first must not change.
@@ -28,6 +29,14 @@ export async function followUser(context: Context, { handle, commandId }: OtherU
 /** Also withdraws a follow request. */
 export function unfollowUser(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
   return changeRelationship(context, input, (followeeId) => ({ type: 'UnfollowUser', followeeId }));
+}
+
+/** An account that has moved gets no new followers. Apps repeat an existing follow to change its options. */
+async function isClosedByMove(followeeId: UserId, { loaders }: Context): Promise<boolean> {
+  const followee = await loaders.users.load(followeeId);
+  // The `movedTo` of a remote user follows their profile with a delay.
+  const hasMoved = followee?.remote ? followee.remote.movedTo : followee?.movedTo && (await loaders.users.load(followee.movedTo));
+  return Boolean(hasMoved) && !(await loaders.relations.load(followeeId)).follows;
 }
 
 async function hasBlockWith(otherId: UserId, context: Context): Promise<boolean> {

@@ -25,6 +25,7 @@ export const users = readModelTable({
     // The domain in a remote user's handle, and their `RemoteProfile` as JSON. Both are null for a local user.
     host: 'text collate "C"',
     remote_profile: 'text',
+    moved_to: 'uuid',
     password_hash: 'text not null',
     // Sessions created before this log position are revoked, except `kept_session` (a token hash).
     sessions_from: 'bigint not null',
@@ -48,6 +49,7 @@ export const users = readModelTable({
       bot: false,
       host: hostOfHandle(handle) ?? null,
       remote_profile: null,
+      moved_to: null,
       password_hash: passwordHash,
       sessions_from: place,
       kept_session: null,
@@ -72,9 +74,12 @@ export const users = readModelTable({
       profile_fields: null,
       bot: false,
       remote_profile: null,
+      moved_to: null,
       password_hash: '',
     }),
     RemoteActorChanged: ({ actor }, { user }) => ({ id: user, remote_profile: actor ? JSON.stringify(actor.shown) : null }),
+    AccountMoved: ({ targetId }, { user }) => ({ id: user, moved_to: targetId }),
+    AccountMoveCanceled: (_, { user }) => ({ id: user, moved_to: null }),
     ProfileChanged: ({ name, bio, avatar, header, fields, bot }, { user }) => ({
       id: user,
       ...(name !== undefined && { name }),

@@ -72,6 +72,11 @@ export interface AccountLinkInput {
   readonly token: string;
 }
 
+export interface AddAccountAliasInput {
+  readonly address: string;
+  readonly commandId?: string | null;
+}
+
 export interface AddGroupMembersInput {
   readonly id: string;
   readonly handles: ReadonlyArray<string>;
@@ -113,6 +118,10 @@ export interface BlockInput {
 
 export interface BookmarkInput {
   readonly id: string;
+  readonly commandId?: string | null;
+}
+
+export interface CancelAccountMoveInput {
   readonly commandId?: string | null;
 }
 
@@ -387,6 +396,12 @@ export interface MediaInput {
   readonly focus?: FocusInput | null;
 }
 
+export interface MoveAccountInput {
+  readonly address: string;
+  readonly password?: string | null;
+  readonly commandId?: string | null;
+}
+
 export interface MuteInput {
   readonly handle: string;
   readonly seconds?: number | null;
@@ -459,6 +474,11 @@ export interface RegisterInput {
   readonly reason?: string | null;
   readonly email?: string | null;
   readonly language?: string | null;
+  readonly commandId?: string | null;
+}
+
+export interface RemoveAccountAliasInput {
+  readonly handle: string;
   readonly commandId?: string | null;
 }
 
@@ -656,6 +676,10 @@ export interface ObjectTypes {
   AboutPayload: {
     readonly about: Source<'About'>;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  AccountAlias: {
+    readonly handle: string;
+    readonly uri: string;
   };
   AccountLink: {
     readonly address?: string | null;
@@ -1176,9 +1200,15 @@ export interface ObjectTypes {
     readonly position?: Position | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
+  MovePayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
   Mutation: {
     readonly acceptFollower: Source<'FollowPayload'>;
     readonly acceptMessageRequest: Source<'ConversationPayload'>;
+    readonly addAccountAlias: Source<'MovePayload'>;
     readonly addGroupMembers: Source<'GroupPayload'>;
     readonly addPasskey: Source<'WaysInPayload'>;
     readonly addToList: Source<'ListPayload'>;
@@ -1196,6 +1226,7 @@ export interface ObjectTypes {
     readonly beginProviderProof: Source<'BeginProviderPayload'>;
     readonly block: Source<'BlockPayload'>;
     readonly bookmark: Source<'BookmarkPayload'>;
+    readonly cancelAccountMove: Source<'MovePayload'>;
     readonly cancelEmailChange: Source<'MailPayload'>;
     readonly cancelScheduledPost: Source<'ScheduledPostPayload'>;
     readonly changeDomainRules: Source<'ChangeDomainRulesPayload'>;
@@ -1251,6 +1282,7 @@ export interface ObjectTypes {
     readonly markConversationRead: Source<'ConversationPayload'>;
     readonly markNotificationsRead: Source<'LogoutPayload'>;
     readonly markStandingRead: Source<'ModerationPayload'>;
+    readonly moveAccount: Source<'MovePayload'>;
     readonly mute: Source<'MutePayload'>;
     readonly muteConversation: Source<'ConversationPayload'>;
     readonly muteWord: Source<'MuteWordPayload'>;
@@ -1266,6 +1298,7 @@ export interface ObjectTypes {
     readonly refuseFollower: Source<'FollowPayload'>;
     readonly register: Source<'SessionPayload'>;
     readonly rejoinThread: Source<'PostPayload'>;
+    readonly removeAccountAlias: Source<'MovePayload'>;
     readonly removeAnnouncement: Source<'AnnouncementPayload'>;
     readonly removeBookmark: Source<'BookmarkPayload'>;
     readonly removeEmail: Source<'MailPayload'>;
@@ -1529,6 +1562,7 @@ export interface ObjectTypes {
   };
   Query: {
     readonly about: Source<'About'>;
+    readonly accountAliases: ReadonlyArray<Source<'AccountAlias'>>;
     readonly accountLink?: Source<'AccountLink'> | null;
     readonly announcements: ReadonlyArray<Source<'Announcement'>>;
     readonly appRequest: Source<'AppRequest'>;
@@ -1909,6 +1943,7 @@ export interface ObjectTypes {
     readonly header?: Source<'Media'> | null;
     readonly id: string;
     readonly locked: boolean;
+    readonly movedTo?: Source<'User'> | null;
     readonly name: string;
     readonly pinnedPosts: ReadonlyArray<Source<'Post'>>;
     readonly postCount: number;
@@ -2020,6 +2055,9 @@ export interface FieldArguments {
   'Mutation.acceptMessageRequest': {
     readonly id: string;
   };
+  'Mutation.addAccountAlias': {
+    readonly input: AddAccountAliasInput;
+  };
   'Mutation.addGroupMembers': {
     readonly input: AddGroupMembersInput;
   };
@@ -2062,6 +2100,9 @@ export interface FieldArguments {
   };
   'Mutation.bookmark': {
     readonly input: BookmarkInput;
+  };
+  'Mutation.cancelAccountMove': {
+    readonly input: CancelAccountMoveInput;
   };
   'Mutation.cancelScheduledPost': {
     readonly input: CancelScheduledPostInput;
@@ -2211,6 +2252,9 @@ export interface FieldArguments {
   'Mutation.markNotificationsRead': {
     readonly upTo: string;
   };
+  'Mutation.moveAccount': {
+    readonly input: MoveAccountInput;
+  };
   'Mutation.mute': {
     readonly input: MuteInput;
   };
@@ -2256,6 +2300,9 @@ export interface FieldArguments {
   };
   'Mutation.rejoinThread': {
     readonly input: ThreadInput;
+  };
+  'Mutation.removeAccountAlias': {
+    readonly input: RemoveAccountAliasInput;
   };
   'Mutation.removeAnnouncement': {
     readonly input: RemoveAnnouncementInput;
@@ -2442,6 +2489,9 @@ export interface FieldArguments {
   };
   'PostConnection.grouped': {
     readonly publicOnly: boolean | null;
+  };
+  'Query.accountAliases': {
+    readonly atLeast?: Position | null;
   };
   'Query.accountLink': {
     readonly token: string;

@@ -100,6 +100,8 @@ export class IndexedHydrationCache implements HydrationCache {
       case 'UserRegistered':
       case 'RemoteActorChanged':
       case 'ProfileChanged':
+      case 'AccountMoved':
+      case 'AccountMoveCanceled':
       case 'AccountLocked':
         this.#users.invalidate(user);
         return true;
