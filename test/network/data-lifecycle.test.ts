@@ -152,6 +152,8 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
   const term = { seconds: 3_600, until: later };
   for (const type of ['MuteWord', 'UnmuteWord', 'MuteWord'] as const) await execute(type, { word: secret });
   for (const type of ['FollowTag', 'UnfollowTag', 'FollowTag'] as const) await execute(type, { tag: secret });
+  for (const type of ['AddAlias', 'RemoveAlias', 'AddAlias'] as const) await execute(type, { aliasId: other, handle: secret, uri: secret });
+  for (const targetId of [other, null]) await execute('MoveAccount', { targetId });
   for (const text of [secret, '', secret]) await execute('SetPrivateNote', { otherId: other, text });
   for (const filterId of ['100000000000000001', '100000000000000002']) {
     const keywords = ['100000000000000003', '100000000000000004'].map((id) => ({ id, keyword: secret, wholeWord: true }));

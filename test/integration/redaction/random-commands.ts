@@ -117,6 +117,9 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   UnblockUser: ({ own }) => ({ otherId: own('UserBlocked')?.blockedId }),
   MuteUser: (turn) => ({ otherId: turn.otherId, ...muteTerm(turn) }),
   UnmuteUser: otherUser,
+  AddAlias: ({ otherId, marker }) => ({ aliasId: otherId, handle: marker(), uri: marker() }),
+  RemoveAlias: ({ own }) => ({ ...own('AliasAdded') }),
+  MoveAccount: ({ otherId, pick }) => ({ targetId: pick([otherId, null]) }),
   SetPrivateNote: ({ otherId, own, marker, pick }) =>
     pick([
       { otherId, text: marker() },
