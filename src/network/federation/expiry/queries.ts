@@ -55,6 +55,7 @@ export function scanOldPosts(db: Queryable, cutoff: number, after: string): Prom
 }
 
 const referencesToUser = {
+  users: ['moved_to'],
   posts: ['author_id'],
   follows: ['follower', 'followee'],
   follow_requests: ['follower', 'followee'],

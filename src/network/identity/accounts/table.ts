@@ -33,7 +33,11 @@ export const users = readModelTable({
   },
   key: ['id'],
   uniqueIndexes: { users_by_handle: '(handle)', users_by_place: '(place)' },
-  indexes: { local_users_by_place: '(place) where host is null', users_by_host: '(host) where host is not null' },
+  indexes: {
+    local_users_by_place: '(place) where host is null',
+    users_by_host: '(host) where host is not null',
+    users_by_move: '(moved_to) where moved_to is not null',
+  },
   // Counts change with every post and follow. Free space in each page allows HOT updates, which skip the indexes.
   fillfactor: 80,
   addedBy: {
