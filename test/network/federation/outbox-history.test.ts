@@ -1,0 +1,141 @@
+import { rename, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { runCommandLine } from '../../../src/cli/command-line.ts';
+import { postgresFolder } from '../../../src/platform/disk/data-directory.ts';
+import { outbox, postsOn, quiet, runImport, writeFiles } from '../../support/archives.ts';
+import { summarize } from '../../support/federation/deliveries.ts';
+import { startScriptedPeer } from '../../support/federation/scripted-peer.ts';
+import type { ScriptedPeer, ScriptedUser } from '../../support/federation/scripted-peer.ts';
+import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
+import type { FederatedSystem } from '../../support/federation/system.ts';
+import { createFreshData, freshData } from '../../support/fresh-data.ts';
+import { importerFor } from '../../support/imported-history.ts';
+import { tokenOf } from '../../support/lived-in/log-in.ts';
+import { createTempDir } from '../../support/temp-dir.ts';
+import { signUp, userClient } from '../../support/user-client.ts';
+import type { UserClient } from '../../support/user-client.ts';
+import { eventually } from '../../support/wait-for.ts';
+
+// One site goes through everything that rereads or rewrites its history. The tests share it and must run in order.
+
+let folder: Awaited<ReturnType<typeof createTempDir>>;
+let data: string, origin: string;
+let peer: ScriptedPeer, bob: ScriptedUser;
+let system: FederatedSystem;
+let ada: UserClient;
+
+beforeAll(async () => {
+  [folder, peer] = await Promise.all([createTempDir('outbox'), startScriptedPeer()]);
+  [data, origin, bob] = [await createFreshData(join(folder.path, 'data')), (await freeOrigins(1))[0]!, peer.user('bob')];
+  await start('false');
+  [ada] = await signUp(origin, 'ada');
+});
+afterAll(async () => {
+  await system?.stop();
+  peer.stop();
+  await folder.remove();
+});
+
+async function start(federation = 'true'): Promise<void> {
+  system = await startFederatedSystem([peer.origin], { data, publicUrl: origin, federation });
+  await system.caughtUp();
+}
+
+async function restart(federation?: string): Promise<void> {
+  await system.stop();
+  await start(federation);
+}
+
+async function startWithEmptyDatabase(): Promise<void> {
+  await rm(join(data, postgresFolder), { recursive: true, force: true });
+  await rename(join(await freshData('empty'), postgresFolder), join(data, postgresFolder));
+  await start();
+  ada = userClient(origin, 'ada', await tokenOf(origin, 'ada'));
+}
+
+/** Returns what was delivered since the last call. Deliveries are in order, so nothing older can follow a new post. */
+async function takeDeliveries(): Promise<string[]> {
+  const text = `End ${(await system.services.logTail())!.commit}`;
+  await ada.post(text);
+  await eventually(() => peer.received.map(summarize).includes(`Create ${text}`), 'a new post is delivered', 45_000);
+  await system.settled();
+  return peer.received.splice(0).slice(0, -1).map(summarize);
+}
+
+const readOutbox = async (): Promise<string> => (await bob.get(`${origin}/users/ada/outbox`)).text();
+
+test('turning federation on sends and lists nothing from the past', async () => {
+  await ada.post('Before federation');
+  await restart();
+  await ada.post('Before the follow');
+  await bob.send(system, 'Follow', `${origin}/users/ada`);
+  expect(await takeDeliveries()).toEqual(['Accept']);
+  expect((await readOutbox()).match(/Before [a-z ]+/g)).toEqual(['Before the follow']);
+});
+
+test('a replay sends nothing', async () => {
+  await system.runJob({ job: 'replay', arguments: { force: true } }, quiet);
+  expect(await takeDeliveries()).toEqual([]);
+});
+
+test('an erasure sends nothing, and keeps the deliveries that are waiting', async () => {
+  const { id } = await ada.post('Regretted');
+  await takeDeliveries();
+  peer.intercept = (_, response) => Boolean(response.writeHead(503).end());
+  await ada.act('deletePost', `id: "${id}"`);
+  await ada.post('Waiting');
+  await system.runJob({ job: 'erase', arguments: { graceMs: 0 } }, quiet);
+  peer.intercept = undefined;
+  expect(await takeDeliveries()).toEqual(['Delete', 'Create Waiting']);
+});
+
+test('an import sends and lists nothing, even if its posts are recent', async () => {
+  const notes = [{ content: 'Imported, old' }, { content: 'Imported, recent', published: new Date().toISOString() }];
+  await runImport(system, { posts: await writeFiles({ 'outbox.json': outbox('ada', ...notes) }) });
+  await importerFor(system, 'ada').post('Imported by the user', Date.now());
+  expect(JSON.stringify(await postsOn(ada, 'ada')).match(/Imported/g)).toHaveLength(3);
+  expect(await takeDeliveries()).toEqual([]);
+  expect(await readOutbox()).not.toContain('Imported');
+});
+
+async function setMembersOnly(enabled: boolean): Promise<void> {
+  await system.runJob({ job: 'members-only', arguments: { enabled } }, quiet);
+}
+
+test.for([
+  { state: 'federation was off', pause: () => restart('false'), resume: () => restart() },
+  { state: 'the site was members-only', pause: () => setMembersOnly(true), resume: () => setMembersOnly(false) },
+])('of what happened while $state, only deletions are sent afterward', async ({ pause, resume }) => {
+  const { id } = await ada.post('Regretted');
+  await takeDeliveries();
+  await pause();
+  await ada.post('Among ourselves');
+  await ada.act('deletePost', `id: "${id}"`);
+  expect(peer.received).toEqual([]);
+  await resume();
+  expect(await takeDeliveries()).toEqual(['Delete']);
+});
+
+test('a site that has lost its database sends nothing again, and still reaches its followers', async () => {
+  await system.stop();
+  await startWithEmptyDatabase();
+  expect(await takeDeliveries()).toEqual([]);
+});
+
+test('a restored backup keeps its key, and does not repeat what the original delivered after the backup', async () => {
+  const [file, { publicKeyPem }] = [join(folder.path, 'backup'), system.services.federation];
+  peer.intercept = (_, response) => Boolean(response.writeHead(503).end());
+  await ada.post('Waiting');
+  await system.settled();
+  await system.runJob({ job: 'backup', arguments: { file } }, quiet);
+  peer.intercept = undefined;
+  expect(await takeDeliveries()).toEqual(['Create Waiting']);
+  await system.stop();
+
+  data = join(folder.path, 'restored');
+  expect(await runCommandLine(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
+  await startWithEmptyDatabase();
+  expect(system.services.federation.publicKeyPem).toBe(publicKeyPem);
+  expect(await takeDeliveries()).toEqual([]);
+});
