@@ -38,6 +38,8 @@ export const repairs: { readonly [Type in EventType]?: Repairs<Extract<DomainEve
     avatar: ({ avatar }) => !!avatar && isErasedImage(avatar) && { type: 'ProfileChanged', avatar: null },
     header: ({ header }) => !!header && isErasedImage(header) && { type: 'ProfileChanged', header: null },
   },
+  // A former version keeps its addresses and keys, and the next fetch of the actor restores the rest.
+  RemoteActorChanged: { actor: () => false },
   EmailAddressSet: { address: ({ address, revision }) => address === '' && { type: 'EmailAddressRemoved', revision: revision + 1 } },
   AliasAdded: { uri: ({ uri, aliasId }) => uri === '' && { type: 'AliasRemoved', aliasId } },
   InvitationCreated: { code: ({ code, invitationId }) => code === '' && { type: 'InvitationEnded', invitationId } },

@@ -50,6 +50,10 @@ export const rewindRules: Readonly<Record<string, Rule>> = {
   'starling.uploads': (row, { images }) => images.has(row['id'] as string) && row['state'] !== 'going',
   'starling.rate_limit_upgrade': (row) => !row['in_log'],
 
+  // A later activity is not in the recovered log, so it must not count as a duplicate if it arrives again.
+  'starling.federation_ledger': createdBy('received_at'),
+  // Other servers keep their copies, whatever this one forgets.
+  'starling.federation_reach': keep,
   'starling.push_keys': keep,
   'starling.push_subscriptions': keep,
   // The other columns get their defaults, which ends the lease and starts a new epoch.

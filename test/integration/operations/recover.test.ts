@@ -142,6 +142,19 @@ test('a note about an account that was erased before the point needs no repair',
   expect((await surveyLog(log, { commit: Infinity, time: Infinity }, job)).repairs).toEqual(new Map());
 });
 
+test('a remote account stays reachable if its profile at the point has been erased', async () => {
+  const { log, append, erase } = await createLog(1, 2);
+  const uri = 'https://remote.example/bob';
+  const addresses = { inbox: `${uri}/inbox`, sharedInbox: null, followersUri: null, featuredUri: null, keys: [] };
+  for (const digest of ['former', 'current']) {
+    const actor = { ...addresses, shown: { uri, url: `${uri}/${digest}`, locked: false } };
+    await append(0, { type: 'RemoteActorChanged', uriHash: 'hash', digest, actor });
+  }
+  await erase(1);
+  const { lastKept } = await surveyLog(log, { commit: 3, time: Infinity }, job);
+  expect(lastKept.events).toMatchObject([{ digest: '', actor: { ...addresses, shown: { uri, url: uri } } }]);
+});
+
 test('every table in a backup has a rule in rewind-rows.ts', () => {
   expect(Object.keys(rewindRules).toSorted()).toEqual(
     stateTables.flatMap(({ name, backup }) => (backup === 'none' ? [] : name)).toSorted(),

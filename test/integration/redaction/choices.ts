@@ -23,9 +23,9 @@ export type Turn = Choices & {
 
 export type Choices = ReturnType<typeof createChoices>;
 
-/** Skips fingerprints, because a hash can look like a marker by chance. */
+/** Skips hashes, which can look like a marker by chance. */
 export const markersIn = (value: unknown): string[] =>
-  JSON.stringify(value, (name, inner: unknown) => (name === 'fingerprint' ? undefined : inner))
+  JSON.stringify(value, (name, inner: unknown) => (/^(fingerprint|digest|uri_?hash)$/i.test(name) ? undefined : inner))
     .toLowerCase()
     .match(/zq\d+x/g) ?? [];
 

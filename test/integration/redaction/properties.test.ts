@@ -40,7 +40,9 @@ test('the random histories use every command and every personal field', async ()
   );
   const personal = Object.entries(eventTypes).flatMap(([type, definition]) => definition.personal.map((field) => `${type}.${field}`));
   // Numbers and ids cannot hold a marker, so rules.test.ts covers votes and parents, and inviter.test.ts the uses of invitations.
-  expect(new Set([...marked, 'PollVoted.choices', 'InvitationUsed.userIds', 'PostScheduled.parentId'])).toEqual(new Set(personal));
+  // The marked site covers the digest.
+  const unmarkable = ['PollVoted.choices', 'InvitationUsed.userIds', 'PostScheduled.parentId', 'RemoteActorChanged.digest'];
+  expect(new Set([...marked, ...unmarkable])).toEqual(new Set(personal));
 });
 
 test.each(seedsToRun(seedCount))('erasure removes all deleted text and changes nothing else (seed %i)', { timeout }, async (seed) => {

@@ -3,6 +3,7 @@ import { allMeasures } from '../../../src/network/moderation/decisions/events.ts
 import type { Turn } from './choices.ts';
 import { anyPost, newEdit, newPost, newPreview } from './random-posts.ts';
 import { conversationOf } from '../../../src/network/messaging/direct-messages/events.ts';
+import { newRemoteActor, remoteContent } from './random-remote.ts';
 
 /** Returns the fields of a command. The command's own parser drops extra fields, and an invalid or rejected command is skipped. */
 type Generator = (turn: Turn) => object | undefined;
@@ -69,6 +70,8 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
     passwordHash: marker(),
     ...pick([{}, { identity: digest(marker()) }, { externalId: marker() }]),
   }),
+  StoreRemoteActor: newRemoteActor,
+  ApplyDomainMeasure: ({ pick }) => ({ measure: pick(['suspend', 'limit', 'none', 'none']) }),
   UpdateProfile: profile,
   ChangeFaces: (turn) => ({
     ...profile(turn),
@@ -100,7 +103,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   DeleteAccount: ({ oneIn }) => ({ byOperator: oneIn(2) }),
   SuspendAccount: nothing,
   RestoreAccount: nothing,
-  ChangePrivacy: ({ oneIn }) => ({ strangersApart: oneIn(2), notSuggested: oneIn(2) }),
+  ChangePrivacy: ({ oneIn }) => ({ strangersApart: oneIn(2), notSuggested: oneIn(2), localOnly: oneIn(2) }),
   ChoosePostingDefault: postingDefault,
   ChooseEmailDigests: ({ oneIn }) => ({ enabled: oneIn(2) }),
   MigratePostingDefault: postingDefault,
@@ -166,13 +169,14 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   UndoRepost: ({ own }) => own('PostReposted'),
   BookmarkPost: anyPost,
   RemoveBookmark: ({ own, otherId }) => ({ ...own('PostBookmarked'), authorId: otherId }),
-  Vote: ({ all, pick, below }) => ({
+  Vote: ({ all, pick, below, own, state, oneIn }) => ({
     ...pick(
       all('PostCreated')
         .filter(({ details }) => details?.poll)
         .slice(-4),
     ),
     choices: [below(2)],
+    ...(state.isRemote && own('PollVoted') && oneIn(2) && { ...own('PollVoted'), choices: [0, 1], addsChoice: true }),
   }),
   EndPoll: ownPost,
   AttachLinkPreview: newPreview,
@@ -196,13 +200,17 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
   }),
   DeleteRecord: ({ own }) => own('RecordCreated'),
 
-  SendMessage: ({ id, otherId, marker, image, oneIn, any }) => ({
-    messageId: id(),
-    to: [otherId],
-    text: marker(),
-    standing: 'answered',
-    ...(oneIn(2) && { media: [image()], contentWarning: marker(), sensitive: true, inReplyTo: any('MessageSent')?.messageId }),
-  }),
+  SendMessage(turn) {
+    const { id, otherId, marker, image, oneIn, any } = turn;
+    return {
+      messageId: id(),
+      to: [otherId],
+      text: marker(),
+      standing: 'answered',
+      ...(oneIn(2) && { media: [image()], contentWarning: marker(), sensitive: true, inReplyTo: any('MessageSent')?.messageId }),
+      ...remoteContent(turn),
+    };
+  },
   DeleteMessage: ({ own }) => own('MessageSent'),
   LikeMessage({ any }) {
     const message = any('MessageSent');
@@ -262,6 +270,8 @@ export const weights: Partial<Record<Command['type'], number>> = {
   DeleteSuspendedAccount: 1,
   SuspendAccount: 1,
   RestoreAccount: 25,
+  StoreRemoteActor: 10,
+  Vote: 10,
   CreatePost: 20,
   EditPost: 15,
   DeletePost: 10,

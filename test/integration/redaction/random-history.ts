@@ -2,7 +2,7 @@ import { fingerprintOf } from '../../../src/actors/decider.ts';
 import type { Command } from '../../../src/actors/decider.ts';
 import type { EventLog, NonEmpty, RecordedCommit } from '../../../src/events/event-log.ts';
 import type { EventType, UserEvent } from '../../../src/events/event-types.ts';
-import { userStreamOf } from '../../../src/events/ids.ts';
+import { userStreamOf, userIdOf } from '../../../src/events/ids.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 import { decider } from '../../../src/network/commands.ts';
 import type { UserState } from '../../../src/network/commands.ts';
@@ -15,6 +15,9 @@ import type { Past, Turn } from './choices.ts';
 import { nextAnnouncementEvent } from './random-announcements.ts';
 import { generators, weights } from './random-commands.ts';
 import { nextInvitationEvent } from './random-invitations.ts';
+import { handleOfUser } from './random-remote.ts';
+import type { Handle } from '../../../src/platform/handle.ts';
+import { isRemoteHandle } from '../../../src/text/addresses.ts';
 
 export interface History {
   readonly log: EventLog;
@@ -24,11 +27,11 @@ export interface History {
 }
 
 const steps = 2_500;
-const concurrentUsers = 5;
+const concurrentUsers = 6;
 
 /** Decides random commands with the real decider. A new user registers for each one who leaves. */
 export async function writeRandomHistory(seed: number): Promise<History> {
-  const { log, userId, startRun } = createWriter();
+  const { log, startRun } = createWriter();
   const choices = createChoices(seed);
   const { pick, below } = choices;
   const round = (Object.keys(generators) as Command['type'][]).flatMap((type) => Array.from({ length: weights[type] ?? 5 }, () => type));
@@ -95,8 +98,9 @@ export async function writeRandomHistory(seed: number): Promise<History> {
     const time = startTime + (step + below(200)) * 100;
     const present = users.filter(({ standing }) => standing !== 'deleted');
     if (present.length < concurrentUsers) {
-      users.push(decider.initial(userId(users.length)));
-      await send('RegisterUser', turnOf(users.at(-1)!, time));
+      const handle = handleOfUser(users.length) as Handle;
+      users.push(decider.initial(userIdOf(handle, log.namespace)));
+      await send(isRemoteHandle(handle) ? 'StoreRemoteActor' : 'RegisterUser', turnOf(users.at(-1)!, time));
       continue;
     }
     // Commands whose preconditions are rarely met get extra attempts.
@@ -104,8 +108,8 @@ export async function writeRandomHistory(seed: number): Promise<History> {
     const [type, user] = [pick(unused) ?? pick(round)!, pick(choices.oneIn(20) ? users : present)!];
     if (step % 100 === 50) await changeAnnouncement(turnOf(user, time));
     if (step % 100 === 0) await changeInvitation(turnOf(user, time));
-    // The first two users stay, so that their content is erased only by its own rules.
-    if (users.indexOf(user) >= 2 || !/^Delete\w*Account$/.test(type)) await send(type, turnOf(user, time));
+    // The first three users stay, so that their content is erased only by its own rules.
+    if (users.indexOf(user) >= 3 || !/^Delete\w*Account$/.test(type)) await send(type, turnOf(user, time));
   }
   return { log, commits: await readAll(log), commandTypes };
 }

@@ -1,5 +1,6 @@
-import { extractEntities } from '../../../src/text/entities.ts';
+import { mentionedHandles } from '../../../src/network/content/posts/details.ts';
 import type { Turn } from './choices.ts';
+import { remoteContent } from './random-remote.ts';
 
 /** Makes up the fields of `CreatePost`. */
 export function newPost(turn: Turn) {
@@ -10,6 +11,7 @@ export function newPost(turn: Turn) {
     ...(oneIn(3) && { inReplyTo: anyPost(turn) }),
     details: {
       ...editableDetails(turn),
+      ...remoteContent(turn),
       visibility: pick([undefined, undefined, 'unlisted', 'followers']),
       ...(oneIn(2) && { media: [image(), { ...image(), playback: { type: 'audio', durationMs: 1_000 } }] }),
       ...(oneIn(4) && { quote: anyPost(turn) }),
@@ -34,9 +36,10 @@ export function newEdit(turn: Turn) {
     text: textOf(turn),
     asked: '',
     preview: oneIn(2) && all('LinkPreviewAttached').findLast(({ postId }) => postId === post.postId)?.preview,
-    formerHandles: extractEntities(versions.at(-1)!.text).handles,
+    formerHandles: mentionedHandles(versions.at(-1)!),
     details: {
       ...editableDetails(turn),
+      ...remoteContent(turn, post.details?.remote?.uri),
       visibility,
       ...(media.length > 0 && { media }),
       ...(poll && oneIn(2) && { poll: { ...poll, options: [marker(), marker()] } }),
@@ -64,7 +67,8 @@ export function anyPost({ any }: Turn) {
 
 const textOf = ({ marker, any }: Turn) => `${marker()} #${marker()} @${marker()} @${any('UserRegistered')!.handle}`;
 
-const editableDetails = ({ oneIn, marker, below }: Turn) => ({
+const editableDetails = ({ oneIn, marker, below, any }: Turn) => ({
+  ...(oneIn(4) && { mentions: [any('UserRegistered')!.handle, `${marker()}@remote.example`] }),
   ...(oneIn(3) && { contentWarning: marker(), sensitive: true, language: marker() }),
   ...(oneIn(2) && { data: JSON.stringify({ note: marker(), run: { meters: oneIn(4) ? 'invalid' : below(9_000) } }) }),
 });

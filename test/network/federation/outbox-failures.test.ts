@@ -5,7 +5,6 @@ import { startScriptedPeer } from '../../support/federation/scripted-peer.ts';
 import type { ScriptedPeer } from '../../support/federation/scripted-peer.ts';
 import { startFederatedSystem } from '../../support/federation/system.ts';
 import type { FederatedSystem } from '../../support/federation/system.ts';
-import { password } from '../../support/lived-in/people.ts';
 import { signUp } from '../../support/user-client.ts';
 import type { UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -28,8 +27,8 @@ afterAll(async () => {
 beforeEach(forgetDeliveries);
 
 async function forgetDeliveries(): Promise<void> {
-  flaky.intercept = undefined;
   await system.settled();
+  flaky.intercept = undefined;
   for (const { received, requests } of [healthy, flaky]) received.length = requests.length = 0;
 }
 
@@ -100,7 +99,8 @@ test('nothing is queued for a server that has failed for a week, until it makes 
   await sql("update starling.federation_peers set failing_since = failing_since - interval '8 days' where host = $1");
   await ada.post('Missed');
   await system.settled();
-  await flaky.user('cy').send(system, 'Follow', `${system.origin}/users/ada`);
+  // A gateway checks once a minute whether a sender was failing, and the second one has not heard from this server yet.
+  await flaky.user('cy').send({ origin: system.origin, url: system.urls[1] }, 'Follow', `${system.origin}/users/ada`);
   await deliveredTo(flaky).toEqual(['Create Last attempt', 'Accept']);
   await ada.post('Welcome back');
   await deliveredTo(flaky).toContain('Create Welcome back');
@@ -115,7 +115,7 @@ test('deletions reach the shared inbox of a server whose only follower has left'
   await forgetDeliveries();
   await ben.post('Not for them');
   await ben.act('deletePost', `id: "${id}"`);
-  expect(await ben.act('deleteAccount', `password: "${password}"`)).toBeUndefined();
+  expect(await ben.act('deleteAccount', 'password: "correct horse battery"')).toBeUndefined();
   await deliveredTo(flaky).toEqual(['Delete', 'Delete']);
   expect(flaky.requests).toEqual(['POST /inbox', 'POST /inbox']);
 });

@@ -11,7 +11,7 @@ import { freeOrigins, startFederatedSystem } from '../../support/federation/syst
 import type { FederatedSystem } from '../../support/federation/system.ts';
 import { createFreshData, freshData } from '../../support/fresh-data.ts';
 import { importerFor } from '../../support/imported-history.ts';
-import { tokenOf } from '../../support/lived-in/log-in.ts';
+import { gql } from '../../support/graphql-client.ts';
 import { createTempDir } from '../../support/temp-dir.ts';
 import { signUp, userClient } from '../../support/user-client.ts';
 import type { UserClient } from '../../support/user-client.ts';
@@ -51,7 +51,8 @@ async function startWithEmptyDatabase(): Promise<void> {
   await rm(join(data, postgresFolder), { recursive: true, force: true });
   await rename(join(await freshData('empty'), postgresFolder), join(data, postgresFolder));
   await start();
-  ada = userClient(origin, 'ada', await tokenOf(origin, 'ada'));
+  const { login } = await gql(origin, 'mutation { login(input: { handle: "ada", password: "correct horse battery" }) { token } }');
+  ada = userClient(origin, 'ada', login.token);
 }
 
 /** Returns what was delivered since the last call. Deliveries are in order, so nothing older can follow a new post. */

@@ -13,6 +13,12 @@ export type Json = Record<string, any>;
 export type ScriptedPeer = Awaited<ReturnType<typeof startScriptedPeer>>;
 export type ScriptedUser = ReturnType<ScriptedPeer['user']>;
 
+interface Receiver {
+  readonly origin: string;
+  /** The gateway to connect to, if it is not at the public URL. */
+  readonly url?: string;
+}
+
 export function generateKeys() {
   const { privateKey, publicKey } = generateKeyPairSync('rsa', { modulusLength: 2_048 });
   return { privateKey, pem: publicKey.export({ type: 'spki', format: 'pem' }).toString() };
@@ -86,9 +92,9 @@ export async function startScriptedPeer() {
     });
 
     /** Posts to a server's shared inbox, and returns the status. */
-    async function deliver(to: { readonly origin: string }, sent: Json | string): Promise<number> {
+    async function deliver(to: Receiver, sent: Json | string): Promise<number> {
       const [inbox, body] = [`${to.origin}/inbox`, Buffer.from(typeof sent === 'string' ? sent : JSON.stringify(sent))];
-      const response = await fetch(inbox, {
+      const response = await fetch(`${to.url ?? to.origin}/inbox`, {
         method: 'POST',
         body,
         headers: { ...sign(inbox, body), 'content-type': 'application/activity+json' },
@@ -106,7 +112,7 @@ export async function startScriptedPeer() {
       activity,
       deliver,
       /** Delivers a new activity and returns it. Throws unless it is accepted. */
-      async send(to: { readonly origin: string }, type: string, object: unknown, more?: Json): Promise<Json> {
+      async send(to: Receiver, type: string, object: unknown, more?: Json): Promise<Json> {
         const sent = activity(type, object, more);
         const status = await deliver(to, sent);
         if (status !== 202) throw new Error(`${type} got status ${status}`);

@@ -10,6 +10,7 @@ import { clientOf, password, toLiteral } from './site.ts';
 import type { Client, Site } from './site.ts';
 import { writers } from './user-content.ts';
 import type { MarkedUser } from './user-content.ts';
+import { markRemoteContent } from './remote-content.ts';
 
 // Three users create the same content. `keeper` keeps it, `remover` removes each item, and `leaver` deletes the account.
 // The posts of `reported` are deleted too, but moderation holds them.
@@ -23,7 +24,7 @@ export interface MarkedSite {
 }
 
 /** Clients cannot choose these values, so the stored values serve as markers. */
-const generatedFields = new Set(['passwordHash', 'codeHash', 'identity', 'credentialId', 'publicKey']);
+const generatedFields = new Set(['passwordHash', 'codeHash', 'identity', 'credentialId', 'publicKey', 'digest']);
 
 /** Fills every personal field of a new site with a marker, through its APIs. */
 export async function markSite(site: Site): Promise<MarkedSite> {
@@ -51,7 +52,7 @@ export async function markSite(site: Site): Promise<MarkedSite> {
 
   async function markGeneratedValues(fate: Fate, owner: string): Promise<void> {
     for (const { name, field, value, handle } of await readPersonalValues(site))
-      if (handle === owner && generatedFields.has(field)) markers.add(fate, `${handle}: ${name}`, value as string);
+      if (handle?.split('@')[0] === owner && generatedFields.has(field)) markers.add(fate, `${handle}: ${name}`, value as string);
   }
 
   expect(await runScripted(['user', 'create', 'operator', '--data', site.directory], `${password}\n`)).toMatchObject({ exitCode: 0 });
@@ -71,6 +72,7 @@ export async function markSite(site: Site): Promise<MarkedSite> {
   await leaver.upload('unposted image');
   await leaver.send('updateProfile', { name: leaver.mark('second name') });
   await keeper.send('setPrivateNote', { handle: 'leaver', text: leaver.mark("another user's note") });
+  removals.push(await markRemoteContent(site, markers));
   await markModeration(operator, leaver, markers);
   await markHeldPosts(operator, keeper, await signUp('reported', 'kept', 'kept'));
   removals.push(await markAdministration(operator, site, markers));

@@ -10,6 +10,8 @@ import { serverKey } from '../server-api.ts';
 import { startSmtpServer } from '../smtp-server.ts';
 import type { SmtpServer } from '../smtp-server.ts';
 import { tempDir } from '../temp-dir.ts';
+import { startScriptedPeer } from '../federation/scripted-peer.ts';
+import type { ScriptedPeer } from '../federation/scripted-peer.ts';
 
 export const password = 'correct horse battery';
 
@@ -18,6 +20,7 @@ export interface SiteServices {
   readonly env: Readonly<Record<string, string>>;
   readonly smtp: SmtpServer;
   readonly provider: TestProvider;
+  readonly peer: ScriptedPeer;
 }
 
 /** A running server or local cluster. */
@@ -46,10 +49,14 @@ export async function startSiteServices(): Promise<SiteServices> {
   provider.open(`${smtp.settings.publicUrl}/provider`);
   const linked = await startLinkedSite();
   onTestFinished(() => linked.close());
+  const peer = await startScriptedPeer();
+  onTestFinished(peer.stop);
   const extension = join(await tempDir('extension'), 'marks.mjs');
   await writeFile(extension, extensionSource);
   const env = {
     STARLING_EXTENSION: extension,
+    STARLING_FEDERATION: 'true',
+    STARLING_FEDERATION_ORIGINS: peer.origin,
     STARLING_INTERNET_ACCESS: 'none',
     STARLING_MAIL: smtp.settings.mail,
     STARLING_OIDC: provider.address,
@@ -59,7 +66,7 @@ export async function startSiteServices(): Promise<SiteServices> {
     STARLING_RATES: 'off',
     STARLING_SERVER_KEYS: serverKey,
   };
-  return { env, smtp, provider };
+  return { env, smtp, provider, peer };
 }
 
 export interface Client {

@@ -15,7 +15,7 @@ export type RemoteActorChanged = {
   readonly uriHash: string;
   /** A hash of the details and the profile, to recognize a document that changes nothing. */
   readonly digest: string;
-  /** Absent once it is erased. */
+  /** Absent once the account is erased. */
   readonly actor?: ActorDetails;
 };
 
@@ -25,12 +25,22 @@ export function isActorDetails(value: unknown): value is ActorDetails {
 
 const actorKey = () => 'remote actor';
 
+/** A recovery to an earlier point makes a former version the current one, and the account must still be reachable then. */
+function keepOnlyAddresses({ actor, ...event }: RemoteActorChanged): RemoteActorChanged {
+  if (actor === undefined) return event;
+  const { uri, locked } = actor.shown;
+  return { ...event, digest: '', actor: { ...actor, shown: { uri, url: uri, locked } } };
+}
+
 export const remoteActorEvents = {
   RemoteActorChanged: defineEvent<RemoteActorChanged, [string, string, ActorDetails | null]>({
     version: 1,
     generation: 5,
     personal: ['digest', 'actor'],
-    redaction: { ends: actorKey, rules: [{ fields: ['digest', 'actor'], until: actorKey }] },
+    redaction: {
+      ends: actorKey,
+      rules: [{ fields: ['digest', 'actor'], until: actorKey, redact: keepOnlyAddresses }, { fields: ['digest', 'actor'] }],
+    },
     toFields: ({ uriHash, digest, actor = null }) => [uriHash, digest, actor],
     fits: ([uriHash, digest, actor, ...rest]) =>
       isId(uriHash) && isText(digest) && (actor === null || isActorDetails(actor)) && rest.length === 0,

@@ -22,7 +22,7 @@ const text = `
     where sender is null or exists (select from ${live}.users
       where id = sender and host is null and (is_retraction or not ${hasChosen('users.id', 'localOnly')}) offset 0)),
   recipients as materialized (
-    select distinct number, server as host, case when broadcast is null then inbox else coalesce(shared_inbox, inbox) end as inbox
+    select distinct number, server as host, case when broadcast is null then inbox else coalesce(shared_inbox, inbox) end as inbox, shared_inbox
     from outgoing, lateral (
       select unnest(addressees) as id, false as is_follower
       union all select follower, true from ${live}.follows where broadcast is not null and followee = sender and follows.place < outgoing.place) wanted,
@@ -35,10 +35,10 @@ const text = `
     insert into starling.federation_deliveries (host, place, number, inbox, sender, publisher, job, is_retraction, created_at, expires_at)
     select host, place, number, inbox, sender, publisher, job, coalesce(is_retraction, false), to_timestamp(time / 1000),
       now() + interval '${limits.federationRetryMs} ms'
-    from (table recipients union all table earlier) everyone join outgoing using (number) returning host, inbox, sender, is_retraction),
+    from (select number, host, inbox from recipients union table earlier) everyone join outgoing using (number) returning host),
   reached as (
-    insert into starling.federation_reach select distinct on (sender, host) sender, host, inbox from queued
-    where sender is not null and not is_retraction on conflict do nothing)
+    insert into starling.federation_reach select distinct on (sender, host) sender, host, coalesce(shared_inbox, inbox)
+    from recipients join outgoing using (number) where sender is not null and is_retraction is not true on conflict do nothing)
   insert into starling.federation_peers as peer (host, due_at) select distinct host, now() from queued order by host
   on conflict (host) do update set due_at = greatest(least(peer.due_at, now()), peer.paused_until), expires_at = excluded.expires_at`;
 

@@ -17,7 +17,7 @@ const assumedSide = 640;
  * @param shownBy The URI of the post or actor. It makes the id unique, so that access to an image depends on one post alone.
  */
 export function readImage(value: unknown, shownBy: string): Image | undefined {
-  const document = documentOf(value) ?? { type: 'Image', url: value };
+  const document = findWidest(documentsOf(value)) ?? { type: 'Image', url: value };
   const source = readFileUrl(document);
   if (source === undefined || !isImageDocument(document, source)) return undefined;
   const { width, height, blurhash } = document;
@@ -33,6 +33,11 @@ export function readImage(value: unknown, shownBy: string): Image | undefined {
     source,
   };
 }
+
+/** PeerTube lists an avatar in several sizes, starting with the smallest. */
+const findWidest = (sizes: readonly Document[]): Document | undefined => sizes.toSorted((a, b) => widthOf(b) - widthOf(a))[0];
+
+const widthOf = ({ width }: Document): number => (isSide(width) ? width : 0);
 
 export const readFileUrl = (attachment: Document): string | undefined => uriOf(attachment['url'] ?? attachment['href']);
 

@@ -52,6 +52,7 @@ test.each([
     [
       'AnswerAppeal',
       'Appeal',
+      'ApplyDomainMeasure',
       'BlockUser',
       'CancelScheduledPost',
       'ChangePassword',
@@ -106,7 +107,7 @@ test.each([
   ],
   ['follows', ['FollowUser']],
   ['posts', ['Repost']],
-  ['profile', ['ChangeFaces', 'UpdateProfile']],
+  ['profile', ['ChangeFaces', 'StoreRemoteActor', 'UpdateProfile']],
 ] as const)('the policy %s applies to exactly these commands', (policy, types) => {
   expect(commandsWith(policy).toSorted()).toEqual(types);
 });
