@@ -78,6 +78,11 @@ export function newTimedId(clock: Clock, random: Random): string {
   return uuidV7({ msecs: clock.now(), random: random.bytes(16) });
 }
 
+/** Returns the UUIDv7 that has this time and is otherwise determined by the first 16 bytes of `digest`. */
+export function deriveTimedId(time: number, digest: Uint8Array): string {
+  return uuidV7({ msecs: time, random: digest.subarray(0, 16) });
+}
+
 export function isTimedId(text: string): boolean {
   return uuid7.test(text);
 }

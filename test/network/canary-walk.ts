@@ -32,6 +32,12 @@ subscribe('fastify.initialization', (message) => {
   });
 });
 
+/** Call this before starting a system. Test files share this module, and the routes depend on the settings. */
+export function forgetRoutes(): void {
+  routes.clear();
+  declaredRoutes.clear();
+}
+
 /**
  * Almost every path leads to these types. They are expanded fully only under the root field `below`. Elsewhere, only scalars and `near` are
  * selected.

@@ -27,6 +27,10 @@ import { outboundStream } from '../../src/network/instance/outbound/events.ts';
 import { upgradeExemptionStream } from '../../src/network/instance/rate-limits/events.ts';
 import { conversationIdOf } from '../../src/network/messaging/direct-messages/events.ts';
 import { recordAttempt } from '../../src/operations/erase/history.ts';
+import { storeRemoteActor } from '../support/federation/remote-account.ts';
+import { userIdOf } from '../../src/events/ids.ts';
+import { domainRulesStream } from '../../src/network/federation/domains/events.ts';
+import { serverIdentityStream } from '../../src/network/federation/server/events.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const digestOf = (text: string) => hash('sha256', text, 'base64url');
@@ -47,6 +51,7 @@ test('data from every feature stays consistent through a backup, a restore and l
 
   const [{ token }] = await signUp(system.urls[0], ...handles, friend);
   for (const handle of handles) await doEverything(system, handle);
+  await addRemoteData(system);
   await system.setRegistration('INVITED');
   await system.runJob({ job: 'set-operator', arguments: { handle: handles[0] } }, quiet);
   await eventually(async () => (await gql(system!.urls[0], '{ viewerRole }', {}, token)).viewerRole, 'the role arrives');
@@ -124,6 +129,41 @@ async function inspect(system: WholeSystem, token: string | undefined) {
     announcements { text viewerDismissed }
     homeTimeline { edges { node { text visibility } } } notifications { edges { node { kind } } } }`;
   return { faults: faults.flatMap(({ examples }) => examples), seen: await gql(system.urls[1], query, {}, token) };
+}
+
+/** The system does not federate, so nothing is sent. */
+async function addRemoteData({ node }: WholeSystem): Promise<void> {
+  const { say, idOf, newId, clock } = createTown(node, node.random, quiet.signal);
+  const store = storeRemoteActor('bob', { bio: 'said_formerly' });
+  const userId = userIdOf(store.handle, node.log.namespace);
+  const execute = async (type: Command['type'], fields: object, sender = userId) =>
+    expect((await node.commands.send(sender, { type, ...fields } as Command)).reply, type).toMatchObject({ outcome: 'accepted' });
+  for (const version of [store, storeRemoteActor('bob')]) await execute('StoreRemoteActor', version);
+
+  const poll = { options: ['tea', 'cake'], multiple: true, seconds: 3_600, endsAt: clock.now() + 3_600_000 } as const;
+  const { post } = await say(friend, 'Which?', { poll });
+  await execute('Vote', { ...post, choices: [0], isLate: false });
+  await execute('Vote', { ...post, choices: [0, 1], isLate: false, addsChoice: true });
+  const [postId, remote] = [newId(), { uri: 'https://remote.example/said_remotely', url: 'https://remote.example/' }];
+  await execute('CreatePost', { postId, text: 'said_remotely', details: { remote, mentions: [friend] }, closed: false });
+  await execute('DeletePost', { postId, authorId: userId });
+  await execute('MakeReport', { reportId: newId(), userId, reason: 'Spam', forward: true }, idOf(friend));
+  await execute('ApplyDomainMeasure', { measure: 'limit', byOperator: true });
+
+  const [time, domain] = [clock.now(), 'spam.example'];
+  await node.log.append(serverIdentityStream, 'no-stream', {
+    time,
+    events: [{ type: 'ServerKeyCreated', origin: 'https://starling.example', sealedKey: 'sealed' }],
+  });
+  await node.log.append(domainRulesStream, 'no-stream', {
+    time,
+    events: [
+      { type: 'DomainRuleSet', domain, severity: 'suspend', rejectMedia: false, rejectReports: false, comment: '' },
+      { type: 'DomainRuleRemoved', domain },
+      { type: 'AllowListEnabled' },
+      { type: 'AllowListDisabled' },
+    ],
+  });
 }
 
 async function doEverything({ node }: WholeSystem, handle: (typeof handles)[number]): Promise<void> {

@@ -20,15 +20,23 @@ describe('features', () => {
     /^(?:extension|(?!model|visibility|extension)[\w-]+\/[\w-]+)$/.test(path),
   );
 
-  it.for(folders)('%s is registered, with its resolvers and its export', (folder) => {
-    expect(read('features.ts')).toContain(`./${folder}/feature.ts`);
-    for (const file of ['resolvers.ts', 'export.ts'].filter((name) => existsSync(new URL(`${folder}/${name}`, network))))
-      expect(read(`${folder}/feature.ts`)).toContain(`import('./${file}')`);
-  });
+  // Federation is one adapter, whose tests follow activities across its folders. Only the folders that declare something are registered.
+  const isFederation = (folder: string) => folder.startsWith('federation/');
+  const declaresSomething = (folder: string) =>
+    readdirSync(new URL(folder, network)).some((file) => /^(?:feature|events|commands|tables?|resolvers|export)\.ts$/.test(file));
+
+  it.for(folders.filter((folder) => !isFederation(folder) || declaresSomething(folder)))(
+    '%s is registered, with its resolvers and its export',
+    (folder) => {
+      expect(read('features.ts')).toContain(`./${folder}/feature.ts`);
+      for (const file of ['resolvers.ts', 'export.ts'].filter((name) => existsSync(new URL(`${folder}/${name}`, network))))
+        expect(read(`${folder}/feature.ts`)).toContain(`import('./${file}')`);
+    },
+  );
 
   it.for(folders)('%s has tests under its name', (folder) => {
     const has = (file: string) => existsSync(new URL(`${folder}/${file}`, network));
-    const own = testFiles.filter((path) => path.includes(folder.split('/').at(-1)!));
+    const own = testFiles.filter((path) => path.includes(folder.split('/').at(isFederation(folder) ? 0 : -1)!));
     if (has('commands.ts')) expect(own).toContain(`${folder}/commands.test.ts`);
     expect(own.filter((path) => !path.endsWith('/commands.test.ts'))).not.toEqual([]);
   });

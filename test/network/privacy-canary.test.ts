@@ -23,7 +23,7 @@ import { formOf, sample, upload } from '../support/images.ts';
 import { eventually } from '../support/wait-for.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
-import { declaredRoutes, fieldsOf, pathsOf, walk } from './canary-walk.ts';
+import { declaredRoutes, fieldsOf, forgetRoutes, pathsOf, walk } from './canary-walk.ts';
 import type { Values } from './canary-walk.ts';
 
 // Ada writes private content, each item with a unique canary word. Every reader then crawls every API, and may find only the canaries meant
@@ -55,6 +55,7 @@ const owned = new Map<string, { list: string; listNumber: string; tracker: strin
 const walked = new Map<string, Map<string, string>>();
 
 beforeAll(async () => {
+  forgetRoutes();
   system = await startWholeSystem({ ...settings, logger: pino({ level: 'debug' }, { write: (line) => void logLines.push(line) }) });
   const [url] = system.urls;
   const [author, follower, named, former] = await signUp(url, 'ada', 'follower', 'named', 'former');

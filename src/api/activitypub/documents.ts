@@ -1,12 +1,10 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { UserId } from '../../events/ids.ts';
-import { parseNumericId } from '../../events/position.ts';
 import type { Routes } from '../../gateway/http/server.ts';
-import { findPostIdAt } from '../../network/content/posts/position-queries.ts';
 import { writeServerActor } from '../../network/federation/documents/actor.ts';
 import { wrap } from '../../network/federation/documents/content.ts';
 import { withContext } from '../../network/federation/documents/context.ts';
-import { collectionNames, getActor, getCollection, getObject } from '../../network/federation/documents/service.ts';
+import { collectionNames, getActor, getCollection, getObject, getPostByNumber } from '../../network/federation/documents/service.ts';
 import type { Served } from '../../network/federation/documents/service.ts';
 import { ActivityRefused } from '../../network/federation/inbox/incoming.ts';
 import { activityMediaType } from '../../network/federation/protocol/document.ts';
@@ -25,13 +23,7 @@ const sharedRoutes: Readonly<Record<string, Serve>> = {
   '/users/:handle': serveActor,
   '/@:handle': serveActor,
   '/objects/:id': (services, { id }, reader) => getObject(services, id!, reader),
-  async '/@:handle/:number'(services, { number }, reader) {
-    const position = parseNumericId(services.logId, number!);
-    const id = position && (await findPostIdAt(services.database, position));
-    const served = id ? await getObject(services, id, reader) : undefined;
-    // Numbers can be guessed, so they must not reveal that there was a post.
-    return served === 'gone' ? undefined : served;
-  },
+  '/@:handle/:number': (services, { number }, reader) => getPostByNumber(services, number!, reader),
 };
 
 const ownRoutes: Readonly<Record<string, Serve>> = {

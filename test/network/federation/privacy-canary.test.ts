@@ -11,7 +11,7 @@ import { upload } from '../../support/images.ts';
 import { signUp } from '../../support/user-client.ts';
 import type { CreatedPost, UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { pathsOf, walk } from '../canary-walk.ts';
+import { forgetRoutes, pathsOf, walk } from '../canary-walk.ts';
 
 // The canary test for other servers. Each reader has a server of their own, and may receive and fetch only the canary words meant for them.
 // The tests share state and must run in order.
@@ -37,6 +37,7 @@ let ada: UserClient, ben: UserClient, hermit: UserClient;
 let adaUri: string;
 
 beforeAll(async () => {
+  forgetRoutes();
   for (const name of names) readers[name] = (peers[name] = await startScriptedPeer()).user(name);
   const logger = pino({ level: 'debug' }, { write: (line) => void logLines.push(line) });
   system = await startFederatedSystem(

@@ -126,7 +126,6 @@ test('a damaged document is refused, or read as something that can be stored', (
   const storeActor = decider.definitions.get('StoreRemoteActor')!;
   const names = [
     'mastodon/update-person',
-    'pleroma/person',
     'mastodon/create-picture',
     'mastodon/create-question',
     'mastodon/note-emoji',

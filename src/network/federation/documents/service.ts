@@ -22,6 +22,8 @@ import { wrap } from './content.ts';
 import { writePost } from './post.ts';
 import { parseMessageId } from '../../messaging/direct-messages/events.ts';
 import { writeMessage } from '../messages/document.ts';
+import { parseNumericId } from '../../../events/position.ts';
+import { findPostIdAt } from '../../content/posts/position-queries.ts';
 
 /** What other servers can fetch. `gone` means status 410, and undefined means 404. */
 export type Served = Document | 'gone' | undefined;
@@ -75,6 +77,14 @@ export async function getObject(services: FederatingServices, id: string, reader
   if (post.remote || (await isLocalOnly(services, post.author.id))) return undefined;
   if (reader) await recordReach(services.database, post.author.id, reader);
   return writePost(services, post);
+}
+
+export async function getPostByNumber(services: FederatingServices, number: string, reader: UserId | null): Promise<Served> {
+  const position = parseNumericId(services.logId, number);
+  const id = position && (await findPostIdAt(services.database, position));
+  const served = id ? await getObject(services, id, reader) : undefined;
+  // Numbers can be guessed, so they must not reveal that there was a post.
+  return served === 'gone' ? undefined : served;
 }
 
 async function wasDeletedPost(db: Queryable, id: PostId): Promise<boolean> {

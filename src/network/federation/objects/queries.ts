@@ -1,5 +1,5 @@
-import { v7 as uuidV7 } from 'uuid';
 import { hash } from 'node:crypto';
+import { deriveTimedId } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
@@ -23,7 +23,7 @@ export interface KnownObject {
  * the id unique, even if two accounts claim one URI.
  */
 export function remoteObjectId(authorId: UserId, uri: string): PostId {
-  return uuidV7({ msecs: undatedPostTime, random: hash('sha256', `${authorId} ${uri}`, 'buffer').subarray(0, 16) }) as PostId;
+  return deriveTimedId(undatedPostTime, hash('sha256', `${authorId} ${uri}`, 'buffer')) as PostId;
 }
 
 /** Oldest first. */

@@ -38,6 +38,7 @@ export const postUpdates = readModelTable({
   key: ['post_id', 'recipient', 'cause'],
   indexes: { post_news_by_place: '(recipient, place)', post_news_by_cause: '(cause, post_id, recipient)' },
   addedBy: { PostEdited: (edit, about) => (edit.history ? [] : templateRow('EDIT')(edit, about)), PollEnded: templateRow('POLL') },
+  // Remote users get no rows. Their votes can be replaced, so a replay would not find the votes that the rows came from.
   completedBy: `
     select distinct on (1, 2, 3) batch.post_id, notified.id, notified.cause, kind, actor, batch.place, notified_at from batch cross join lateral (
       select user_id as id, 'repost' as cause, place from schema.reposts where kind = 'EDIT' and post_id = batch.post_id and user_id <> actor
@@ -47,6 +48,7 @@ export const postUpdates = readModelTable({
         and batch.place in (${selectRewordings('schema', 'batch.post_id')})
       union all select actor, 'poll', 0 where kind = 'POLL') notified
     where notified.place < batch.place and not exists (select from schema.absences where user_id = notified.id and state <> 'suspended')
+      and not exists (select from schema.users where users.id = notified.id and host is not null)
     order by 1, 2, 3, batch.place`,
   removedBy: {
     PostDeleted: ({ postId }) => [{ post_id: postId }, { cause: postId }],

@@ -1,0 +1,65 @@
+import assert from 'node:assert/strict';
+import { expect, test } from 'vitest';
+import type { Command } from '../../../../src/actors/decider.ts';
+import { decider } from '../../../../src/network/commands.ts';
+import { storeRemoteActor } from '../../../support/federation/remote-account.ts';
+import { ann, annRegistered, given, registerAnn } from '../../../support/given.ts';
+
+const store = storeRemoteActor('ann');
+const update = storeRemoteActor('ann', { bio: 'New' });
+const first = decider.decide(store, decider.initial(ann));
+assert(first.accepted);
+const stored = first.events;
+
+test('creates a locked account', () => {
+  expect(stored.map(({ type }) => type)).toEqual(['UserRegistered', 'AccountLocked', 'RemoteActorChanged', 'ProfileChanged']);
+});
+
+test('records a profile only if it has changed', () => {
+  given(...stored)
+    .when(store)
+    .isAcceptedWithNothingToRecord();
+  given(...stored)
+    .when(update)
+    .isAcceptedWith(expect.objectContaining({ type: 'RemoteActorChanged' }), { type: 'ProfileChanged', ...update.profile });
+});
+
+test('ignores the updates of a suspended account', () =>
+  given(...stored, { type: 'AccountSuspended' })
+    .when(update)
+    .isAcceptedWithNothingToRecord());
+
+test('does not bring back a deleted account', () =>
+  given(...stored, { type: 'AccountDeleted' })
+    .when(store)
+    .isRejectedWith('user-not-found'));
+
+test('never gives a handle to another URI', () => {
+  const namesake = storeRemoteActor('ann', { uri: 'https://remote.example/users/2' });
+  for (const past of [stored, [...stored, { type: 'AccountDeleted' } as const], [annRegistered]])
+    given(...past)
+      .when(namesake)
+      .isRejectedWith('handle-taken');
+});
+
+test('local and remote handles cannot be registered as each other', () => {
+  expect(decider.definitions.get('StoreRemoteActor')!.parse({ ...store, handle: 'ann' })).toBeUndefined();
+  expect(decider.definitions.get('RegisterUser')!.parse({ ...registerAnn, handle: store.handle })).toBeUndefined();
+});
+
+test.for([
+  'ChangePassword',
+  'ResetWaysIn',
+  'MakeRecoveryCode',
+  'RecoverAccount',
+  'RecordResetLink',
+  'RecordEmailAddress',
+  'AddPasskey',
+  'LinkIdentity',
+  'LinkExternalId',
+  'SetRole',
+])('a remote account rejects %s, even from an operator', (type) =>
+  given(...stored)
+    .when({ type, byOperator: true } as Command)
+    .isRejectedWith('remote-account'),
+);
