@@ -77,6 +77,7 @@ export { remoteObjectsFeature } from './federation/objects/feature.ts';
 export { federationOutboxFeature } from './federation/outbox/feature.ts';
 export { remoteContentFeature } from './federation/remote-content/feature.ts';
 export { federationTasksFeature } from './federation/tasks/feature.ts';
+export { federatedQuotesFeature } from './federation/quotes/feature.ts';
 export { serverIdentityFeature } from './federation/server/feature.ts';
 
 export { dashboardFeature } from './reporting/dashboard/feature.ts';

@@ -12,6 +12,7 @@ import { serverActorUri } from '../../network/federation/protocol/local-uris.ts'
 import type { FederatingServices } from '../../network/federation/server/services.ts';
 import type { MaybePromise } from '../../platform/maybe-promise.ts';
 import { sendRefusal, toPeerRequest, toRefusal } from './peer-request.ts';
+import { getQuoteAuthorization } from '../../network/federation/quotes/documents.ts';
 
 type Params = Readonly<Record<string, string>>;
 type Serve = (services: FederatingServices, params: Params, reader: UserId | null) => MaybePromise<Served>;
@@ -27,6 +28,7 @@ const sharedRoutes: Readonly<Record<string, Serve>> = {
 };
 
 const ownRoutes: Readonly<Record<string, Serve>> = {
+  '/quote-authorizations/:id': (services, { id }) => getQuoteAuthorization(services, id!),
   '/actor': writeServerActor,
   '/actor/outbox': ({ federation }) => ({
     id: `${serverActorUri(federation.origin)}/outbox`,

@@ -15,6 +15,9 @@ import { verifyMoveTask } from './moves/incoming.ts';
 import { movePublisher, transferAfterMove } from './moves/outgoing.ts';
 import { syncRedirectTask, watchRedirect } from './moves/redirects.ts';
 import { transferTask } from './moves/transfer.ts';
+import { sendTotalsAfterVote, sendTotalsTask, votePublisher } from './polls/outgoing.ts';
+import { quotePublisher, refreshRevokedQuote } from './quotes/publisher.ts';
+import { reportPublisher } from './reports/publisher.ts';
 
 export const publishers: readonly Publisher<unknown>[] = [
   profilePublisher,
@@ -24,9 +27,19 @@ export const publishers: readonly Publisher<unknown>[] = [
   answerPublisher,
   relationPublisher,
   messagePublisher,
+  votePublisher,
+  quotePublisher,
+  reportPublisher,
 ];
 
-export const reactions: readonly Reaction[] = [leaveWhenLocalOnly, transferAfterMove, watchRedirect, watchPendingFollow];
+export const reactions: readonly Reaction[] = [
+  leaveWhenLocalOnly,
+  transferAfterMove,
+  watchRedirect,
+  watchPendingFollow,
+  sendTotalsAfterVote,
+  refreshRevokedQuote,
+];
 
 export const tasks: readonly Task<unknown>[] = [
   leaveFediverseTask,
@@ -39,4 +52,5 @@ export const tasks: readonly Task<unknown>[] = [
   fetchProfileTask,
   fetchRepostTask,
   repeatFollowTask,
+  sendTotalsTask,
 ];

@@ -5,9 +5,9 @@ import type { Fedify } from '../../support/federation/fedify.ts';
 import { relatedHandles, messageTexts, readPost, repliesTo, arrivesAtHome } from '../../support/federation/reads.ts';
 import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
 import type { FederatedSystem } from '../../support/federation/system.ts';
-import { upload } from '../../support/images.ts';
+import { upload, download } from '../../support/images.ts';
 import { signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import type { UserClient, CreatedPost } from '../../support/user-client.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
 
 let system: FederatedSystem;
@@ -124,4 +124,70 @@ test('blocks work in both directions', async () => {
   await fedify.send(adaUri, new vocab.Block({ ...fedify.own(), object: blocked.actorId }));
   await system.caughtUp();
   expect(await ben.act('follow', `handle: "${fedify.handle}"`)).toBe('blocked');
+});
+
+test("ada votes in fay's poll, which has six options, no end and a custom emoji", async () => {
+  const exclusiveOptions = 'abcdef'.split('').map((name) => new vocab.Note({ name, replies: new vocab.Collection({ totalItems: 2 }) }));
+  const tags = [new vocab.Emoji({ name: ':owl:', icon: new vocab.Image({ url: new URL('/owl.png', fedify.uri) }) })];
+  const object = new vocab.Question({
+    id: new URL('/polls/1', fedify.uri),
+    attribution: fedify.uri,
+    to: vocab.PUBLIC_COLLECTION,
+    content: 'Pick :owl:',
+    exclusiveOptions,
+    tags,
+  });
+  await fedify.send(adaUri, new vocab.Create({ ...fedify.own(), object }));
+  const { id } = await arrivesAtHome(ada, 'Pick');
+  expect(await ada.act('vote', `id: "${id}", choices: [5]`)).toBeUndefined();
+
+  const vote = await objectOf(fedify.take(vocab.Create));
+  expect([vote.name, vote.replyTargetId, vote.toIds]).toEqual(['f', object.id, [fedify.uri]]);
+  expect(await readPost(ada, id, 'poll { voterCount options { voteCount } } remote { emojis { shortcode } }')).toEqual({
+    poll: { voterCount: 13, options: [2, 2, 2, 2, 2, 3].map((voteCount) => ({ voteCount })) },
+    remote: { emojis: [{ shortcode: 'owl' }] },
+  });
+});
+
+test("fay's quotes follow ada's policy, and ada can revoke one", async () => {
+  async function requestQuote(post: CreatedPost): Promise<string> {
+    const object = new URL(uriOfPost(post));
+    const instrument = fedify.serve(
+      (own) =>
+        new vocab.Note({ ...own, content: `<p>On ${post.id}</p><p>RE: ${object.href}</p>`, quote: object, to: vocab.PUBLIC_COLLECTION }),
+    );
+    return (await fedify.send(adaUri, new vocab.QuoteRequest({ ...fedify.own(), object, instrument }))).id!.href;
+  }
+  const [open, closed] = [await ada.post('Quote me'), await ada.post('Do not quote me', { quotePolicy: 'NOBODY' })];
+  await fedify.take(vocab.Reject, await requestQuote(closed));
+  expect(await readPost(ada, (await arrivesAtHome(ada, `On ${closed.id}`))['id'], 'quote { state }')).toEqual({ quote: null });
+
+  const authorization = (await (
+    await fedify.take(vocab.Accept, await requestQuote(open))
+  ).getResult(fedify.context)) as vocab.QuoteAuthorization;
+  expect([authorization.attributionId?.href, authorization.interactionTargetId?.href]).toEqual([adaUri, uriOfPost(open)]);
+  const { id } = await arrivesAtHome(ada, `On ${open.id}`);
+  expect(await readPost(ada, id, 'text quote { state }')).toEqual({ text: `On ${open.id}`, quote: { state: 'SHOWN' } });
+  await ada.act('revokeQuote', `id: "${id}"`);
+  await fedify.take(vocab.Delete, authorization.id!.href);
+  expect((await download(authorization.id!.href)).status).toBe(404);
+});
+
+test("ada's quote carries fay's authorization until fay deletes it", async () => {
+  const quoted = await create({ content: 'Quotable', to: vocab.PUBLIC_COLLECTION });
+  const post = await ada.post('Well said', { quote: (await arrivesAtHome(ada, 'Quotable'))['id'] });
+  const [request, result] = [await fedify.take(vocab.QuoteRequest, quoted.id!.href), new URL('/stamps/1', fedify.uri)];
+  await fedify.send(adaUri, new vocab.Accept({ ...fedify.own(), object: request.id, result }));
+  const updated = await objectOf(fedify.take(vocab.Update, uriOfPost(post)));
+  expect([updated.quoteId, updated.quoteAuthorizationId]).toEqual([quoted.id, result]);
+
+  await fedify.send(adaUri, new vocab.Delete({ ...fedify.own(), object: result }));
+  expect((await objectOf(fedify.take(vocab.Update, uriOfPost(post)))).quoteId).toBeNull();
+});
+
+test('a report is forwarded only on request, and in the name of the server', async () => {
+  await ada.act('report', `handle: "${fedify.handle}", reason: "For our staff"`);
+  await ada.act('report', `handle: "${fedify.handle}", reason: "For both", forward: true`);
+  const flag = await fedify.take(vocab.Flag, fedify.uri.href);
+  expect([flag.actorId?.href, flag.content]).toEqual([`${system.origin}/actor`, 'For both']);
 });

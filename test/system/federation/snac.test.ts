@@ -76,5 +76,4 @@ describe.skipIf(!hasSnac)('with snac2', () => {
     expect(await snac.api('GET', `statuses/${status.id}`)).toMatchObject({ favourites_count: 1 });
     await snac.mentions('Hello');
   });
-  // NEXT
 });

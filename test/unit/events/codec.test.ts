@@ -238,6 +238,7 @@ const version1: Record<
   AllowListDisabled: written(`["AllowListDisabled",1]`, { type: 'AllowListDisabled' }),
   DomainMeasureApplied: written(`["DomainMeasureApplied",1,"limit"]`, { type: 'DomainMeasureApplied', measure: 'limit' }),
   VoteReplaced: written(`["VoteReplaced",1,"${postId}"]`, { type: 'VoteReplaced', postId }),
+  ReportForwarded: written(`["ReportForwarded",1,"${reportId}","${userId}"]`, { type: 'ReportForwarded', reportId, userId }),
   ServerKeyCreated: [
     `[1,"server-identity",3,8,1763700000123,null,[["ServerKeyCreated",1,"https://social.example","v1.abc"]]]`,
     { ...recordedOf({ type: 'ServerKeyCreated', origin: 'https://social.example', sealedKey: 'v1.abc' }), stream: serverIdentityStream },
@@ -886,6 +887,7 @@ describe('the codec', () => {
       AllowListDisabled: [],
       DomainMeasureApplied: [],
       VoteReplaced: [],
+      ReportForwarded: [],
       ServerKeyCreated: [],
       MembersOnlyEnabled: [],
       MembersOnlyDisabled: [],

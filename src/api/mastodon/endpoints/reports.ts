@@ -10,6 +10,8 @@ import type { Call } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
 import { completeWrite } from '../complete-write.ts';
 import { parseIds } from './accounts.ts';
+import { isSiteFederating } from '../../../network/model/fediverse.ts';
+import { isRemoteHandle } from '../../../text/addresses.ts';
 
 /** Each status becomes a separate report, and counts against the reporter's rate limit. */
 const statusesMax = 10;
@@ -22,11 +24,13 @@ async function report(call: Call) {
   const [statusIds, rules, comment = ''] = [parseIds(call, statusesMax, 'status_ids'), params.list('rule_ids'), params.text('comment')];
   const category = ['spam', 'legal', 'violation'].find((each) => each === params.text('category')) ?? 'other';
   const items = await Promise.all(statusIds.map((numericId) => resolveReportedItem(numericId, context)));
+  const forward = params.flag('forward') === true && isRemoteHandle(user.handle) && isSiteFederating(context.services);
   const filing = reportItems(context, {
     handle: user.handle,
     items: items.filter((item) => item !== undefined),
     category: [category, ...rules.map((rule) => `rule ${rule}`)].join(', '),
     comment,
+    forward,
   });
   const { position, reported } = await completeWrite(context, filing);
   return {
@@ -35,7 +39,7 @@ async function report(call: Call) {
     action_taken_at: null,
     category,
     comment,
-    forwarded: false,
+    forwarded: forward,
     created_at: formatTime(context.services.clock.now()),
     status_ids: statusIds.filter((_, index) => reported.some((item) => item === items[index])),
     rule_ids: rules,

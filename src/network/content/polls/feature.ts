@@ -3,12 +3,14 @@ import { pollCommands } from './commands.ts';
 import { pollErrors } from './errors.ts';
 import { pollEvents } from './events.ts';
 import { pollTables } from './tables.ts';
+import { reportedTotalsState } from './reported-totals.ts';
 
 export const pollsFeature: Feature<'polls'> = {
   events: pollEvents,
   commands: [pollCommands],
   errors: pollErrors,
   tables: pollTables,
+  state: reportedTotalsState,
   resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };

@@ -16,6 +16,7 @@ import { toPollResults, isChosen } from './results.ts';
 import type { PollResults } from './results.ts';
 import type { Tally } from './queries.ts';
 import { checkReach } from '../../identity/privacy/reach.ts';
+import { withReportedTotals } from './reported-totals.ts';
 
 export interface VoteInput extends PostActionInput {
   /** Indexes of options, counted from 0. */
@@ -55,8 +56,11 @@ export async function receiveChoice(context: Context, id: PostId, option: string
 }
 
 /** Returns null, synchronously, if the post has no poll. */
-export function getPollResults(context: Context, { id, poll }: PostRow): MaybePromise<PollResults | null> {
-  return poll ? loadTally(context, id).then((tally) => tally && toPollResults(poll, tally)) : null;
+export function getPollResults(context: Context, { id, poll, remote }: PostRow): MaybePromise<PollResults | null> {
+  if (!poll) return null;
+  return loadTally(context, id).then(
+    async (tally) => tally && toPollResults(poll, remote ? await withReportedTotals(context.services.database, id, tally) : tally),
+  );
 }
 
 function loadTally({ loaders, services, viewerId }: Context, id: PostId): Promise<Tally | null> {

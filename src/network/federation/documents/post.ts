@@ -18,6 +18,10 @@ import { contextFor } from '../server/services.ts';
 import type { FederatingServices } from '../server/services.ts';
 import type { Audience } from '../vocabulary/audience.ts';
 import { writeContent } from './content.ts';
+import { quotePolicyOf } from '../../content/quotes/policy.ts';
+import { writeQuote } from '../quotes/documents.ts';
+import { uriOfUser } from '../server/local-users.ts';
+import { writeQuotePolicy } from '../vocabulary/audience.ts';
 
 /** Writes a local post. The result is the same for every reader, so the caller must check who may see it. Its `data` never leaves. */
 export async function writePost(services: FederatingServices, post: PostRow): Promise<Document> {
@@ -31,14 +35,19 @@ export async function writePost(services: FederatingServices, post: PostRow): Pr
   ]);
   const note = await writeContent(services, { ...post, text: displayTextOf(post, translatorOf(language)), audience, addressees });
   const [tally] = post.poll ? await findTallies(services.database, null, [post.id]) : [];
+  const quote = post.quotedId && (await writeQuote(services, post.id));
+  const content = note.content + (quote?.html ?? '');
   return {
     ...note,
+    ...quote?.properties,
+    content,
+    interactionPolicy: writeQuotePolicy(quotePolicyOf(post), uriOfUser(origin, post.author)),
     id: objectUri(origin, post.id),
     url: postUrl(context, post),
     published: toIsoTime(writtenAt(post)),
     updated: post.edited && toIsoTime(post.edited.at),
     inReplyTo,
-    ...(post.language && { contentMap: { [post.language]: note.content } }),
+    ...(post.language && { contentMap: { [post.language]: content } }),
     ...(post.poll && tally && toQuestion(post.poll, tally)),
   };
 }

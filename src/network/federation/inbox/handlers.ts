@@ -10,10 +10,14 @@ import { handlePinChange } from '../fetches/backfill.ts';
 import { block } from '../relationships/blocks.ts';
 import { handleFollowAnswer } from '../relationships/following.ts';
 import { handleMove } from '../moves/incoming.ts';
+import { handleAuthorizationDelete, handleQuoteAnswer, handleQuoteRequest } from '../quotes/handlers.ts';
 
 /** The handlers of each activity type, in the order in which they are tried. Other activities are acknowledged and dropped. */
 export const activityHandlers: readonly (readonly [type: string, handler: ActivityHandler])[] = [
   ['Follow', handleFollow],
+  ['QuoteRequest', handleQuoteRequest],
+  ['Accept', handleQuoteAnswer],
+  ['Reject', handleQuoteAnswer],
   ['Accept', handleFollowAnswer],
   ['Reject', handleFollowAnswer],
   ['Block', reversibleHandler(block)],
@@ -25,6 +29,7 @@ export const activityHandlers: readonly (readonly [type: string, handler: Activi
   ['Update', handleActorUpdate],
   ['Update', handleNote],
   ['Delete', handleActorDelete],
+  ['Delete', handleAuthorizationDelete],
   ['Delete', handleDelete],
   ['Like', reversibleHandler(like)],
   ['EmojiReact', reversibleHandler(like)],

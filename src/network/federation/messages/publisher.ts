@@ -22,14 +22,12 @@ export const messagePublisher: Publisher<MessageJob> = {
     if (event.type !== 'MessageDeleted') return undefined;
     const text = `select user_id from ${live}.sent_messages sent join ${live}.conversations on conversations.id = sent.conversation
       where sent.id = $1 and (sent.people is null or user_id::text = any(sent.people))`;
-    return database
-      .query<{ user_id: UserId }>({ text, values: [event.messageId] })
-      .then((rows) => ({
-        sender,
-        job: { type: 'Delete', messageId: event.messageId },
-        to: rows.map((row) => row.user_id),
-        isRetraction: true,
-      }));
+    return database.query<{ user_id: UserId }>({ text, values: [event.messageId] }).then((rows) => ({
+      sender,
+      job: { type: 'Delete', messageId: event.messageId },
+      to: rows.map((row) => row.user_id),
+      isRetraction: true,
+    }));
   },
   async write({ type, messageId }, { services, context }) {
     if (type === 'Delete')

@@ -9,9 +9,13 @@ import type { Outgoing, Publisher } from '../outbox/publisher.ts';
 import { publicCollection } from '../protocol/document.ts';
 import { objectUri } from '../protocol/local-uris.ts';
 import { readAudience } from '../vocabulary/audience.ts';
+import { readMembersOnly } from '../../instance/members-only/setting.ts';
+import type { PostRow } from '../../model/post-row.ts';
+import { readDeliveryCheckpoint } from '../outbox/checkpoint.ts';
+import type { FederatingServices } from '../server/services.ts';
 
 export interface PostJob {
-  readonly type: 'Create' | 'Update' | 'Delete' | 'Add' | 'Remove';
+  readonly type: 'Create' | 'Update' | 'Refresh' | 'Delete' | 'Add' | 'Remove';
   readonly postId: PostId;
 }
 
@@ -23,10 +27,12 @@ export const postPublisher: Publisher<PostJob> = {
         if (event.history || !isWrittenHere(event.postId, time)) return undefined;
         return { sender, job: { type: 'Create', postId: event.postId }, broadcast: 'followers', to: addresseesOf(event, namespace) };
       case 'PostEdited':
-        return event.history ? undefined : { ...postUpdate(sender, event.postId), to: newlyMentioned(event, namespace) };
+        return event.history
+          ? undefined
+          : { sender, job: { type: 'Update', postId: event.postId }, broadcast: 'everyone', to: newlyMentioned(event, namespace) };
       case 'PollEnded':
       case 'QuotePolicyChanged':
-        return postUpdate(sender, event.postId);
+        return postRefresh(sender, event.postId);
       case 'PostDeleted':
         return { sender, job: { type: 'Delete', postId: event.postId }, broadcast: 'everyone', isRetraction: true };
       case 'PostPinned':
@@ -42,16 +48,26 @@ export const postPublisher: Publisher<PostJob> = {
     const post = await context.loaders.posts.load(postId);
     if (post === null) return undefined;
     if (type === 'Add' || type === 'Remove') return { activity: { type, object: id, target: `${actor}/featured` } };
+    if (type === 'Refresh' && (await predatesFederation(services, post))) return undefined;
     const note = await writePost(services, post);
-    return { activity: wrap(type, note), ...(readAudience(note, `${actor}/followers`) === 'followers' && { reveals: postId }) };
+    return {
+      activity: wrap(type === 'Create' ? type : 'Update', note),
+      ...(readAudience(note, `${actor}/followers`) === 'followers' && { reveals: postId }),
+    };
   },
 };
 
-export const postUpdate = (sender: UserId, postId: PostId): Outgoing<PostJob> => ({
-  sender,
-  job: { type: 'Update', postId },
-  broadcast: 'everyone',
-});
+/** An Update that is no edit, such as new totals of a poll. */
+export function postRefresh(sender: UserId, postId: PostId): Outgoing<PostJob> {
+  return { sender, job: { type: 'Refresh', postId }, broadcast: 'everyone' };
+}
+
+/** Only its author's own edit sends such a post. */
+async function predatesFederation(services: FederatingServices, { id, createdAt, history, position }: PostRow): Promise<boolean> {
+  const [checkpoint, membersOnly] = await Promise.all([readDeliveryCheckpoint(services), readMembersOnly(services.systemStreams.log)]);
+  const since = Math.max(services.federation.firstCommit, checkpoint?.quietUntil ?? 0, membersOnly.commit);
+  return history !== undefined || !isWrittenHere(id, createdAt) || position.commit <= since;
+}
 
 /** The id of an imported or remote post carries an older time than its commit. */
 export const isWrittenHere = (id: string, committedAt: number): boolean => committedAt - idTimestamp(id as PostId) < clockSkewMsMax;

@@ -21,6 +21,8 @@ import type { Note } from '../vocabulary/note.ts';
 import { findLocalAddressees, findMentions } from './mentions.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { hasExpired } from '../expiry/queries.ts';
+import { updateRemotePoll } from '../polls/incoming.ts';
+import { linkQuote, updateQuotePolicy } from '../quotes/link.ts';
 
 /** `delivered` posts are new in timelines and notify their addressees. `fetched` ones appear only in threads, profiles and search. */
 export type Arrival = 'delivered' | 'fetched';
@@ -60,18 +62,26 @@ async function storePost(
   const context = remoteContext(services, author);
   const { uri, publishedAt, updatedAt } = note.details.remote;
   const postId = remoteObjectId(author.userId, expiredId ?? uri);
-  const [mentions, parent] = await Promise.all([findMentions(services, note), findParent(services, author, note)]);
+  const [mentions, parent, { text, quote }] = await Promise.all([
+    findMentions(services, note),
+    findParent(services, author, note),
+    linkQuote(services, context, note),
+  ]);
   const details: PostDetails = {
     ...note.details,
     ...(note.audience !== 'public' && { visibility: note.audience === 'unlisted' ? 'unlisted' : 'followers' }),
+    ...(quote && { quote }),
+    ...(note.question && { poll: note.question.poll }),
     mentions,
   };
-  const version = { postId, text: note.text, details };
+  const version = { postId, text, details };
   const history = arrival === 'fetched' ? { publishedAt: publishedAt! } : undefined;
   const result = await receivePost(context, { ...version, parent, history, quotePolicy: note.quotePolicy });
   const isNew = result.ok && result.isNew;
   if (!isNew && (await hasExpired(services.database, postId))) return storePost(services, author, note, 'fetched', postId);
-  if (!isNew && updatedAt !== undefined) await receiveEdit(context, version);
+  const isEdited = !isNew && updatedAt !== undefined && (await receiveEdit(context, version));
+  if (result.ok && note.question) await updateRemotePoll(context, postId, note.question, isEdited);
+  if (!isNew) await updateQuotePolicy(context, postId, note);
   if (isNew && parent?.isLocal) await recordReach(services.database, parent.authorId, author.userId);
 }
 

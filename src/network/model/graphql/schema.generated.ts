@@ -511,6 +511,7 @@ export interface ReportInput {
   readonly author?: string | null;
   readonly messageId?: string | null;
   readonly handle?: string | null;
+  readonly forward?: boolean | null;
   readonly reason: string;
   readonly commandId?: string | null;
 }

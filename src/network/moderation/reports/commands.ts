@@ -21,6 +21,7 @@ export type MakeReport = {
   readonly postId?: PostId;
   readonly reason: string;
   readonly versions?: VersionRange;
+  readonly forward?: true;
 };
 /** Sent by an operator to the reporter's actor. */
 export type CloseReport = { readonly type: 'CloseReport'; readonly reportId: ReportId } & Required<OperatorFlag>;
@@ -29,7 +30,7 @@ const makeReport: CommandDefinition<MakeReport, object, never> = {
   type: 'MakeReport',
   rateLimit: 'unlimited',
   format: 5,
-  requiredFormat: ({ versions }) => (versions === undefined ? undefined : 7),
+  requiredFormat: ({ versions, forward }) => (versions || forward ? 7 : undefined),
   parse(body) {
     const reportId = parseString(body['reportId'], parseReportId);
     const userId = parseString(body['userId'], parseUserId);
@@ -39,11 +40,22 @@ const makeReport: CommandDefinition<MakeReport, object, never> = {
     if (body['postId'] !== undefined && !postId) return undefined;
     const { versions } = body;
     if (versions !== undefined && !isVersionRange(versions)) return undefined;
-    return { type: 'MakeReport', reportId, userId, ...(postId && { postId }), reason, ...(versions !== undefined && { versions }) };
+    return {
+      type: 'MakeReport',
+      reportId,
+      userId,
+      ...(postId && { postId }),
+      reason,
+      ...(versions !== undefined && { versions }),
+      ...(body['forward'] === true && { forward: true }),
+    };
   },
   fingerprintFields: ({ userId, postId, reason }) => [postId ?? userId, reason],
   conflictKey: ({ reportId }) => reportId,
-  decide: (command) => accept({ ...command, type: 'ReportMade' }),
+  decide({ forward, ...report }) {
+    const made = { ...report, type: 'ReportMade' } as const;
+    return forward ? accept(made, { type: 'ReportForwarded', reportId: report.reportId, userId: report.userId }) : accept(made);
+  },
 };
 
 const closeReport: CommandDefinition<CloseReport, object, never> = {

@@ -4,7 +4,7 @@ import { defineEvent, defineIdEvent, isId, isText } from '../../../events/event-
 import { isRecord } from '../../../platform/json.ts';
 import type { ReportId } from '../../model/report-id.ts';
 
-// Both events are stored in the reporter's stream.
+// These events are stored in the reporter's stream.
 
 /** `userId` is the reported user, or the author of the reported post. `postId` may be a direct message's id. */
 export type ReportMade = {
@@ -21,7 +21,18 @@ export type VersionRange = { readonly first: number; readonly last: number };
 /** An operator closed the report. Closing it again has no effect. */
 export type ReportClosed = { readonly type: 'ReportClosed'; readonly reportId: ReportId };
 
+/** Follows a `ReportMade` about the remote user `userId`, if the reporter wants their server to get a copy. */
+export type ReportForwarded = { readonly type: 'ReportForwarded'; readonly reportId: ReportId; readonly userId: UserId };
+
 export const reportEvents = {
+  ReportForwarded: defineEvent<ReportForwarded, [ReportId, UserId]>({
+    version: 1,
+    generation: 5,
+    personal: [],
+    toFields: ({ reportId, userId }) => [reportId, userId],
+    fits: (fields) => fields.length === 2 && fields.every(isId),
+    fromFields: ([reportId, userId]) => ({ type: 'ReportForwarded', reportId, userId }),
+  }),
   ReportMade: defineEvent<ReportMade, [ReportId, UserId, PostId | null, string, number?, number?]>({
     version: 2,
     generation: 5,

@@ -6,6 +6,7 @@ import { userErrorFragment } from '../../model/operations.generated.ts';
 export type ReportInput = {
   readonly author?: string | null;
   readonly commandId?: string | null;
+  readonly forward?: boolean | null;
   readonly handle?: string | null;
   readonly messageId?: string | null;
   readonly postId?: string | null;

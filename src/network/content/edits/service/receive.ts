@@ -13,20 +13,20 @@ import { hasContent } from './edit.ts';
 
 const attemptsMax = 5;
 
-/** Applies a version of a remote user's post, unless a later one is here already. Its audience and its parent never change. */
-export async function receiveEdit(context: Context, version: Pick<ReceivedPost, 'postId' | 'text' | 'details'>): Promise<void> {
+/** Applies a version of a remote user's post, unless a later one is here already. Its audience and its parent never change. Returns whether it edited the post. */
+export async function receiveEdit(context: Context, version: Pick<ReceivedPost, 'postId' | 'text' | 'details'>): Promise<boolean> {
   const { postId, text } = version;
   for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
     await waitForLogTail(context.services);
     const post = await context.loaders.posts.clear(postId).load(postId);
-    if (post === null || (version.details.remote?.updatedAt ?? 0) <= (post.remote?.updatedAt ?? 0)) return;
+    if (post === null || (version.details.remote?.updatedAt ?? 0) <= (post.remote?.updatedAt ?? 0)) return false;
     const details = toEditDetails(post, version.details, context.services.clock.now());
     const edit = { postId, text, details, number: (post.edited?.count ?? 0) + 1, formerHandles: mentionedHandles(post) };
     // Some servers change `updated` with every vote.
-    if (post.poll && hasContent(post, { text, details: { ...details, remote: post.remote! } })) return;
+    if (post.poll && hasContent(post, { text, details: { ...details, remote: post.remote! } })) return false;
     const draft = { id: postId, inReplyTo: post.inReplyTo, text, details };
     const sent = await sendPostCommand(context, { type: 'EditPost', ...edit, changesNothing: false, asked: '' }, draft, null);
-    if (!sent.ok || sent.outcome.accepted || sent.outcome.rejection !== 'edited-meanwhile') return;
+    if (!sent.ok || sent.outcome.accepted || sent.outcome.rejection !== 'edited-meanwhile') return sent.ok && sent.outcome.accepted;
   }
   throw apiError('OVERLOADED');
 }

@@ -16,6 +16,7 @@ import { notifyStaff } from '../../decisions/notify.ts';
 import { readOpenReports } from '../open-reports.ts';
 import { findSubject } from '../subject.ts';
 import type { ReportTarget } from '../subject.ts';
+import { isSiteFederating } from '../../../model/fediverse.ts';
 
 /** Needs exactly one of `postId`, `messageId` and `handle`. */
 export interface ReportInput extends IdempotentInput {
@@ -25,12 +26,14 @@ export interface ReportInput extends IdempotentInput {
   readonly messageId?: string | null;
   readonly handle?: string | null;
   readonly reason: string;
+  /** Also sends the report to the server of a remote user. */
+  readonly forward?: boolean | null | undefined;
 }
 
 /** A post by its id, or the post or message that was written at a position in the log. */
 export type ReportedItem = PostId | Position;
 
-export interface ReportItemsInput {
+export interface ReportItemsInput extends Pick<ReportInput, 'forward'> {
   readonly handle: string;
   readonly items: readonly ReportedItem[];
   readonly category: string;
@@ -44,7 +47,7 @@ export interface ReportItemsInput {
 export async function fileReport(context: Context, input: ReportInput): Promise<Result> {
   viewerOf(context);
   const reason = parseReason(input.reason);
-  return submitReport(context, parseTarget(input), reason, input.commandId);
+  return submitReport(context, parseTarget(input), { ...input, reason });
 }
 
 /**
@@ -55,7 +58,7 @@ export async function fileReport(context: Context, input: ReportInput): Promise<
  */
 export async function reportItems(
   context: Context,
-  { handle, items, category, comment }: ReportItemsInput,
+  { handle, items, category, comment, forward }: ReportItemsInput,
 ): Promise<Result<{ readonly reported: readonly ReportedItem[] }>> {
   viewerOf(context);
   const reason = parseReason(comment, category);
@@ -63,16 +66,16 @@ export async function reportItems(
   let first: Result | undefined;
   for (const item of items) {
     const target = await findTarget(context, item, handle);
-    const result = target && (await submitReport(context, target, reason));
+    const result = target && (await submitReport(context, target, { reason, forward }));
     if (!result?.ok) continue;
     first ??= result;
     reported.push(item);
   }
-  first ??= await submitReport(context, { handle }, reason);
+  first ??= await submitReport(context, { handle }, { reason, forward });
   return first.ok ? { ...first, reported } : first;
 }
 
-async function submitReport(context: Context, target: ReportTarget, reason: string, commandId?: string | null): Promise<Result> {
+async function submitReport(context: Context, target: ReportTarget, { reason, forward, commandId }: ReportInput): Promise<Result> {
   const viewerId = viewerOf(context);
   const { services } = context;
   // Failed attempts count too, because checking past access reads from the event log.
@@ -81,7 +84,12 @@ async function submitReport(context: Context, target: ReportTarget, reason: stri
   if ('error' in subject) return subject;
   const reportId = newReportId(services.clock, services.random);
   const [earlier] = await readOpenReports(services.database, { postId: null, ...subject }, 1);
-  const reply = await sendCommand(context, { type: 'MakeReport', reportId, ...subject, reason }, commandId);
+  const isForwarded = forward && isSiteFederating(services) && (await context.loaders.users.load(subject.userId))?.remote;
+  const reply = await sendCommand(
+    context,
+    { type: 'MakeReport', reportId, ...subject, reason, ...(isForwarded && { forward }) },
+    commandId,
+  );
   // All reports about one post form one case, so only the first notifies the staff.
   if (reply.accepted && !reply.repeated && !earlier) await notifyStaff(services, 'reports.pending', [viewerId, subject.userId]);
   return toResult(reply, 'commandId');

@@ -1,0 +1,89 @@
+import { revokeQuote } from '../../content/quotes/service.ts';
+import { parsePostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/post-id.ts';
+import type { RemoteActor } from '../actors/actor.ts';
+import { createBudget, fetchReferences } from '../fetches/fetch-post.ts';
+import type { ActivityHandler } from '../inbox/incoming.ts';
+import { isRetracted } from '../ledger/queries.ts';
+import { identify } from '../ledger/reversible.ts';
+import { findObject } from '../objects/queries.ts';
+import { enqueueActivities } from '../outbox/enqueue.ts';
+import { postPublisher, postRefresh } from '../posts/publisher.ts';
+import { storeNote } from '../posts/store.ts';
+import { documentOf, hasType, haveSameOrigin, uriOf } from '../protocol/document.ts';
+import { isLocalUri, parseObjectUri } from '../protocol/local-uris.ts';
+import { remoteContext } from '../server/services.ts';
+import type { FederatingServices } from '../server/services.ts';
+import { ignoreFetchFailure } from '../tasks/task.ts';
+import { isPost, readNote } from '../vocabulary/note.ts';
+import type { Note } from '../vocabulary/note.ts';
+import { findQuoteRow } from './documents.ts';
+import { quotePublisher, requestSuffix } from './publisher.ts';
+
+/** Stores the quoting post, which applies the quote policy, and answers with the result. */
+export const handleQuoteRequest: ActivityHandler = async (incoming) => {
+  const { services, activity, actorUri } = incoming;
+  const [object, instrument] = [uriOf(activity['object']), uriOf(activity['instrument'])];
+  const quoted = object && isLocalUri(services.federation.origin, object) && (await findObject(services, object));
+  if (!quoted || instrument === undefined || !haveSameOrigin(instrument, actorUri)) return true;
+
+  const actor = await incoming.ensureActor();
+  const note = await readInstrument(services, actor, activity['instrument']);
+  // A post that we may not read gets no answer, because a rejection would remove its quote.
+  if (note?.authorUri !== actorUri) return true;
+  await fetchReferences(services, note, { ...createBudget(true), remaining: 1 });
+  await storeNote(services, actor, { ...note, quotedUri: object }, 'delivered');
+  const stored = await findObject(services, instrument);
+  const isAllowed = stored && (await findQuoteRow(services.database, stored.id))?.quotedId === quoted.id;
+  const request = { id: identify(incoming).uri, type: 'QuoteRequest', actor: actorUri, object, instrument };
+  await enqueueActivities(services, quotePublisher, {
+    sender: quoted.authorId,
+    to: [actor.userId],
+    job: { type: 'answer', request, postId: isAllowed ? stored.id : undefined },
+  });
+  return true;
+};
+
+async function readInstrument(
+  { federation: { client, origin }, clock }: FederatingServices,
+  { followersUri }: RemoteActor,
+  instrument: unknown,
+): Promise<Note | undefined> {
+  const embedded = documentOf(instrument);
+  const document = embedded && isPost(embedded) ? embedded : await client.fetchDocument(uriOf(instrument)!).catch(ignoreFetchFailure);
+  return document && readNote(document, { origin, followersUri, now: clock.now() });
+}
+
+/** Handles the Accept or Reject of our own request. */
+export const handleQuoteAnswer: ActivityHandler = async ({ services, activity, known }) => {
+  const { database, federation } = services;
+  const requestUri = uriOf(activity['object']);
+  if (!requestUri?.endsWith(requestSuffix)) return false;
+  const postId = parsePostId(parseObjectUri(federation.origin, requestUri.slice(0, -requestSuffix.length)) ?? '');
+  const quote = postId && (await findQuoteRow(database, postId));
+  if (!quote || quote.quotedAuthorId !== known?.userId) return true;
+
+  const uri = hasType(activity, 'Accept') ? uriOf(activity['result']) : undefined;
+  if (uri && haveSameOrigin(uri, known.uri) && quote.approvalUri === null)
+    await database.query({
+      text: 'insert into starling.federation_quote_approvals values ($1, $2, $3) on conflict do nothing',
+      values: [postId, quote.authorId, uri],
+    });
+  if (hasType(activity, 'Reject') || (uri && (await isRetracted(database, { actorUri: known.uri, uri }))))
+    await revokeQuote(remoteContext(services, known), { id: postId });
+  else if (quote.approvalUri === null) await enqueueActivities(services, postPublisher, postRefresh(quote.authorId, postId));
+  return true;
+};
+
+/** Passes the activity on, so that the deletion is also remembered. */
+export const handleAuthorizationDelete: ActivityHandler = async ({ services, activity, known }) => {
+  if (known === undefined) return false;
+  const text = 'select post_id from starling.federation_quote_approvals where uri = $1';
+  const rows = await services.database.query<{ post_id: PostId }>({
+    name: 'quote-by-approval',
+    text,
+    values: [uriOf(activity['object']) ?? ''],
+  });
+  for (const row of rows) await revokeQuote(remoteContext(services, known), { id: row.post_id });
+  return false;
+};
