@@ -32,6 +32,8 @@ describe.skipIf(!hasSnac)('with snac2', () => {
     await expect.poll(() => relatedHandles(ada, 'followers'), patiently).toEqual([snac.handle]);
     await ada.post('I am moving');
     await snac.shows('I am moving');
+    // snac2 does not fetch the target of a Move, so it follows only an account that it already knows.
+    await snac.command('actor', target.uri);
 
     expect(await ada.act('moveAccount', `address: "${target.handle}"`)).toBeUndefined();
     await expect
