@@ -13,6 +13,7 @@ import { editsTexts } from './catalogue/edits.ts';
 import { emailTexts } from './catalogue/email.ts';
 import { emailDigestsTexts } from './catalogue/email-digests.ts';
 import { exportTexts } from './catalogue/export.ts';
+import { fediverseTexts } from './catalogue/fediverse.ts';
 import { followOptionsTexts } from './catalogue/follow-options.ts';
 import { filtersTexts } from './catalogue/filters.ts';
 import { followsTexts } from './catalogue/follows.ts';
@@ -68,6 +69,7 @@ export const catalogue = {
   ...emailTexts,
   ...emailDigestsTexts,
   ...exportTexts,
+  ...fediverseTexts,
   ...followOptionsTexts,
   ...filtersTexts,
   ...followsTexts,

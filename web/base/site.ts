@@ -16,6 +16,12 @@ export const logoUrl = signal(document.querySelector<HTMLLinkElement>('link[rel=
 export const site = {
   /** With `--backend-only`, visitors can only log in. */
   isBackendOnly: metaContent('name="backend-only"') !== undefined,
+  /** The host in the addresses of local users. Undefined without `--federation`. */
+  federationHost: metaContent('name="federation-host"'),
+  /** Making a site members-only pauses federation. */
+  get federates(): boolean {
+    return site.federationHost !== undefined && !isMembersOnly.value;
+  },
   get name(): string {
     return identity.value.name;
   },

@@ -54,9 +54,9 @@ export function aboutPage(about: About): PageContent {
   };
 }
 
-export function privacyPage(about: About, erasedWithinDays: number | null, isMembersOnly: boolean): PageContent {
+export function privacyPage(about: About, facts: PrivacyFacts): PageContent {
   const t = translatorOf(about.language);
-  const policy = privacyParagraphs(t, erasedWithinDays, isMembersOnly).map((text) => paragraph(text));
+  const policy = privacyParagraphs(t, facts).map((text) => paragraph(text));
   return {
     title: `${t('privacy.title')} · ${about.name}`,
     body: html`<h1>${t('privacy.title')}</h1>

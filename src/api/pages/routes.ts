@@ -104,7 +104,8 @@ export async function addSiteRoutes(
   });
   if (!hasSite) return;
 
-  const renderPage = createSitePage(readFileSync(join(folder, 'index.html'), 'utf8'), backendOnly);
+  const federationHost = services.fediverse && new URL(publicUrl!).host;
+  const renderPage = createSitePage(readFileSync(join(folder, 'index.html'), 'utf8'), backendOnly, federationHost);
   await app.register((files) => addStaticFiles(files, folder));
   // Standalone HTML pages, separate from the main app.
   for (const page of readdirSync(folder)) {
@@ -120,8 +121,8 @@ export async function addSiteRoutes(
     site.get('/oauth/authorize', staticRoute, sendApp);
     site.get('/about', (request, reply) => send(request, reply, 200, aboutPage));
     site.get('/privacy', async (request, reply) => {
-      const days = await about.erasedWithinDays();
-      return send(request, reply, 200, (description) => privacyPage(description, days, membersOnly.isOn));
+      const facts = await readPrivacyFacts(services);
+      return send(request, reply, 200, (description) => privacyPage(description, facts));
     });
     for (const list of ['followers', 'following']) site.get(`/@:handle/${list}`, staticRoute, sendApp);
     site.get<ProfileRoute>('/@:handle', { onRequest: admit }, (request, reply) => {

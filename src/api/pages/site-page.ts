@@ -34,6 +34,7 @@ const membersOnlyTags = '<meta name="members-only" content="true" /><meta name="
 export function createSitePage(
   index: string,
   backendOnly = false,
+  federationHost?: string,
 ): (
   path: string,
   content: PageContent,
@@ -44,6 +45,7 @@ export function createSitePage(
   const title = /<title>[^<]*<\/title>/;
   const icons = /<link rel="(icon|apple-touch-icon)"[^>]*>/g;
   const mode = backendOnly ? '<meta name="backend-only" content="true" />' : '';
+  const federation = federationHost ? html`<meta name="federation-host" content="${federationHost}" />`.markup : '';
   return (path, content, publicUrl, site, isMembersOnly) => {
     // URLs in the page are relative to the site's root, which may be behind a path prefix.
     const depth = path.split('/').length - 2;
@@ -59,7 +61,7 @@ export function createSitePage(
     return (logo ? index.replace(icons, `<link rel="$1" href="./logo/${site.logoId}" type="image/webp" />`) : index)
       .replace('<html lang="en"', `<html lang="${site.language}" dir="${directionOf(site.language)}"`)
       .replace(title, () => renderHead(content, image, site).markup)
-      .replace('<head>', (head) => head + base + mode + (isMembersOnly ? membersOnlyTags : ''))
+      .replace('<head>', (head) => head + base + mode + federation + (isMembersOnly ? membersOnlyTags : ''))
       .replace('<body>', (body) => body + noscript);
   };
 }

@@ -35,6 +35,8 @@ const ListsDialog = lazy(async () => (await import('../feeds/lists/members.tsx')
 const NotifyButton = lazy(async () => (await import('../graph/follow-options/follow-options.tsx')).NotifyButton, { hideSpinner: true });
 const PrivateNote = lazy(async () => (await import('../graph/private-notes/private-note.tsx')).PrivateNote, { hideSpinner: true });
 const SuspendedProfile = lazy(async () => (await import('../graph/blocks/suspended.tsx')).SuspendedProfile);
+const RemoteNote = lazy(async () => (await import('../components/remote-note.tsx')).RemoteNote, { hideSpinner: true });
+const ProfileAddress = lazy(async () => (await import('../federation/local-accounts/address.tsx')).ProfileAddress, { hideSpinner: true });
 const EditProfile = lazy(async () => (await import('../identity/accounts/edit-profile.tsx')).EditProfile, { hideSpinner: true });
 
 export function Profile({ handle }: { readonly handle: string }) {
@@ -128,7 +130,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
         <bdi>{name}</bdi>
       </h2>
       <p class="profile-handle">
-        <bdi>@{handle}</bdi> {profile.staffRole && <RoleBadge of={profile.staffRole} />}{' '}
+        <bdi dir="ltr">@{handle}</bdi> {profile.staffRole && <RoleBadge of={profile.staffRole} />}{' '}
         {profile.bot && <span>{t('profileFields.bot')}</span>} {followsViewer && <span>{t('profile.followsYou')}</span>}
       </p>
       {profile.locked && (
@@ -152,6 +154,8 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
         <span>{rich('profile.postCount', countValues(postCount))}</span>
         <span>{rich('profile.joined', { month: <bdi>{monthFormat.format(new Date(createdAt))}</bdi> })}</span>
       </p>
+      {profile.remote && <RemoteNote kind="profile" url={profile.remote.url} />}
+      {!profile.remote && site.federates && (isOwn || !viewer.value) && <ProfileAddress handle={handle} />}
       {!isOwn && viewer.value && <PrivateNote handle={handle} />}
       {isOwn && (
         <nav class="profile-own" aria-label={t('profile.ownPages')}>
@@ -187,8 +191,8 @@ function ProfilePosts({ handle }: { readonly handle: string }) {
     [handle, hasReplies, key],
   );
   if (user?.viewerBlocks) return <Empty title={t('profile.blocked', { handle })} text={t('profile.blockedHint')} />;
-  // The count includes posts that the viewer cannot see.
-  const hasNoPosts = user?.postCount === 0;
+  // The count includes posts that the viewer cannot see, but not those that never reached this site.
+  const hasNoPosts = user?.postCount === 0 && !user.remote;
   const visitorHint = hasNoPosts ? t('profile.empty', { handle }) : t('profile.noVisiblePosts');
   const empty = (
     <Empty title={hasNoPosts ? t('common.empty') : t('profile.noPosts')} text={isViewer(handle) ? t('profile.emptyOwn') : visitorHint} />

@@ -98,7 +98,7 @@ export function renderRoute(path: string): ComponentChildren {
         <Empty title={t('page.unavailable')} text={t('page.checkUrl')} />
       </>
     );
-  const handle = normalizeHandle(first) ?? first.slice(1);
+  const handle = normalizeHandle(first) ?? normalizeAddress(first) ?? first.slice(1);
   if (second === undefined) return <Profile key={handle} handle={handle} />;
   if (second === 'followers' || second === 'following') return <FollowsPage key={path} handle={handle} list={second} />;
   return <Thread key={path} path={path} />;

@@ -4,11 +4,13 @@ import { siteUrl } from '../../base/urls.ts';
 import { isUnknownHandle } from '../model/unknown-handles.ts';
 import { shortLink } from './short-link.ts';
 
+const partsOf = (text: string): TextPart[] => textPartsWithAddresses(text, () => true);
+
 /** Renders a user's text with links, mentions and hashtags. The text is never interpreted as HTML. */
 export function RichText({ text }: { readonly text: string }) {
   return (
     <>
-      {textParts(text).map((part, index) => (
+      {partsOf(text).map((part, index) => (
         <Part key={index} part={part} />
       ))}
     </>
@@ -18,7 +20,7 @@ export function RichText({ text }: { readonly text: string }) {
 /** Like `RichText` without links, for use inside a link. */
 export function Excerpt({ text }: { readonly text: string }) {
   return (
-    <span dir="auto">{textParts(text).map((part, index) => (part.type === 'text' ? part.text : <bdi key={index}>{part.text}</bdi>))}</span>
+    <span dir="auto">{partsOf(text).map((part, index) => (part.type === 'text' ? part.text : <bdi key={index}>{part.text}</bdi>))}</span>
   );
 }
 

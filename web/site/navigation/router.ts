@@ -20,7 +20,7 @@ export interface Route extends Entry {
 }
 
 const routeSegments = new Set<string | undefined>();
-const isClientRoute = (path: string) => /^\/(?:@\w+(?:\/\w+)?|tags\/[^/]+)$/.test(path) || routeSegments.has(path.split('/')[1]);
+const isClientRoute = (path: string) => /^\/(?:@[^/]+(?:\/\w+)?|tags\/[^/]+)$/.test(path) || routeSegments.has(path.split('/')[1]);
 
 /** Registers paths, and everything below them, as client-side routes. */
 export function registerRoutes(paths: readonly string[]): void {

@@ -29,10 +29,7 @@ export const instanceRoutes = [
   route(
     'GET instance/privacy_policy',
     null,
-    pageHandler(({ privacy, language }, erasedWithinDays, isMembersOnly) => [
-      privacy,
-      ...privacyParagraphs(translatorOf(language), erasedWithinDays, isMembersOnly),
-    ]),
+    pageHandler(({ privacy, language }, facts) => [privacy, ...privacyParagraphs(translatorOf(language), facts)]),
   ),
   route('GET instance/translation_languages', null, () => ({})),
   ...['peers', 'activity', 'languages', 'domain_blocks'].map((list) => route(`GET instance/${list}`, null, () => [])),
@@ -152,10 +149,10 @@ function emailOf({ about }: SiteInfo): string {
 }
 
 /** Apps require `updated_at`. `About` has no timestamp, so the current time is used. */
-function pageHandler(paragraphsOf: (about: About, erasedWithinDays: number | null, isMembersOnly: boolean) => string[]) {
+function pageHandler(paragraphsOf: (about: About, facts: PrivacyFacts) => string[]) {
   return async ({ context: { services, clientInfo } }: Call) => ({
     content: textToHtml(
-      paragraphsOf(await services.about.read(), await services.about.erasedWithinDays(), services.membersOnly.isOn)
+      paragraphsOf(await services.about.read(), await readPrivacyFacts(services))
         .join('\n\n')
         .trim(),
       clientInfo.publicUrl,

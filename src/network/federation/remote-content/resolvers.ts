@@ -14,6 +14,9 @@ export const resolvers = {
   About: {
     federates: (_, __, { services }) => isSiteFederating(services),
   },
+  User: {
+    fediverseAddress: (user, _, context) => findFediverseAddress(context, user),
+  },
   RemoteOrigin: {
     emojis: ({ emojis = [] }) => emojis,
   },

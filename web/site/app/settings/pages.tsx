@@ -47,6 +47,7 @@ function PrivacyPage() {
   return (
     <>
       <PrivateAccountSettings />
+      <FederationSettings />
       <QuotePolicySettings />
       <FilterSettingsSection />
       <MutedAndBlocked />

@@ -28,7 +28,7 @@ export function FocalPost({ post, joins, more }: { readonly post: Post; readonly
               <bdi>{author.name}</bdi>
             </b>
             <small>
-              <bdi>@{author.handle}</bdi>
+              <UserHandle handle={author.handle} />
             </small>
           </span>
         </a>
@@ -43,6 +43,7 @@ export function FocalPost({ post, joins, more }: { readonly post: Post; readonly
         {post.visibility === 'FOLLOWERS' && <span> · {t('posts.followersOnly')}</span>}
         {post.visibility === 'UNLISTED' && <span title={t('posts.unlistedHint')}> · {t('posts.unlisted')}</span>}
       </p>
+      {post.remote && <RemoteNote kind="post" url={post.remote.url} />}
       <PostActions post={post} more={more} />
       <ReactionLinks post={post} />
     </article>

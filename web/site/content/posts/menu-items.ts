@@ -33,7 +33,7 @@ export function postMenuItems(post: Post): readonly MenuItem[] {
     text: t('common.copyLink'),
     run: () => void copyToClipboard(new URL(siteUrl(postPath(post)), location.origin).href),
   };
-  if (!viewer.peek()) return [link];
+  if (!viewer.peek()) return [link, ...originalItems(post)];
   if (viewer.peek()!.handle === handle) {
     const isOn = isPinned(post);
     return [
@@ -46,6 +46,7 @@ export function postMenuItems(post: Post): readonly MenuItem[] {
   }
   return [
     link,
+    ...originalItems(post),
     ...quoteItems(post),
     ...relationshipMenuItems(handle),
     ...moderatorItems(handle, post.id),
@@ -55,6 +56,10 @@ export function postMenuItems(post: Post): readonly MenuItem[] {
       run: () => openReportDialog({ postId: post.id, author: handle }, t('reports.post', { handle })),
     },
   ];
+}
+
+function originalItems({ remote }: Post): readonly MenuItem[] {
+  return remote ? [{ icon: 'globe', text: t('fediverse.openOriginal'), run: () => void open(remote.url, '_blank', 'noreferrer') }] : [];
 }
 
 function quoteItems({ id, author, visibility, quote }: Post): readonly MenuItem[] {

@@ -81,7 +81,7 @@ export function PostRow({
           <a class="post-author" translate={false} href={siteUrl(`/@${author.handle}`)}>
             <bdi>{author.name}</bdi>{' '}
             <span>
-              <bdi>@{author.handle}</bdi>
+              <UserHandle handle={author.handle} />
             </span>
           </a>
           <a class="post-time" href={siteUrl(path)}>

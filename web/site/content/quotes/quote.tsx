@@ -32,10 +32,10 @@ export function Quoted({ post }: { readonly post: QuotedPost }) {
           <b translate={false}>
             <bdi>{author.name}</bdi>
           </b>{' '}
-          <bdi translate={false}>@{author.handle}</bdi> <Time at={createdAt} />
+          <UserHandle handle={author.handle} /> <Time at={createdAt} />
         </p>
         <p class="quote-text" dir="auto">
-          {textParts(summaryOf(post)).map(({ type, text }) => (type === 'mention' ? <bdi>{text}</bdi> : text))}
+          {textPartsWithAddresses(summaryOf(post), () => true).map(({ type, text }) => (type === 'mention' ? <bdi>{text}</bdi> : text))}
         </p>
         {post.poll && (
           <small class="quote-poll">

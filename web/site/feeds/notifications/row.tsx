@@ -50,7 +50,11 @@ export function NotificationRow({ group }: { readonly group: NotificationGroup }
             {rich(text, {
               names: (
                 <b>
-                  {count > 2 ? rich('common.manyNames', { name: <bdi>{actors[0]!.name}</bdi>, count: count - 1 }) : <Names of={actors} />}
+                  {count > 2 ? (
+                    rich('common.manyNames', { name: <NameWithHost of={actors[0]!} />, count: count - 1 })
+                  ) : (
+                    <Names of={actors} />
+                  )}
                 </b>
               ),
               count,

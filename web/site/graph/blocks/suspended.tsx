@@ -99,7 +99,7 @@ function SuspendedRow({ initial }: { readonly initial: SuspendedAccount }) {
   return (
     <div class="suspended-account" role="group" aria-label={`@${handle}`} ref={row} tabIndex={-1}>
       <b translate={false}>
-        <bdi>@{handle}</bdi>
+        <UserHandle handle={handle} />
       </b>
       {account.followsViewer && button(t('follows.removeFollower'), 'remove')}
       {account.requestedViewer && button(t('common.decline'), 'remove')}

@@ -26,7 +26,15 @@ export function Requests() {
         label={t('follows.requests')}
         list={list}
         keyOf={({ id }) => id}
-        renderItem={(user) => <UserRow key={user.id} handle={user.handle} bio={user.bio} actions={<Decision user={user} />} />}
+        renderItem={(user) => (
+          <UserRow
+            key={user.id}
+            handle={user.handle}
+            bio={user.bio}
+            note={user.remote && t('fediverse.followerNote')}
+            actions={<Decision user={user} />}
+          />
+        )}
         empty={<Empty title={t('follows.noRequests')} />}
       />
     </>

@@ -14,6 +14,7 @@ export function FollowsPage({ handle, list }: { readonly handle: string; readonl
     <>
       <PageHeader title={title} hasBack />
       {isViewer(handle) && <SuspendedAccounts key={list} among={list === 'followers' ? 'FOLLOWERS' : 'FOLLOWING'} />}
+      {isRemoteHandle(handle) && <p class="list-end">{t('fediverse.partialList')}</p>}
       <UserList cacheKey={list} create={create} label={title} canRemoveFollowers={list === 'followers' && isViewer(handle)} />
     </>
   );

@@ -33,7 +33,7 @@ export function UserRow({ handle, bio = '', note, actions, relation }: UserRowPr
             <bdi>{user.name}</bdi>
           </b>
           <small translate={false}>
-            <bdi>@{handle}</bdi>
+            <UserHandle handle={handle} />
           </small>
           {note && <small class="user-note">{note}</small>}
           {user.viewerMutesUntil && <small class="user-note">{mutedUntil(user.viewerMutesUntil)}</small>}

@@ -9,6 +9,7 @@ export function DeletionWarning() {
     <>
       <p>{t('deleteAccount.warning')}</p>
       <Query query={erasurePeriodQuery}>{({ about }) => <p>{erasureParagraph(t, about.erasedWithinDays)}</p>}</Query>
+      {site.federates && <p>{t('fediverse.copies')}</p>}
     </>
   );
 }

@@ -58,7 +58,7 @@ export function PrivacyPage() {
             <Paragraph text={about.privacy} />
             <section>
               <h2>{t('privacy.heading')}</h2>
-              {privacyParagraphs(t, about.erasedWithinDays, isMembersOnly.value).map((text) => (
+              {privacyParagraphs(t, { ...about, isMembersOnly: isMembersOnly.value, federates: site.federates }).map((text) => (
                 <p key={text}>{text}</p>
               ))}
             </section>

@@ -28,7 +28,7 @@ export function showFullSize(media: readonly Media[], index: number, tiles: read
       src: url,
       msrc: previewUrl,
       width,
-      height,
+      height: heightAt(width, tiles[at]!) ?? height,
       alt: description || t('media.undescribed'),
       element: tiles[at]!,
       thumbCropped: true,
@@ -66,4 +66,10 @@ export function showFullSize(media: readonly Media[], index: number, tiles: read
   viewer.element!.removeAttribute('role');
   viewer.element!.append(caption);
   viewer.element!.focus();
+}
+
+/** Some servers do not state the size of an image, so the loaded preview is the better source for its proportions. */
+function heightAt(width: number, tile: HTMLElement): number | undefined {
+  const preview = tile.querySelector('img');
+  return preview?.naturalWidth ? Math.round((width * preview.naturalHeight) / preview.naturalWidth) : undefined;
 }

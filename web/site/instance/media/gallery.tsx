@@ -54,7 +54,7 @@ export function Gallery(props: GalleryProps) {
   );
 }
 
-/** Shows one to four images, and reserves their space before they load. */
+/** Reserves the space of the images before they load. Only remote posts have more than four. */
 function ImageGrid({ media, isHidden, onShow, isFullSize }: GalleryProps) {
   const gallery = useRef<HTMLDivElement>(null);
   const { width, height } = media[0]!;
@@ -76,7 +76,7 @@ function ImageGrid({ media, isHidden, onShow, isFullSize }: GalleryProps) {
   return (
     <div
       ref={gallery}
-      class={`gallery of-${media.length}`}
+      class={`gallery of-${media.length > 4 ? 'many' : media.length}`}
       tabIndex={-1}
       style={
         isSingle

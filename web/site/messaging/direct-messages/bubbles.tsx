@@ -79,7 +79,7 @@ export function Bubbles({ chat, details }: { readonly chat: Chat; readonly detai
               {heading}
               {showsSender ? (
                 <a class="bubble-sender" href={siteUrl(`/@${sender.handle}`)}>
-                  <bdi>{sender.name}</bdi>
+                  <NameWithHost of={sender} />
                 </a>
               ) : (
                 <span class="visually-hidden">{sender.name}</span>

@@ -79,7 +79,7 @@ function ConversationView({ chat, details }: { readonly chat: Chat; readonly det
           <p class="chat-people">
             {details.others.map(({ handle }) => (
               <a key={handle} href={siteUrl(`/@${handle}`)}>
-                <UserAvatar handle={handle} /> <bdi>@{handle}</bdi>
+                <UserAvatar handle={handle} /> <UserHandle handle={handle} />
               </a>
             ))}
             {Array.from({ length: details.unavailableCount }, (_, at) => (
@@ -89,6 +89,7 @@ function ConversationView({ chat, details }: { readonly chat: Chat; readonly det
             ))}
           </p>
           <PrivacyNote />
+          {details.others.some(({ remote }) => remote) && <p class="messages-note">{t('fediverse.messageNote')}</p>}
           {chat.older.value && (
             <button class="button small chat-older" type="button" onClick={chat.loadOlder}>
               {t('messages.older')}

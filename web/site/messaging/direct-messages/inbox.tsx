@@ -98,7 +98,7 @@ function Row(conversation: ListedConversation) {
           <b>
             <bdi>{titleOf(conversation)}</bdi>
           </b>{' '}
-          {others[0] && !isGroup(conversation) && <bdi>@{others[0].handle}</bdi>}
+          {others[0] && !isGroup(conversation) && <UserHandle handle={others[0].handle} />}
         </span>
         {last && <Time at={last.createdAt} />}
         <span class={`inbox-last${refusal ? ' is-rejected' : ''}`}>

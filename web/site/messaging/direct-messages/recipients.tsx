@@ -76,7 +76,7 @@ export function Recipients({ title, hint, submit, members = [], onSubmit, onClos
         <p>
           {chosen.map((handle) => (
             <button key={handle} class="button small" type="button" onClick={() => choose(chosen.filter((other) => other !== handle))}>
-              <span class="visually-hidden">{t('common.remove')}</span> <bdi>@{handle}</bdi> <Icon name="close" />
+              <span class="visually-hidden">{t('common.remove')}</span> <UserHandle handle={handle} /> <Icon name="close" />
             </button>
           ))}
           <button class="button small main" type="button" aria-disabled={chosen.length === 0 || isBusy} onClick={() => void proceed()}>
@@ -88,7 +88,7 @@ export function Recipients({ title, hint, submit, members = [], onSubmit, onClos
           {candidates?.map(({ handle, name }) => (
             <li key={handle}>
               <button type="button" onClick={() => choose([...chosen, handle])}>
-                <UserAvatar handle={handle} size="s" /> <b dir="auto">{name}</b> <bdi>@{handle}</bdi>
+                <UserAvatar handle={handle} size="s" /> <b dir="auto">{name}</b> <UserHandle handle={handle} />
               </button>
             </li>
           ))}

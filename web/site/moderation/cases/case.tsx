@@ -49,7 +49,9 @@ export function CasePage({ handle, postId }: CaseTarget) {
               )}
               <Reports title={t('moderation.otherReports')} reports={found.otherReports} />
               <History person={found.person} reload={reload} />
-              {!found.person.deleted && <AccountActions person={found.person} isOperator={viewerRole === 'OPERATOR'} reload={reload} />}
+              {!found.person.deleted && !isRemoteHandle(handle) && (
+                <AccountActions person={found.person} isOperator={viewerRole === 'OPERATOR'} reload={reload} />
+              )}
             </div>
           )
         }

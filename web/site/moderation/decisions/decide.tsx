@@ -48,6 +48,7 @@ export function DecisionForm({
   const { person, post, reports } = found;
   const [selected, setSelected] = useState<readonly Measure[]>([]);
   const [initialDecisionId] = useState(person.lastDecision);
+  const isRemote = isRemoteHandle(person.handle);
   const available = availableActions(found);
   const measures = available.filter((action) => selected.includes(action));
   const latestDecision = person.history.find(({ kind, decisionId }) => kind === 'DECISION' && decisionId === person.lastDecision);
@@ -79,8 +80,10 @@ export function DecisionForm({
             </label>
           ))}
         </div>
+        {isRemote && <p class="mod-meta">{t('fediverse.moderationNote')}</p>}
         {!person.viewerMayChangeSuspension && <p class="mod-meta">{t('decisions.suspendedByOperator')}</p>}
         {measures.length > 0 && <ActionDetails measures={measures} rules={rules} />}
+        {measures.length > 0 && !isRemote && <MessageField label={t('decisions.message')} hint={t('decisions.messageHint')} />}
         {person.lastDecision !== initialDecisionId && latestDecision && <RecordEntry entry={latestDecision} where="case" />}
       </Form>
     </section>
@@ -118,14 +121,13 @@ function ActionDetails({ measures, rules }: { readonly measures: readonly Measur
           </select>
         </label>
       )}
-      <MessageField label={t('decisions.message')} hint={t('decisions.messageHint')} />
     </>
   );
 }
 
 function availableActions({ person, post }: Case): Measure[] {
   if (person.deleted) return [];
-  const available: Measure[] = ['MESSAGE', 'WARN'];
+  const available: Measure[] = isRemoteHandle(person.handle) ? [] : ['MESSAGE', 'WARN'];
   if (post && !post.deleted) available.push('DELETE');
   if (person.avatar) available.push('REMOVE_AVATAR');
   if (person.header) available.push('REMOVE_HEADER');

@@ -54,6 +54,7 @@ export function AudienceControl({ draftKey, isReply }: { readonly draftKey: stri
             </label>
           )}
           {!isFollowersOnly && <QuotePolicyField draftKey={draftKey} />}
+          {site.federates && <small>{t('fediverse.audienceNote')}</small>}
         </div>
       )}
       {isFollowersOnly && hasContent && (

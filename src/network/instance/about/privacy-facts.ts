@@ -1,0 +1,10 @@
+import type { NetworkServices } from '../../model/context.ts';
+
+/** The settings on which the text of the privacy page depends. */
+export async function readPrivacyFacts(services: NetworkServices): Promise<PrivacyFacts> {
+  return {
+    erasedWithinDays: await services.about.erasedWithinDays(),
+    isMembersOnly: services.membersOnly.isOn,
+    federates: isSiteFederating(services),
+  };
+}
