@@ -36,6 +36,7 @@ const contentSecurityPolicy = (mediaUrl: string | undefined) =>
 /** Routes that only the web client in `web/` renders. */
 const clientRoutes = [
   'everyone',
+  'fediverse',
   'explore',
   'search',
   'requests',

@@ -37,6 +37,7 @@ const PrivateNote = lazy(async () => (await import('../graph/private-notes/priva
 const SuspendedProfile = lazy(async () => (await import('../graph/blocks/suspended.tsx')).SuspendedProfile);
 const RemoteNote = lazy(async () => (await import('../components/remote-note.tsx')).RemoteNote, { hideSpinner: true });
 const ProfileAddress = lazy(async () => (await import('../federation/local-accounts/address.tsx')).ProfileAddress, { hideSpinner: true });
+const UnknownProfile = lazy(async () => (await import('../federation/actors/unknown-profile.tsx')).UnknownProfile);
 const EditProfile = lazy(async () => (await import('../identity/accounts/edit-profile.tsx')).EditProfile, { hideSpinner: true });
 
 export function Profile({ handle }: { readonly handle: string }) {
@@ -60,7 +61,7 @@ export function Profile({ handle }: { readonly handle: string }) {
 }
 
 function Missing({ handle, error }: { readonly handle: string; readonly error: ApiError }) {
-  const empty = <Empty title={error.message} />;
+  const empty = isRemoteHandle(handle) && error.code === 'NOT_FOUND' ? <UnknownProfile handle={handle} /> : <Empty title={error.message} />;
   return viewer.value && !error.isTransient ? <SuspendedProfile handle={handle}>{empty}</SuspendedProfile> : empty;
 }
 

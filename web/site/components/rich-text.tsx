@@ -30,7 +30,8 @@ function Part({ part }: { readonly part: TextPart }) {
     case 'text':
       return <>{part.text}</>;
     case 'mention':
-      if (isUnknownHandle(part.handle)) return <bdi dir="ltr">{part.text}</bdi>;
+      // The profile page offers to look up an unknown remote account.
+      if (!(site.federates && isRemoteHandle(part.handle)) && isUnknownHandle(part.handle)) return <bdi dir="ltr">{part.text}</bdi>;
       return (
         <a href={siteUrl(`/@${part.handle}`)} dir="ltr" translate={false}>
           {part.text}

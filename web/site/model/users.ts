@@ -29,7 +29,8 @@ export function isMutedOrBlocked(handle: string): boolean {
   return user !== null && (user.viewerMutes || user.viewerBlocks);
 }
 
-export const needsFollowRequest = ({ locked, viewerFollows }: User): boolean => locked && !viewerFollows;
+/** Every follow of a remote user is a request until their server accepts it. */
+export const needsFollowRequest = ({ locked, remote, viewerFollows }: User): boolean => (locked || Boolean(remote)) && !viewerFollows;
 
 export function clearUsers(): void {
   users.clear();

@@ -10,3 +10,9 @@ const chosen = `select ${privacyChoices.map((choice) => `${hasChosen('$1', choic
 export async function findPrivacySettings(db: Queryable, userId: UserId): Promise<PrivacySettings> {
   return (await db.query<PrivacySettings>({ name: 'privacy', text: chosen, values: [userId] }))[0]!;
 }
+
+/** Returns those of the users who keep their accounts local. */
+export async function findLocalOnly(db: Queryable, userIds: readonly UserId[]): Promise<Set<UserId>> {
+  const text = `select asked from unnest($1::uuid[]) asked where ${hasChosen('asked', 'localOnly')}`;
+  return new Set((await db.query<{ asked: UserId }>({ text, values: [userIds] })).map(({ asked }) => asked));
+}

@@ -29,46 +29,71 @@ const debounceMs = 250;
 export function Search() {
   const { query } = route.value;
   const text = query.get('q') ?? '';
+  // Other servers link to this page with the URL of an account or post, which counts as submitted.
+  const [submitted, setSubmitted] = useState(text);
   const requestedKind = query.get('in') ?? '';
   const kind = Object.hasOwn(kinds, requestedKind) ? (requestedKind as Kind) : 'posts';
   const search = (next: string, nextKind: Kind) =>
     navigate(`/search?${new URLSearchParams({ q: next, ...(nextKind !== 'posts' && { in: nextKind }) }).toString()}`, { replace: true });
   useTitle(text === '' ? t('search.title') : `${text} · ${t('search.title')}`);
+  const results = (
+    <>
+      <div class="tabs" role="group" aria-label={t('search.tabs')}>
+        {Object.entries(kinds).map(([name, label]) => (
+          <button key={name} type="button" aria-pressed={kind === name} onClick={() => search(text, name as Kind)}>
+            {label}
+          </button>
+        ))}
+      </div>
+      {kind === 'posts' && <AlsoFound key={text} text={text} onPeople={() => search(text, 'people')} />}
+      <Results key={`${kind} ${text}`} text={text} kind={kind} />
+    </>
+  );
   return (
     <>
       <header class="head">
         <h1 class="visually-hidden">{t('search.title')}</h1>
-        <SearchField text={text} onSearch={(next) => search(next, kind)} />
+        <SearchField text={text} onSearch={(next) => search(next, kind)} onSubmit={setSubmitted} />
       </header>
       {text === '' ? (
         <>
-          <Empty title={t('search.intro')} text={t('search.hint')} />
+          <Empty title={t('search.intro')} text={t('search.hint')}>
+            {site.federates && viewer.value && <p>{t('fediverse.searchHint')}</p>}
+          </Empty>
           <SuggestedUsers />
         </>
+      ) : canResolve(text) ? (
+        <Lookup key={text} text={text} isSubmitted={text === submitted}>
+          {results}
+        </Lookup>
       ) : (
-        <>
-          <div class="tabs" role="group" aria-label={t('search.tabs')}>
-            {Object.entries(kinds).map(([name, label]) => (
-              <button key={name} type="button" aria-pressed={kind === name} onClick={() => search(text, name as Kind)}>
-                {label}
-              </button>
-            ))}
-          </div>
-          {kind === 'posts' && <AlsoFound key={text} text={text} onPeople={() => search(text, 'people')} />}
-          <Results key={`${kind} ${text}`} text={text} kind={kind} />
-        </>
+        results
       )}
     </>
   );
 }
 
-function SearchField({ text, onSearch }: { readonly text: string; readonly onSearch: (text: string) => void }) {
+interface SearchFieldProps {
+  readonly text: string;
+  readonly onSearch: (text: string) => void;
+  /** Called on Enter, after `onSearch`. */
+  readonly onSubmit: (text: string) => void;
+}
+
+function SearchField({ text, onSearch, onSubmit }: SearchFieldProps) {
   const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   useEffect(() => () => clearTimeout(timer.current), []);
   const onInput = (event: Event) => {
     const { value } = event.currentTarget as HTMLInputElement;
     clearTimeout(timer.current);
     timer.current = setTimeout(() => onSearch(value.trim()), debounceMs);
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter' || event.isComposing) return;
+    const value = (event.currentTarget as HTMLInputElement).value.trim();
+    clearTimeout(timer.current);
+    onSearch(value);
+    onSubmit(value);
   };
   return (
     <label class="search-field">
@@ -82,6 +107,7 @@ function SearchField({ text, onSearch }: { readonly text: string; readonly onSea
         defaultValue={text}
         autofocus
         onInput={onInput}
+        onKeyDown={onKeyDown}
       />
     </label>
   );

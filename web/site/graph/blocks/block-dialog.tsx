@@ -14,6 +14,7 @@ export function BlockDialog({ handle, onClose }: { readonly handle: string; read
     <Dialog title={t('blocks.blockUser', { handle })} onClose={onClose}>
       <Form submit={t('blocks.block')} kind="danger" onSubmit={block}>
         <p>{t('blocks.confirm')}</p>
+        {site.federates && isRemoteHandle(handle) && <p>{t('fediverse.blockNote')}</p>}
       </Form>
     </Dialog>
   );

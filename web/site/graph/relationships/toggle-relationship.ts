@@ -22,6 +22,8 @@ export async function toggleRelationship(relation: keyof typeof relations, handl
   try {
     const { user } = await mutate(isOn ? on : off, { handle });
     if (user) cached.value = { ...before, ...cached.peek(), ...user };
+    if (before.remote && user?.viewerRequested)
+      void import('./pending-follow.ts').then(({ watchPendingFollow }) => watchPendingFollow(handle));
     return true;
   } catch (error) {
     cached.value = before;

@@ -56,7 +56,8 @@ const relations = {
   mute: { flag: 'viewerMutes', on: t('mutes.unmute'), off: t('mutes.mute') },
 } as const;
 
-const request = { flag: 'viewerRequested', on: t('follows.requested'), off: t('follows.request') } as const;
+const requestFor = ({ locked }: CachedUser) =>
+  ({ flag: 'viewerRequested', on: t('follows.requested'), off: locked ? t('follows.request') : t('follows.follow') }) as const;
 
 interface RelationButtonProps {
   readonly handle: string;
@@ -67,7 +68,7 @@ interface RelationButtonProps {
 export function RelationButton({ handle, relation }: RelationButtonProps) {
   const user = cachedUser(handle).value;
   if (!user || viewer.value?.handle === handle) return null;
-  const { flag, on, off } = relation === 'follow' && needsFollowRequest(user) ? request : relations[relation];
+  const { flag, on, off } = relation === 'follow' && needsFollowRequest(user) ? requestFor(user) : relations[relation];
   const text = user[flag] ? on : off;
   return (
     <button

@@ -36,11 +36,11 @@ export function Recipients({ title, hint, submit, members = [], onSubmit, onClos
   const taken = [...members, ...chosen];
   const isFull = taken.length >= othersMax;
   const candidates = isFull ? [] : people?.filter(({ handle }) => !isViewer(handle) && !taken.includes(handle));
-  const choose = (handles: readonly string[]) => {
+  const choose: typeof setChosen = (handles) => {
     setChosen(handles);
     setText('');
     setRefusal('');
-    field.current!.focus();
+    field.current?.focus();
   };
   const proceed = async () => {
     if (chosen.length === 0 || isBusy) return;
@@ -52,9 +52,23 @@ export function Recipients({ title, hint, submit, members = [], onSubmit, onClos
     }
     setBusy(false);
   };
+  const canLookUp = !isFull && canResolve(text.trim());
+  const lookUp = async () => {
+    if (isBusy) return;
+    setBusy(true);
+    try {
+      const user = (await resolveRemote(text.trim()))?.user;
+      if (!user) setRefusal(t('fediverse.notFound'));
+      else choose((now) => (isViewer(user.handle) || [...members, ...now].includes(user.handle) ? now : [...now, user.handle]));
+    } catch (error) {
+      setRefusal((error as ApiError).message);
+    }
+    setBusy(false);
+  };
   const onEnter = (event: SubmitEvent) => {
     event.preventDefault();
     if (text.trim() === '') void proceed();
+    else if (canLookUp) void lookUp();
     else if (candidates?.[0]) choose([...chosen, candidates[0].handle]);
   };
   return (
@@ -71,7 +85,9 @@ export function Recipients({ title, hint, submit, members = [], onSubmit, onClos
             value={text}
             onInput={(event) => setText(event.currentTarget.value)}
           />
-          <small role="status">{problem ?? (candidates?.length === 0 && text && !isFull ? t('search.noPeople') : hint)}</small>
+          <small role="status">
+            {problem ?? (candidates?.length === 0 && text && !isFull && !canLookUp ? t('search.noPeople') : hint)}
+          </small>
         </label>
         <p>
           {chosen.map((handle) => (
@@ -85,6 +101,13 @@ export function Recipients({ title, hint, submit, members = [], onSubmit, onClos
         </p>
         {refusal && <p role="alert">{refusal}</p>}
         <ul>
+          {canLookUp && (
+            <li>
+              <button type="button" aria-disabled={isBusy} onClick={() => void lookUp()}>
+                <Icon name="globe" /> {t('fediverse.lookUp')}
+              </button>
+            </li>
+          )}
           {candidates?.map(({ handle, name }) => (
             <li key={handle}>
               <button type="button" onClick={() => choose([...chosen, handle])}>

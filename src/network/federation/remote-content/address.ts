@@ -1,0 +1,13 @@
+import DataLoader from 'dataloader';
+
+/** Returns null if other servers cannot find the user. */
+export async function findFediverseAddress({ services, loaders }: Context, { id, handle, remote }: UserRow): Promise<string | null> {
+  if (remote) return addressOfHandle(handle);
+  if (!isSiteFederating(services)) return null;
+  const read = async (ids: readonly UserId[]): Promise<boolean[]> => {
+    const found = await findLocalOnly(services.database, ids);
+    return ids.map((each) => found.has(each));
+  };
+  const isLocalOnly = await loaders.once('local only', () => new DataLoader(read, { cache: false })).load(id);
+  return isLocalOnly ? null : fullAddress(handle, new URL(services.publicUrl!).host);
+}

@@ -1,0 +1,18 @@
+import { execute } from '../../base/api.ts';
+import { resolveQuery } from './resolve.generated.ts';
+import type { ResolveQuery } from './resolve.generated.ts';
+
+export type Resolved = ResolveQuery['resolve'];
+
+/** Whether the text is an address or a URL that the viewer can look up on its server. */
+export function canResolve(text: string): boolean {
+  return site.federates && viewer.value !== null && (normalizeAddress(text) !== undefined || /^https?:\/\/\S+$/i.test(text));
+}
+
+/** Never call this while the user is typing, because a partial address names a different server. */
+export async function resolveRemote(text: string): Promise<Resolved> {
+  const { resolve } = await execute(resolveQuery, { text });
+  if (resolve?.user) storeUser(resolve.user);
+  if (resolve?.post) storePost(resolve.post);
+  return resolve;
+}
