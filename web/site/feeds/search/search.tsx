@@ -1,3 +1,4 @@
+import { batch, signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { siteUrl } from '../../../base/urls.ts';
 import { locale, rich, t } from '../../../base/texts.ts';
@@ -25,12 +26,13 @@ type Kind = keyof typeof kinds;
 const count = new Intl.NumberFormat(locale, { notation: 'compact' });
 const debounceMs = 250;
 
+/** What the user typed without pressing Enter. Any other query counts as submitted, such as one in a link from another server. */
+const unsubmitted = signal('');
+
 /** The query is stored in the URL, so that it can be shared and Back restores it. */
 export function Search() {
   const { query } = route.value;
   const text = query.get('q') ?? '';
-  // Other servers link to this page with the URL of an account or post, which counts as submitted.
-  const [submitted, setSubmitted] = useState(text);
   const requestedKind = query.get('in') ?? '';
   const kind = Object.hasOwn(kinds, requestedKind) ? (requestedKind as Kind) : 'posts';
   const search = (next: string, nextKind: Kind) =>
@@ -53,7 +55,7 @@ export function Search() {
     <>
       <header class="head">
         <h1 class="visually-hidden">{t('search.title')}</h1>
-        <SearchField text={text} onSearch={(next) => search(next, kind)} onSubmit={setSubmitted} />
+        <SearchField text={text} onSearch={(next) => search(next, kind)} />
       </header>
       {text === '' ? (
         <>
@@ -63,7 +65,7 @@ export function Search() {
           <SuggestedUsers />
         </>
       ) : canResolve(text) ? (
-        <Lookup key={text} text={text} isSubmitted={text === submitted}>
+        <Lookup key={text} text={text} isSubmitted={text !== unsubmitted.value}>
           {results}
         </Lookup>
       ) : (
@@ -73,27 +75,27 @@ export function Search() {
   );
 }
 
-interface SearchFieldProps {
-  readonly text: string;
-  readonly onSearch: (text: string) => void;
-  /** Called on Enter, after `onSearch`. */
-  readonly onSubmit: (text: string) => void;
-}
-
-function SearchField({ text, onSearch, onSubmit }: SearchFieldProps) {
+function SearchField({ text, onSearch }: { readonly text: string; readonly onSearch: (text: string) => void }) {
   const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   useEffect(() => () => clearTimeout(timer.current), []);
   const onInput = (event: Event) => {
     const { value } = event.currentTarget as HTMLInputElement;
     clearTimeout(timer.current);
-    timer.current = setTimeout(() => onSearch(value.trim()), debounceMs);
+    timer.current = setTimeout(
+      () =>
+        batch(() => {
+          unsubmitted.value = value.trim();
+          onSearch(value.trim());
+        }),
+      debounceMs,
+    );
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || event.isComposing) return;
     const value = (event.currentTarget as HTMLInputElement).value.trim();
     clearTimeout(timer.current);
     onSearch(value);
-    onSubmit(value);
+    unsubmitted.value = '';
   };
   return (
     <label class="search-field">
