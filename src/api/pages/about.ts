@@ -7,6 +7,7 @@ import { linkedText } from '../../network/model/linked-text.ts';
 import type { PageContent } from './site-page.ts';
 import { truncateForPreview } from './text.ts';
 import type { About } from '../../network/instance/about/about.ts';
+import type { PrivacyFacts } from '../../i18n/privacy.ts';
 
 // Server-rendered information pages, for visitors without JavaScript and for link previews.
 

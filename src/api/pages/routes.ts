@@ -19,6 +19,7 @@ import type { Context, NetworkServices } from '../../network/model/context.ts';
 import { createNetworkContext } from '../context.ts';
 import { postPage } from './post.ts';
 import { profilePage } from './profile.ts';
+import { readPrivacyFacts } from '../../network/instance/about/privacy-facts.ts';
 
 /** Allows scripts and styles only from our own origin. */
 const contentSecurityPolicy = (mediaUrl: string | undefined) =>

@@ -209,4 +209,20 @@ export const fediverseTexts = {
     ja: 'ブロックは相手のサーバーに通知されるため、本人に知られることがあります。',
     ar: 'يُبلَّغ خادم هذا الشخص بالحظر، لذا قد يعلم به.',
   },
+  'fediverse.endlessPoll': {
+    en: 'No end date',
+    de: 'Ohne Enddatum',
+    es: 'Sin fecha de cierre',
+    fr: 'Sans date de fin',
+    ja: '期限なし',
+    ar: 'بلا موعد انتهاء',
+  },
+  'fediverse.forwardReport': {
+    en: 'Also send this report to {host}, without my name',
+    de: 'Diese Meldung ohne meinen Namen auch an {host} senden',
+    es: 'Enviar también esta denuncia a {host}, sin mi nombre',
+    fr: 'Envoyer aussi ce signalement à {host}, sans mon nom',
+    ja: 'この通報を名前を伏せて{host}にも送信する',
+    ar: 'إرسال هذا البلاغ إلى {host} أيضًا، دون اسمي',
+  },
 } as const satisfies Texts;

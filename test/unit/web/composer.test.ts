@@ -7,6 +7,7 @@ test.each([
   ['Hello @ad|', '@ad'],
   ['(@a|da) and', '@ada'],
   ['今日は＠ad|さん', '＠ad'],
+  ['Hi @bob.b@so|cial.example.', '@bob.b@social.example'],
   ['#Straß|', '#Straß'],
   ['Yes :+1|', ':+1'],
   ...['ada@exa|', 'https://example.org/#to|', 'https://example.org/@ad|', 'At 12:30|', ':D|', ':-D|', '@ada |'].map((text) => [

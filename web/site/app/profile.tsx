@@ -128,7 +128,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
         <FollowButton handle={handle} />
       </div>
       <h2>
-        <bdi>{name}</bdi>
+        <DisplayName of={profile} />
       </h2>
       <p class="profile-handle">
         <bdi dir="ltr">@{handle}</bdi> {profile.staffRole && <RoleBadge of={profile.staffRole} />}{' '}
@@ -147,8 +147,8 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
           <RelationButton handle={handle} relation="mute" />
         </p>
       )}
-      {bio !== '' && <LongText key={bio} text={bio} />}
-      <ProfileFields fields={profile.fields} />
+      {bio !== '' && <LongText key={bio} text={bio} remote={profile.remote} />}
+      <ProfileFields fields={profile.fields} remote={profile.remote} />
       <p class="profile-counts">
         <a href={siteUrl(`/@${handle}/following`)}>{rich('profile.followingCount', countValues(followingCount))}</a>
         <a href={siteUrl(`/@${handle}/followers`)}>{rich('profile.followerCount', countValues(followerCount))}</a>

@@ -3,7 +3,7 @@ import { t } from '../../base/texts.ts';
 import { RichText } from './rich-text.tsx';
 
 /** Shows a user's text, collapsed behind a "Show more" button if it has many lines. */
-export function LongText({ text, language }: { readonly text: string; readonly language?: string | null }) {
+export function LongText({ text, remote, language }: TextProps & { readonly language?: string | null }) {
   const paragraph = useRef<HTMLParagraphElement>(null);
   const [isOpen, setOpen] = useState(false);
   /** Undefined until it is measured. */
@@ -16,7 +16,7 @@ export function LongText({ text, language }: { readonly text: string; readonly l
   return (
     <>
       <p ref={paragraph} class={`post-text ${height}`} dir="auto" lang={language ?? undefined}>
-        <RichText text={text} />
+        <RichText text={text} remote={remote} />
       </p>
       {isLong && (
         <button type="button" class="button small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>

@@ -14,7 +14,7 @@ export function NameWithHost({ of }: { readonly of: UserName }) {
   const host = hostOfHandle(of.handle);
   return (
     <>
-      <bdi>{of.name}</bdi>
+      <DisplayName of={of} />
       {host && ` (\u2066${host}\u2069)`}
     </>
   );

@@ -7,28 +7,32 @@ import { shortLink } from './short-link.ts';
 const partsOf = (text: string): TextPart[] => textPartsWithAddresses(text, () => true);
 
 /** Renders a user's text with links, mentions and hashtags. The text is never interpreted as HTML. */
-export function RichText({ text }: { readonly text: string }) {
+export function RichText({ text, remote }: TextProps) {
   return (
     <>
       {partsOf(text).map((part, index) => (
-        <Part key={index} part={part} />
+        <Part key={index} part={part} remote={remote} />
       ))}
     </>
   );
 }
 
 /** Like `RichText` without links, for use inside a link. */
-export function Excerpt({ text }: { readonly text: string }) {
+export function Excerpt({ text, remote }: TextProps) {
   return (
-    <span dir="auto">{partsOf(text).map((part, index) => (part.type === 'text' ? part.text : <bdi key={index}>{part.text}</bdi>))}</span>
+    <span dir="auto">
+      {partsOf(text).map((part, index) =>
+        part.type === 'text' ? <EmojiText key={index} text={part.text} remote={remote} /> : <bdi key={index}>{part.text}</bdi>,
+      )}
+    </span>
   );
 }
 
 // Each link sets its own direction. Otherwise Arabic text would display "@ada" as "ada@".
-function Part({ part }: { readonly part: TextPart }) {
+function Part({ part, remote }: { readonly part: TextPart } & Pick<TextProps, 'remote'>) {
   switch (part.type) {
     case 'text':
-      return <>{part.text}</>;
+      return <EmojiText text={part.text} remote={remote} />;
     case 'mention':
       // The profile page offers to look up an unknown remote account.
       if (!(site.federates && isRemoteHandle(part.handle)) && isUnknownHandle(part.handle)) return <bdi dir="ltr">{part.text}</bdi>;

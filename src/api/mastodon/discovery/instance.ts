@@ -13,6 +13,8 @@ import { readSiteInfo } from './site-info.ts';
 import type { SiteInfo } from './site-info.ts';
 import { linkLengthMax } from '../../../text/text-length.ts';
 import { textToHtml } from '../../../network/model/text-html.ts';
+import type { PrivacyFacts } from '../../../i18n/privacy.ts';
+import { readPrivacyFacts } from '../../../network/instance/about/privacy-facts.ts';
 
 /** The Mastodon version that we report. Apps enable features by both numbers, such as quotes from API version 7. */
 const reported = { version: '4.5.0', api: 7 };

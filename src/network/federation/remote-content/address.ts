@@ -1,4 +1,10 @@
 import DataLoader from 'dataloader';
+import type { UserId } from '../../../events/ids.ts';
+import { addressOfHandle, fullAddress } from '../../../text/addresses.ts';
+import { findLocalOnly } from '../../identity/privacy/queries.ts';
+import type { Context } from '../../model/context.ts';
+import { isSiteFederating } from '../../model/fediverse.ts';
+import type { UserRow } from '../../model/user-row.ts';
 
 /** Returns null if other servers cannot find the user. */
 export async function findFediverseAddress({ services, loaders }: Context, { id, handle, remote }: UserRow): Promise<string | null> {

@@ -2,6 +2,7 @@ import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { imageUrl } from '../../instance/media/urls.ts';
 import { isSiteFederating } from '../../model/fediverse.ts';
 import type { CustomEmoji, RemoteOrigin } from '../../model/remote.ts';
+import { findFediverseAddress } from './address.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {

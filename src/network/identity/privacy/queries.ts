@@ -13,6 +13,6 @@ export async function findPrivacySettings(db: Queryable, userId: UserId): Promis
 
 /** Returns those of the users who keep their accounts local. */
 export async function findLocalOnly(db: Queryable, userIds: readonly UserId[]): Promise<Set<UserId>> {
-  const text = `select asked from unnest($1::uuid[]) asked where ${hasChosen('asked', 'localOnly')}`;
-  return new Set((await db.query<{ asked: UserId }>({ text, values: [userIds] })).map(({ asked }) => asked));
+  const text = `select asked.id from unnest($1::uuid[]) asked (id) where ${hasChosen('asked.id', 'localOnly')}`;
+  return new Set((await db.query<{ id: UserId }>({ text, values: [userIds] })).map(({ id }) => id));
 }

@@ -21,6 +21,8 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
   const [isBusy, setBusy] = useState(false);
   const form = useRef<HTMLFormElement>(null);
   const { options, multiple, ended, endsAt, voterCount, viewerChoices } = poll;
+  const remote = cachedPost(id).value?.remote;
+  const deadline = poll.endless ? t('fediverse.endlessPoll') : t('polls.openUntil', { when: fullTime(endsAt) });
   const canVote = !ended && viewerChoices.length === 0;
   const areResultsHidden = options[0]!.voteCount === null;
   const isReady = choices.length > 0 && !isBusy && !isPeeking;
@@ -46,11 +48,15 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
           return canVote && !isPeeking ? (
             <label key={at}>
               <input type={multiple ? 'checkbox' : 'radio'} name="choice" checked={choices.includes(at)} onChange={() => choose(at)} />
-              <bdi>{text}</bdi>
+              <bdi>
+                <EmojiText text={text} remote={remote} />
+              </bdi>
             </label>
           ) : (
             <p key={at} style={{ '--share': `${share * 100}%` }}>
-              <bdi>{text}</bdi>
+              <bdi>
+                <EmojiText text={text} remote={remote} />
+              </bdi>
               {viewerChoices.includes(at) && (
                 <span role="img" aria-label={t('polls.yourVote')}>
                   <Icon name="check" />
@@ -72,7 +78,7 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
         </button>
       )}
       <small>
-        {t('polls.voters', { count: voterCount })} · {ended ? t('polls.ended') : t('polls.openUntil', { when: fullTime(endsAt) })}
+        {t('polls.voters', { count: voterCount })} · {ended ? t('polls.ended') : deadline}
         {areResultsHidden && ` · ${t('polls.hideResults')}`}
       </small>
       {poll.changedAfterVoting && <small class="poll-changed">{t('polls.changed')}</small>}

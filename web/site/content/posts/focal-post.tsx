@@ -25,7 +25,7 @@ export function FocalPost({ post, joins, more }: { readonly post: Post; readonly
           <UserAvatar handle={author.handle} />
           <span translate={false}>
             <b>
-              <bdi>{author.name}</bdi>
+              <DisplayName of={author} />
             </b>
             <small>
               <UserHandle handle={author.handle} />

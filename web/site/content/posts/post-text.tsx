@@ -30,14 +30,16 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
   const body = isDataOnly ? (
     <p class="post-notice">{t('posts.dataOnly')}</p>
   ) : (
-    text !== '' && <LongText text={text} language={post.language} />
+    text !== '' && <LongText text={text} remote={post.remote} language={post.language} />
   );
   return (
     <>
       {contentWarning === null && body}
       {warning !== null && (
         <p class="post-warning">
-          <bdi>{warning}</bdi>
+          <bdi>
+            <EmojiText text={warning} remote={post.remote} />
+          </bdi>
           <button type="button" class="button small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
             {isOpen ? t('common.hide') : t('common.show')}
           </button>

@@ -79,7 +79,7 @@ export function PostRow({
       <div class="post-body">
         <header>
           <a class="post-author" translate={false} href={siteUrl(`/@${author.handle}`)}>
-            <bdi>{author.name}</bdi>{' '}
+            <DisplayName of={author} />{' '}
             <span>
               <UserHandle handle={author.handle} />
             </span>
@@ -99,7 +99,7 @@ export function PostRow({
           <p class="post-context">
             <Icon name="reply" />
             <a href={siteUrl(postPath(inReplyTo))}>
-              {rich('posts.replyingTo', { name: <bdi>{inReplyTo.author.name}</bdi> })}
+              {rich('posts.replyingTo', { name: <DisplayName of={inReplyTo.author} /> })}
               {excerptedParent && (
                 <>
                   {' '}

@@ -30,7 +30,7 @@ export function Quoted({ post }: { readonly post: QuotedPost }) {
       <div>
         <p class="quote-author">
           <b translate={false}>
-            <bdi>{author.name}</bdi>
+            <DisplayName of={author} />
           </b>{' '}
           <UserHandle handle={author.handle} /> <Time at={createdAt} />
         </p>

@@ -30,14 +30,14 @@ export function UserRow({ handle, bio = '', note, actions, relation }: UserRowPr
         <UserAvatar handle={handle} />
         <span>
           <b translate={false}>
-            <bdi>{user.name}</bdi>
+            <DisplayName of={user} />
           </b>
           <small translate={false}>
             <UserHandle handle={handle} />
           </small>
           {note && <small class="user-note">{note}</small>}
           {user.viewerMutesUntil && <small class="user-note">{mutedUntil(user.viewerMutesUntil)}</small>}
-          {bio !== '' && <Excerpt text={bio} />}
+          {bio !== '' && <Excerpt text={bio} remote={user.remote} />}
         </span>
       </a>
       {actions ?? (relation ? <RelationButton handle={handle} relation={relation} /> : <FollowButton handle={handle} />)}

@@ -3,18 +3,20 @@ import type { Profile } from '../../model/fragments.generated.ts';
 import './profile-fields.css';
 
 /** A profile that an earlier version stored in the browser has no fields. */
-export function ProfileFields({ fields = [] }: Partial<Pick<Profile, 'fields'>>) {
+export function ProfileFields({ fields = [], remote }: Partial<Pick<Profile, 'fields' | 'remote'>>) {
   if (fields.length === 0) return null;
   return (
     <dl class="profile-fields">
       {fields.map(({ name, value }, index) => (
         <div key={index}>
           <dt>
-            <bdi>{name}</bdi>
+            <bdi>
+              <EmojiText text={name} remote={remote} />
+            </bdi>
           </dt>
           <dd>
             <bdi>
-              <RichText text={value} />
+              <RichText text={value} remote={remote} />
             </bdi>
           </dd>
         </div>

@@ -156,7 +156,7 @@ function Bubble({ message, isRequest, onChange, onDelete }: BubbleProps) {
         )}
         {text && (!contentWarning || isShown) && (
           <p class="bubble-text" dir="auto">
-            <RichText text={text} />
+            <RichText text={text} remote={message.remote} />
           </p>
         )}
       </div>

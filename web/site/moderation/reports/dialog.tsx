@@ -12,8 +12,9 @@ export function ReportDialog() {
   const { value } = pendingReport;
   if (!value) return null;
   const close = () => (pendingReport.value = null);
-  const send = async ({ reason = '' }: FormValues) => {
-    await mutate(reportMutation, { ...value.about, reason });
+  const host = site.federates && hostOfHandle('handle' in value.about ? value.about.handle : value.about.author);
+  const send = async ({ reason = '', forward }: FormValues) => {
+    await mutate(reportMutation, { ...value.about, reason, ...(forward && { forward: true }) });
     neverSuggest('messageId' in value.about ? { handle: value.about.author } : value.about);
     close();
     showToast(t('reports.sent'));
@@ -26,6 +27,12 @@ export function ReportDialog() {
           <textarea class="input" name="reason" dir="auto" rows={4} required />
           <small>{t('reports.reasonHint')}</small>
         </label>
+        {host && (
+          <label class="check">
+            <input type="checkbox" name="forward" />
+            <span>{rich('fediverse.forwardReport', { host: <bdi dir="ltr">{host}</bdi> })}</span>
+          </label>
+        )}
       </Form>
     </Dialog>
   );
