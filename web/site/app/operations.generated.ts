@@ -6,6 +6,7 @@ import { mediaFragment } from '../model/fragments.generated.ts';
 import { postContentFragment } from '../model/fragments.generated.ts';
 import { postFragment } from '../model/fragments.generated.ts';
 import { profileFragment } from '../model/fragments.generated.ts';
+import { remoteOriginFragment } from '../model/fragments.generated.ts';
 import { userFragment } from '../model/fragments.generated.ts';
 
 export type Joining = 'APPROVAL' | 'CLOSED' | 'INVITED' | 'OPEN';
@@ -17,7 +18,7 @@ export type ProfileQuery = {
   } | null;
 };
 export const profileQuery = (
-  "query($handle:String!){user(handle:$handle){...Profile viewerFollowOptions{notify hideReposts}pins:pinnedPosts{...Post}}}" + profileFragment + postFragment + userFragment + postContentFragment + mediaFragment
+  "query($handle:String!){user(handle:$handle){...Profile viewerFollowOptions{notify hideReposts}pins:pinnedPosts{...Post}}}" + profileFragment + postFragment + userFragment + postContentFragment + remoteOriginFragment + mediaFragment
 ) as Operation<ProfileQuery, { readonly handle: string }>;
 
 export type WelcomeRegistrationQuery = { readonly about: { readonly joining: Joining } };

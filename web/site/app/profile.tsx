@@ -29,6 +29,9 @@ import { Empty } from '../components/empty.tsx';
 import { profileQuery } from './operations.generated.ts';
 import { userTimelineQuery } from '../feeds/timelines/operations.generated.ts';
 import { followOptionItems } from '../graph/follow-options/menu-items.ts';
+import { isRemoteHandle } from '../../../src/text/addresses.ts';
+import { site } from '../../base/site.ts';
+import { DisplayName } from '../components/emoji-text.tsx';
 import './profile.css';
 
 const ListsDialog = lazy(async () => (await import('../feeds/lists/members.tsx')).ListsDialog, { hideSpinner: true });

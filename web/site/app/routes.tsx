@@ -11,6 +11,7 @@ import { Profile } from './profile.tsx';
 import { Everyone, Hashtag, Home, Saved } from '../feeds/timelines/pages.tsx';
 import { Welcome } from './welcome.tsx';
 import { isMembersOnly, site } from '../../base/site.ts';
+import { normalizeAddress } from '../../../src/text/addresses.ts';
 
 type Routes = Readonly<Record<string, (props: object) => ComponentChildren>>;
 

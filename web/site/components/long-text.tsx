@@ -1,6 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
 import { RichText } from './rich-text.tsx';
+import type { TextProps } from './emoji-text.tsx';
 
 /** Shows a user's text, collapsed behind a "Show more" button if it has many lines. */
 export function LongText({ text, remote, language }: TextProps & { readonly language?: string | null }) {

@@ -1,6 +1,7 @@
 import { hostOfHandle } from '../../../src/text/addresses.ts';
 import { rich } from '../../base/texts.ts';
 import type { UserName } from '../model/types.ts';
+import { DisplayName } from './emoji-text.tsx';
 
 /** Renders "Ada", "Ada and Bob" or "Ada and 2 others", isolating each name's text direction. */
 export function Names({ of: [first, second, ...others] }: { readonly of: readonly UserName[] }) {

@@ -3,6 +3,10 @@ import type { TextPart } from '../../../src/text/text-parts.ts';
 import { siteUrl } from '../../base/urls.ts';
 import { isUnknownHandle } from '../model/unknown-handles.ts';
 import { shortLink } from './short-link.ts';
+import { isRemoteHandle, textPartsWithAddresses } from '../../../src/text/addresses.ts';
+import { site } from '../../base/site.ts';
+import { EmojiText } from './emoji-text.tsx';
+import type { TextProps } from './emoji-text.tsx';
 
 const partsOf = (text: string): TextPart[] => textPartsWithAddresses(text, () => true);
 

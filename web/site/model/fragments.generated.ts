@@ -19,13 +19,20 @@ export type User = {
   readonly handle: string;
   readonly name: string;
   readonly avatar: { readonly previewUrl: string } | null;
+  readonly remote: RemoteOrigin | null;
   readonly locked: boolean;
   readonly viewerRequested: boolean;
   readonly viewerFollows: boolean;
   readonly viewerBlocks: boolean;
   readonly viewerMutes: boolean;
 };
-export const userFragment = "fragment User on User{id handle name avatar{previewUrl}locked viewerRequested viewerFollows viewerBlocks viewerMutes}";
+export const userFragment = "fragment User on User{id handle name avatar{previewUrl}remote{...RemoteOrigin}locked viewerRequested viewerFollows viewerBlocks viewerMutes}";
+
+export type RemoteOrigin = {
+  readonly url: string;
+  readonly emojis: ReadonlyArray<{ readonly shortcode: string; readonly staticUrl: string }>;
+};
+export const remoteOriginFragment = "fragment RemoteOrigin on RemoteOrigin{url emojis{shortcode staticUrl}}";
 
 export type ListedUser = User & { readonly bio: string; readonly followsViewer: boolean };
 export const listedUserFragment = "fragment ListedUser on User{...User bio followsViewer}";
@@ -84,6 +91,7 @@ export type PostContent = {
     readonly contexts: ReadonlyArray<FilterContext>;
   }>;
   readonly language: string | null;
+  readonly remote: RemoteOrigin | null;
   readonly media: ReadonlyArray<Media>;
   readonly linkPreview: {
     readonly url: string;
@@ -95,6 +103,7 @@ export type PostContent = {
     readonly options: ReadonlyArray<{ readonly text: string; readonly voteCount: number | null }>;
     readonly multiple: boolean;
     readonly endsAt: string;
+    readonly endless: boolean;
     readonly ended: boolean;
     readonly voterCount: number;
     readonly viewerChoices: ReadonlyArray<number>;
@@ -121,7 +130,7 @@ export type PostContent = {
     } | null;
   } | null;
 };
-export const postContentFragment = "fragment PostContent on Post{id text contentWarning sensitive editedAt quotePolicy viewerFilters{title action contexts}language media{...Media}linkPreview{url title description image{previewUrl width height}}poll{options{text voteCount}multiple endsAt ended voterCount viewerChoices changedAfterVoting}quote{state post{id url createdAt text contentWarning sensitive editedAt viewerFilters{title action contexts}poll{ended}media{previewUrl description}author{handle name}}}}";
+export const postContentFragment = "fragment PostContent on Post{id text contentWarning sensitive editedAt quotePolicy viewerFilters{title action contexts}language remote{...RemoteOrigin}media{...Media}linkPreview{url title description image{previewUrl width height}}poll{options{text voteCount}multiple endsAt endless ended voterCount viewerChoices changedAfterVoting}quote{state post{id url createdAt text contentWarning sensitive editedAt viewerFilters{title action contexts}poll{ended}media{previewUrl description}author{handle name}}}}";
 
 export type Post = PostContent & {
   readonly id: string;

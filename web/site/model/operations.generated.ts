@@ -6,6 +6,7 @@ import { mediaFragment } from './fragments.generated.ts';
 import { postContentFragment } from './fragments.generated.ts';
 import { postFragment } from './fragments.generated.ts';
 import { profileFragment } from './fragments.generated.ts';
+import { remoteOriginFragment } from './fragments.generated.ts';
 import { userFragment } from './fragments.generated.ts';
 
 export type CreatePostInput = {
@@ -56,7 +57,7 @@ export const userErrorFragment = "fragment UserError on UserError{code message m
 
 export type ViewerQuery = { readonly viewer: Profile | null; readonly unreadNotifications: number };
 export const viewerQuery = (
-  "{viewer{...Profile}unreadNotifications}" + profileFragment + userFragment
+  "{viewer{...Profile}unreadNotifications}" + profileFragment + userFragment + remoteOriginFragment
 ) as Operation<ViewerQuery, Record<string, never>>;
 
 export type UnreadNotificationsQuery = { readonly unreadNotifications: number };
@@ -75,12 +76,12 @@ export const unreadConversationsQuery = (
 
 export type PostQuery = { readonly post: Post | null };
 export const postQuery = (
-  "query($id:ID!){post(id:$id){...Post}}" + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($id:ID!){post(id:$id){...Post}}" + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<PostQuery, { readonly id: string }>;
 
 export type CreatePostMutation = {
   readonly result: { readonly post: Post | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const createPostMutation = (
-  "mutation($input:CreatePostInput!){result:createPost(input:$input){post{...Post}userErrors{...UserError}}}" + postFragment + userErrorFragment + postContentFragment + userFragment + mediaFragment
+  "mutation($input:CreatePostInput!){result:createPost(input:$input){post{...Post}userErrors{...UserError}}}" + postFragment + userErrorFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<CreatePostMutation, { readonly input: CreatePostInput }>;

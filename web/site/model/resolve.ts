@@ -1,6 +1,11 @@
 import { execute } from '../../base/api.ts';
 import { resolveQuery } from './resolve.generated.ts';
 import type { ResolveQuery } from './resolve.generated.ts';
+import { normalizeAddress } from '../../../src/text/addresses.ts';
+import { site } from '../../base/site.ts';
+import { storePost } from './posts.ts';
+import { storeUser } from './users.ts';
+import { viewer } from './viewer.ts';
 
 export type Resolved = ResolveQuery['resolve'];
 
@@ -12,7 +17,7 @@ export function canResolve(text: string): boolean {
 /** Never call this while the user is typing, because a partial address names a different server. */
 export async function resolveRemote(text: string): Promise<Resolved> {
   const { resolve } = await execute(resolveQuery, { text });
-  if (resolve?.user) storeUser(resolve.user);
-  if (resolve?.post) storePost(resolve.post);
+  if (resolve.user) storeUser(resolve.user);
+  if (resolve.post) storePost(resolve.post);
   return resolve;
 }

@@ -1934,6 +1934,7 @@ export interface ObjectTypes {
     readonly bot: boolean;
     readonly createdAt: number;
     readonly externalId?: string | null;
+    readonly fediverseAddress?: string | null;
     readonly fields: ReadonlyArray<Source<'ProfileField'>>;
     readonly followerCount: number;
     readonly followers: Source<'UserConnection'>;

@@ -4,6 +4,7 @@ import type { PostContent } from '../../model/fragments.generated.ts';
 import type { UserError } from '../../model/operations.generated.ts';
 import { mediaFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
+import { remoteOriginFragment } from '../../model/fragments.generated.ts';
 import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type EditPostInput = {
@@ -65,12 +66,12 @@ export const postVersionsQuery = (
 
 export type PostChangesSubscription = { readonly post: PostContent };
 export const postChangesSubscription = (
-  "subscription($ids:[ID!]){post:postChanges(ids:$ids){...PostContent}}" + postContentFragment + mediaFragment
+  "subscription($ids:[ID!]){post:postChanges(ids:$ids){...PostContent}}" + postContentFragment + remoteOriginFragment + mediaFragment
 ) as Operation<PostChangesSubscription, { readonly ids?: ReadonlyArray<string> | null }>;
 
 export type EditPostMutation = {
   readonly result: { readonly post: PostContent | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const editPostMutation = (
-  "mutation($input:EditPostInput!){result:editPost(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + mediaFragment
+  "mutation($input:EditPostInput!){result:editPost(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + remoteOriginFragment + mediaFragment
 ) as Operation<EditPostMutation, { readonly input: EditPostInput }>;

@@ -4,6 +4,7 @@ import type { PostContent } from '../../model/fragments.generated.ts';
 import type { UserError } from '../../model/operations.generated.ts';
 import { mediaFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
+import { remoteOriginFragment } from '../../model/fragments.generated.ts';
 import { userErrorFragment } from '../../model/operations.generated.ts';
 
 export type VoteInput = {
@@ -16,5 +17,5 @@ export type VoteMutation = {
   readonly result: { readonly post: PostContent | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const voteMutation = (
-  "mutation($input:VoteInput!){result:vote(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + mediaFragment
+  "mutation($input:VoteInput!){result:vote(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + remoteOriginFragment + mediaFragment
 ) as Operation<VoteMutation, { readonly input: VoteInput }>;

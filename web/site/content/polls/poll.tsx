@@ -4,12 +4,13 @@ import { locale, t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { fullTime } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { refreshPost } from '../../model/posts.ts';
+import { refreshPost, cachedPost } from '../../model/posts.ts';
 import type { Poll } from '../../model/types.ts';
 import { viewer } from '../../model/viewer.ts';
 import { changePost } from '../edits/changes.ts';
 import { navigate } from '../../navigation/router.ts';
 import { voteMutation } from './operations.generated.ts';
+import { EmojiText } from '../../components/emoji-text.tsx';
 import './polls.css';
 
 const percent = new Intl.NumberFormat(locale, { style: 'percent' });

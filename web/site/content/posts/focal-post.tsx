@@ -9,6 +9,9 @@ import type { MoreItems } from './post-actions.tsx';
 import { PostText } from './post-text.tsx';
 import { MissingParent } from './missing-parent.tsx';
 import type { Post } from '../../model/fragments.generated.ts';
+import { DisplayName } from '../../components/emoji-text.tsx';
+import { RemoteNote } from '../../components/remote-note.tsx';
+import { UserHandle } from '../../components/user-handle.tsx';
 
 /** The main post on a thread page. */
 export function FocalPost({ post, joins, more }: { readonly post: Post; readonly joins: boolean; readonly more: MoreItems }) {

@@ -2,6 +2,7 @@
 import type { Operation } from '../../../base/operation.ts';
 import type { User } from '../../model/fragments.generated.ts';
 import type { UserError } from '../../model/operations.generated.ts';
+import { remoteOriginFragment } from '../../model/fragments.generated.ts';
 import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
@@ -16,7 +17,7 @@ export type CompleteMentionQuery = {
   };
 };
 export const completeMentionQuery = (
-  "query($text:String!$first:Int$parentId:ID!){post(id:$parentId){author{...User}othersInTalk{...User}}search(text:$text type:USERS first:$first){edges{node{__typename ...User}}}}" + userFragment
+  "query($text:String!$first:Int$parentId:ID!){post(id:$parentId){author{...User}othersInTalk{...User}}search(text:$text type:USERS first:$first){edges{node{__typename ...User}}}}" + userFragment + remoteOriginFragment
 ) as Operation<CompleteMentionQuery, { readonly text: string; readonly first?: number | null; readonly parentId: string }>;
 
 export type CompleteHashtagQuery = {

@@ -9,6 +9,7 @@ import { Gallery } from '../../instance/media/gallery.tsx';
 import { LongText } from '../../components/long-text.tsx';
 import { openPostDialog } from './open-dialog.ts';
 import type { Post } from '../../model/fragments.generated.ts';
+import { EmojiText } from '../../components/emoji-text.tsx';
 
 const LinkCard = lazy(async () => (await import('../link-previews/card.tsx')).LinkCard, { hideSpinner: true });
 const PollCard = lazy(async () => (await import('../polls/poll.tsx')).PollCard, { hideSpinner: true });

@@ -13,6 +13,8 @@ import type { MoreItems } from './post-actions.tsx';
 import { summaryOf } from './summary.ts';
 import { PostText } from './post-text.tsx';
 import { MissingParent } from './missing-parent.tsx';
+import { DisplayName } from '../../components/emoji-text.tsx';
+import { UserHandle } from '../../components/user-handle.tsx';
 import './post.css';
 
 interface PostRowProps {

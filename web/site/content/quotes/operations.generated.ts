@@ -8,6 +8,7 @@ import { mediaFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
 import { postFragment } from '../../model/fragments.generated.ts';
+import { remoteOriginFragment } from '../../model/fragments.generated.ts';
 import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
@@ -33,14 +34,14 @@ export type QuotesQuery = {
   } | null;
 };
 export const quotesQuery = (
-  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:quotes(first:$first after:$after){edges{cursor node{...Post}}pageInfo{...PageInfo}}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
+  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:quotes(first:$first after:$after){edges{cursor node{...Post}}pageInfo{...PageInfo}}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<QuotesQuery, { readonly id: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type RevokeQuoteMutation = {
   readonly result: { readonly post: PostContent | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const revokeQuoteMutation = (
-  "mutation($input:RevokeQuoteInput!){result:revokeQuote(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + mediaFragment
+  "mutation($input:RevokeQuoteInput!){result:revokeQuote(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + remoteOriginFragment + mediaFragment
 ) as Operation<RevokeQuoteMutation, { readonly input: RevokeQuoteInput }>;
 
 export type RevokeHiddenQuotesMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };
@@ -57,7 +58,7 @@ export type SetQuotePolicyMutation = {
   readonly result: { readonly post: PostContent | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const setQuotePolicyMutation = (
-  "mutation($input:SetQuotePolicyInput!){result:setQuotePolicy(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + mediaFragment
+  "mutation($input:SetQuotePolicyInput!){result:setQuotePolicy(input:$input){post{...PostContent}userErrors{...UserError}}}" + postContentFragment + userErrorFragment + remoteOriginFragment + mediaFragment
 ) as Operation<SetQuotePolicyMutation, { readonly input: SetQuotePolicyInput }>;
 
 export type SetDefaultQuotePolicyMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };

@@ -8,6 +8,9 @@ import { postPath } from '../../model/posts.ts';
 import type { Quote, QuotedPost } from '../../model/types.ts';
 import { filterWarningOf } from '../../graph/filters/filter-warning.ts';
 import { summaryOf } from '../posts/summary.ts';
+import { textPartsWithAddresses } from '../../../../src/text/addresses.ts';
+import { DisplayName } from '../../components/emoji-text.tsx';
+import { UserHandle } from '../../components/user-handle.tsx';
 import './quotes.css';
 
 export function QuoteCard({ quote: { state, post } }: { readonly quote: Quote }) {

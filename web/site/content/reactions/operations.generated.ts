@@ -4,6 +4,7 @@ import type { UserError } from '../../model/operations.generated.ts';
 import type { UserPage } from '../../model/fragments.generated.ts';
 import { listedUserFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
+import { remoteOriginFragment } from '../../model/fragments.generated.ts';
 import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 import { userPageFragment } from '../../model/fragments.generated.ts';
@@ -76,10 +77,10 @@ export const removeBookmarkMutation = (
 
 export type LikedByQuery = { readonly parent: { readonly page: UserPage } | null };
 export const likedByQuery = (
-  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:likedBy(first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment
+  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:likedBy(first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment + remoteOriginFragment
 ) as Operation<LikedByQuery, { readonly id: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type RepostedByQuery = { readonly parent: { readonly page: UserPage } | null };
 export const repostedByQuery = (
-  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:repostedBy(first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment
+  "query($id:ID!$first:Int$after:String){parent:post(id:$id){page:repostedBy(first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment + remoteOriginFragment
 ) as Operation<RepostedByQuery, { readonly id: string; readonly first?: number | null; readonly after?: string | null }>;

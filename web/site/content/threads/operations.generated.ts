@@ -5,6 +5,7 @@ import type { UserError } from '../../model/operations.generated.ts';
 import { mediaFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
 import { postFragment } from '../../model/fragments.generated.ts';
+import { remoteOriginFragment } from '../../model/fragments.generated.ts';
 import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
@@ -37,17 +38,17 @@ export type ThreadQuery = {
   } | null;
 };
 export const threadQuery = (
-  "query($url:String!$first:Int!){postByUrl(url:$url){...Post line{...ThreadLine}linesAbove{...ThreadLine}linesBelow(first:$first){...ThreadLine}}}" + postFragment + threadLineFragment + postContentFragment + userFragment + mediaFragment
+  "query($url:String!$first:Int!){postByUrl(url:$url){...Post line{...ThreadLine}linesAbove{...ThreadLine}linesBelow(first:$first){...ThreadLine}}}" + postFragment + threadLineFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<ThreadQuery, { readonly url: string; readonly first: number }>;
 
 export type MoreRepliesQuery = { readonly postByUrl: { readonly linesBelow: ReadonlyArray<ThreadLine> } | null };
 export const moreRepliesQuery = (
-  "query($url:String!$first:Int!$after:ID!){postByUrl(url:$url){linesBelow(first:$first after:$after){...ThreadLine}}}" + threadLineFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($url:String!$first:Int!$after:ID!){postByUrl(url:$url){linesBelow(first:$first after:$after){...ThreadLine}}}" + threadLineFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<MoreRepliesQuery, { readonly url: string; readonly first: number; readonly after: string }>;
 
 export type ThreadChangesSubscription = { readonly change: { readonly line: ThreadLine | null } };
 export const threadChangesSubscription = (
-  "subscription($id:ID!){change:threadChanges(id:$id){line{...ThreadLine}}}" + threadLineFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "subscription($id:ID!){change:threadChanges(id:$id){line{...ThreadLine}}}" + threadLineFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<ThreadChangesSubscription, { readonly id: string }>;
 
 export type SetReplyControlMutation = {

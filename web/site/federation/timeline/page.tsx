@@ -1,4 +1,10 @@
 import { publicPostsSubscription, publicTimelineQuery } from '../../feeds/timelines/operations.generated.ts';
+import { t } from '../../../base/texts.ts';
+import { CommunityTabs } from '../../components/community-tabs.tsx';
+import { Empty } from '../../components/empty.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
+import { TimelineView } from '../../feeds/timelines/timeline-view.tsx';
+import { getTimeline } from '../../feeds/timelines/timeline.ts';
 import './page.css';
 
 export function FederatedTimeline() {

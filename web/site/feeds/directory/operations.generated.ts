@@ -5,6 +5,7 @@ import type { PageInfo } from '../../model/fragments.generated.ts';
 import type { User } from '../../model/fragments.generated.ts';
 import { listedUserFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
+import { remoteOriginFragment } from '../../model/fragments.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
 export type DirectoryOrder = 'ACTIVE' | 'NEW';
@@ -18,7 +19,7 @@ export type DirectoryQuery = {
   };
 };
 export const directoryQuery = (
-  "query($order:DirectoryOrder!$first:Int$after:String){page:directory(order:$order first:$first after:$after){edges{node{...ListedUser staffRole}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment
+  "query($order:DirectoryOrder!$first:Int$after:String){page:directory(order:$order first:$first after:$after){edges{node{...ListedUser staffRole}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment + remoteOriginFragment
 ) as Operation<DirectoryQuery, {
   readonly order: DirectoryOrder;
   readonly first?: number | null;
@@ -27,5 +28,5 @@ export const directoryQuery = (
 
 export type StaffQuery = { readonly staff: ReadonlyArray<User & { readonly staffRole: Role | null }> };
 export const staffQuery = (
-  "{staff{...User staffRole}}" + userFragment
+  "{staff{...User staffRole}}" + userFragment + remoteOriginFragment
 ) as Operation<StaffQuery, Record<string, never>>;

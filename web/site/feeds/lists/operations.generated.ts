@@ -12,6 +12,7 @@ import { mediaFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
 import { postFragment } from '../../model/fragments.generated.ts';
+import { remoteOriginFragment } from '../../model/fragments.generated.ts';
 import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
@@ -70,7 +71,7 @@ export type ListMembersQuery = {
   } | null;
 };
 export const listMembersQuery = (
-  "query($id:ID!$first:Int$after:String){parent:list(id:$id){page:members(first:$first after:$after){edges{cursor node{...User}}pageInfo{...PageInfo}}}}" + userFragment + pageInfoFragment
+  "query($id:ID!$first:Int$after:String){parent:list(id:$id){page:members(first:$first after:$after){edges{cursor node{...User}}pageInfo{...PageInfo}}}}" + userFragment + pageInfoFragment + remoteOriginFragment
 ) as Operation<ListMembersQuery, { readonly id: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type ListTimelineQuery = {
@@ -84,7 +85,7 @@ export type ListTimelineQuery = {
   };
 };
 export const listTimelineQuery = (
-  "query($id:ID!$first:Int$after:String$atLeast:Position){page:listTimeline(id:$id first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
+  "query($id:ID!$first:Int$after:String$atLeast:Position){page:listTimeline(id:$id first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<ListTimelineQuery, {
   readonly id: string;
   readonly first?: number | null;
@@ -94,7 +95,7 @@ export const listTimelineQuery = (
 
 export type ListPostsSubscription = { readonly edge: Edge };
 export const listPostsSubscription = (
-  "subscription($id:ID!$after:String$since:Position){edge:listTimeline(id:$id after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "subscription($id:ID!$after:String$since:Position){edge:listTimeline(id:$id after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<ListPostsSubscription, { readonly id: string; readonly after?: string | null; readonly since?: string | null }>;
 
 export type CreateListMutation = {

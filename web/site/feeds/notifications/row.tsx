@@ -7,7 +7,7 @@ import { groupSizeMax } from './list.ts';
 import { isMutedOrBlocked } from '../../model/users.ts';
 import { postPath, cachedPost } from '../../model/posts.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
-import { Names } from '../../components/names.tsx';
+import { Names, NameWithHost } from '../../components/names.tsx';
 import { summaryOf } from '../../content/posts/summary.ts';
 import { Excerpt } from '../../components/rich-text.tsx';
 import { cardLinkProps } from '../../navigation/router.ts';

@@ -1,6 +1,15 @@
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { ApiError } from '../../../base/api.ts';
+import { useEffect } from 'preact/hooks';
+import { t } from '../../../base/texts.ts';
+import { Spinner } from '../../../ui/spinner.tsx';
+import { Empty } from '../../components/empty.tsx';
+import { PostRow } from '../../content/posts/post.tsx';
+import { UserRow } from '../../graph/relationships/user-row.tsx';
+import { resolveRemote } from '../../model/resolve.ts';
+import type { Resolved } from '../../model/resolve.ts';
+import { useViewCache } from '../../navigation/use-view-cache.ts';
 
 interface LookupProps {
   readonly text: string;
@@ -38,8 +47,8 @@ export function Lookup({ text, isSubmitted, children }: LookupProps) {
         {button}
       </Empty>
     );
-  if (value?.post) return <PostRow id={value.post.id} showsMuted />;
-  if (value?.user) return <UserRow handle={value.user.handle} bio={value.user.bio} />;
+  if (value.post) return <PostRow id={value.post.id} showsMuted />;
+  if (value.user) return <UserRow handle={value.user.handle} bio={value.user.bio} />;
   return (
     <Empty title={t('search.noResults')} text={t('fediverse.notFound')}>
       {button}

@@ -8,6 +8,7 @@ import { mediaFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
 import { postFragment } from '../../model/fragments.generated.ts';
+import { remoteOriginFragment } from '../../model/fragments.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
 export type SearchPostsQuery = {
@@ -20,7 +21,7 @@ export type SearchPostsQuery = {
   };
 };
 export const searchPostsQuery = (
-  "query($text:String!$first:Int$after:String){page:search(text:$text type:POSTS first:$first after:$after){edges{cursor node{__typename ...Post}}pageInfo{...PageInfo}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
+  "query($text:String!$first:Int$after:String){page:search(text:$text type:POSTS first:$first after:$after){edges{cursor node{__typename ...Post}}pageInfo{...PageInfo}}}" + postFragment + pageInfoFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<SearchPostsQuery, { readonly text: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type SearchUsersQuery = {
@@ -33,7 +34,7 @@ export type SearchUsersQuery = {
   };
 };
 export const searchUsersQuery = (
-  "query($text:String!$first:Int$after:String){page:search(text:$text type:USERS first:$first after:$after){edges{cursor node{__typename ...ListedUser}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment
+  "query($text:String!$first:Int$after:String){page:search(text:$text type:USERS first:$first after:$after){edges{cursor node{__typename ...ListedUser}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment + remoteOriginFragment
 ) as Operation<SearchUsersQuery, { readonly text: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type SearchHashtagsQuery = {
@@ -62,5 +63,5 @@ export type AlsoFoundQuery = {
   };
 };
 export const alsoFoundQuery = (
-  "query($text:String!){people:search(text:$text type:USERS first:3){edges{node{__typename ...ListedUser}}}hashtags:search(text:$text type:HASHTAGS first:3){edges{node{__typename ...on Hashtag{tag}}}}}" + listedUserFragment + userFragment
+  "query($text:String!){people:search(text:$text type:USERS first:3){edges{node{__typename ...ListedUser}}}hashtags:search(text:$text type:HASHTAGS first:3){edges{node{__typename ...on Hashtag{tag}}}}}" + listedUserFragment + userFragment + remoteOriginFragment
 ) as Operation<AlsoFoundQuery, { readonly text: string }>;

@@ -18,6 +18,10 @@ import type { SearchHashtagsQuery } from './operations.generated.ts';
 import { expectType } from '../../../base/operation.ts';
 import { storeUser } from '../../model/users.ts';
 import { searchUsersQuery, searchPostsQuery, searchHashtagsQuery } from './operations.generated.ts';
+import { site } from '../../../base/site.ts';
+import { canResolve } from '../../model/resolve.ts';
+import { viewer } from '../../model/viewer.ts';
+import { Lookup } from './lookup.tsx';
 import './search.css';
 
 const kinds = { posts: t('posts.title'), people: t('common.people'), hashtags: t('search.hashtags') } as const;

@@ -1,6 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
 import type { User } from '../../model/fragments.generated.ts';
+import { remoteOriginFragment } from '../../model/fragments.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
 export type SuggestionSource = 'CHOSEN' | 'FRIENDS' | 'INVITER' | 'NEW_MEMBERS' | 'POPULAR';
@@ -14,5 +15,5 @@ export type SuggestionsQuery = {
   }>;
 };
 export const suggestionsQuery = (
-  "{viewer{followingCount}suggestions(first:15){source user{...User}followedBy(first:2){handle name}}}" + userFragment
+  "{viewer{followingCount}suggestions(first:15){source user{...User}followedBy(first:2){handle name}}}" + userFragment + remoteOriginFragment
 ) as Operation<SuggestionsQuery, Record<string, never>>;

@@ -6,7 +6,10 @@ import { mediaFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
 import { postFragment } from '../../model/fragments.generated.ts';
+import { remoteOriginFragment } from '../../model/fragments.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
+
+export type TimelineScope = 'ALL' | 'LOCAL' | 'REMOTE';
 
 export type Edge = {
   readonly cursor: string;
@@ -38,7 +41,7 @@ export type HomeQuery = {
   };
 };
 export const homeQuery = (
-  "query($first:Int$after:String$atLeast:Position){page:homeTimeline(first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
+  "query($first:Int$after:String$atLeast:Position){page:homeTimeline(first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped{startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<HomeQuery, {
   readonly first?: number | null;
   readonly after?: string | null;
@@ -56,8 +59,9 @@ export type PublicTimelineQuery = {
   };
 };
 export const publicTimelineQuery = (
-  "query($first:Int$after:String$atLeast:Position){page:publicTimeline(first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped(publicOnly:true){startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + mediaFragment
+  "query($scope:TimelineScope$first:Int$after:String$atLeast:Position){page:publicTimeline(scope:$scope first:$first after:$after atLeast:$atLeast){...GroupedEdges grouped(publicOnly:true){startsGroup foldedIds node{...Post}}pageInfo{...PageInfo}}}" + groupedEdgesFragment + postFragment + pageInfoFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<PublicTimelineQuery, {
+  readonly scope?: TimelineScope | null;
   readonly first?: number | null;
   readonly after?: string | null;
   readonly atLeast?: string | null;
@@ -65,12 +69,12 @@ export const publicTimelineQuery = (
 
 export type HashtagTimelineQuery = { readonly page: PostPage };
 export const hashtagTimelineQuery = (
-  "query($tag:String!$first:Int$after:String){page:hashtagTimeline(tag:$tag first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($tag:String!$first:Int$after:String){page:hashtagTimeline(tag:$tag first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<HashtagTimelineQuery, { readonly tag: string; readonly first?: number | null; readonly after?: string | null }>;
 
 export type UserTimelineQuery = { readonly parent: { readonly page: PostPage } | null };
 export const userTimelineQuery = (
-  "query($handle:String!$replies:Boolean!$first:Int$after:String){parent:user(handle:$handle){page:posts(replies:$replies first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($handle:String!$replies:Boolean!$first:Int$after:String){parent:user(handle:$handle){page:posts(replies:$replies first:$first after:$after){...PostPage}}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<UserTimelineQuery, {
   readonly handle: string;
   readonly replies: boolean;
@@ -80,27 +84,31 @@ export const userTimelineQuery = (
 
 export type LikedPostsQuery = { readonly page: PostPage };
 export const likedPostsQuery = (
-  "query($first:Int$after:String){page:likedPosts(first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($first:Int$after:String){page:likedPosts(first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<LikedPostsQuery, { readonly first?: number | null; readonly after?: string | null }>;
 
 export type BookmarkedPostsQuery = { readonly page: PostPage };
 export const bookmarkedPostsQuery = (
-  "query($first:Int$after:String){page:bookmarkedPosts(first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($first:Int$after:String){page:bookmarkedPosts(first:$first after:$after){...PostPage}}" + postPageFragment + edgeFragment + pageInfoFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<BookmarkedPostsQuery, { readonly first?: number | null; readonly after?: string | null }>;
 
 export type HomeChangesSubscription = {
   readonly change: { readonly position: string } | { readonly position: string; readonly cursor: string; readonly id: string } | { readonly position: string; readonly edge: Edge };
 };
 export const homeChangesSubscription = (
-  "subscription($since:Position){change:homeTimelineChanges(since:$since){...on PostAdded{position edge{...Edge}}...on PostRemoved{position cursor id}...on TimelineReset{position}}}" + edgeFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "subscription($since:Position){change:homeTimelineChanges(since:$since){...on PostAdded{position edge{...Edge}}...on PostRemoved{position cursor id}...on TimelineReset{position}}}" + edgeFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<HomeChangesSubscription, { readonly since?: string | null }>;
 
 export type PublicPostsSubscription = { readonly edge: Edge };
 export const publicPostsSubscription = (
-  "subscription($after:String$since:Position){edge:publicTimeline(after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + userFragment + mediaFragment
-) as Operation<PublicPostsSubscription, { readonly after?: string | null; readonly since?: string | null }>;
+  "subscription($scope:TimelineScope$after:String$since:Position){edge:publicTimeline(scope:$scope after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
+) as Operation<PublicPostsSubscription, {
+  readonly scope?: TimelineScope | null;
+  readonly after?: string | null;
+  readonly since?: string | null;
+}>;
 
 export type HashtagPostsSubscription = { readonly edge: Edge };
 export const hashtagPostsSubscription = (
-  "subscription($tag:String!$after:String$since:Position){edge:hashtagTimeline(tag:$tag after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "subscription($tag:String!$after:String$since:Position){edge:hashtagTimeline(tag:$tag after:$after since:$since){...Edge}}" + edgeFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<HashtagPostsSubscription, { readonly tag: string; readonly after?: string | null; readonly since?: string | null }>;

@@ -5,6 +5,7 @@ import type { UserError } from '../../model/operations.generated.ts';
 import { mediaFragment } from '../../model/fragments.generated.ts';
 import { postContentFragment } from '../../model/fragments.generated.ts';
 import { postFragment } from '../../model/fragments.generated.ts';
+import { remoteOriginFragment } from '../../model/fragments.generated.ts';
 import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
@@ -26,7 +27,7 @@ export type TrendsQuery = {
   readonly trendingPosts: ReadonlyArray<Post>;
 };
 export const trendsQuery = (
-  "query($atLeast:Position){trendingHashtags(first:6 atLeast:$atLeast){...TrendingHashtag}trendingPosts(first:30 atLeast:$atLeast){...Post}}" + trendingHashtagFragment + postFragment + postContentFragment + userFragment + mediaFragment
+  "query($atLeast:Position){trendingHashtags(first:6 atLeast:$atLeast){...TrendingHashtag}trendingPosts(first:30 atLeast:$atLeast){...Post}}" + trendingHashtagFragment + postFragment + postContentFragment + userFragment + remoteOriginFragment + mediaFragment
 ) as Operation<TrendsQuery, { readonly atLeast?: string | null }>;
 
 export type RemovedTrendsQuery = {

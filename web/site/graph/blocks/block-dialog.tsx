@@ -3,6 +3,8 @@ import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { toggleRelationship } from '../relationships/toggle-relationship.ts';
+import { isRemoteHandle } from '../../../../src/text/addresses.ts';
+import { site } from '../../../base/site.ts';
 
 /** Blocking asks first, because unblocking does not bring the follows back. */
 export function BlockDialog({ handle, onClose }: { readonly handle: string; readonly onClose: () => void }) {

@@ -5,6 +5,7 @@ import type { PageInfo } from '../../model/fragments.generated.ts';
 import type { UserError } from '../../model/operations.generated.ts';
 import { listedUserFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
+import { remoteOriginFragment } from '../../model/fragments.generated.ts';
 import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
@@ -41,7 +42,7 @@ export type BlockedUsersQuery = {
   };
 };
 export const blockedUsersQuery = (
-  "query($first:Int$after:String){page:blockedUsers(first:$first after:$after){edges{cursor node{...ListedUser viewerMutesUntil}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment
+  "query($first:Int$after:String){page:blockedUsers(first:$first after:$after){edges{cursor node{...ListedUser viewerMutesUntil}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment + remoteOriginFragment
 ) as Operation<BlockedUsersQuery, { readonly first?: number | null; readonly after?: string | null }>;
 
 export type MutedUsersQuery = {
@@ -54,7 +55,7 @@ export type MutedUsersQuery = {
   };
 };
 export const mutedUsersQuery = (
-  "query($first:Int$after:String){page:mutedUsers(first:$first after:$after){edges{cursor node{...ListedUser viewerMutesUntil}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment
+  "query($first:Int$after:String){page:mutedUsers(first:$first after:$after){edges{cursor node{...ListedUser viewerMutesUntil}}pageInfo{...PageInfo}}}" + listedUserFragment + pageInfoFragment + userFragment + remoteOriginFragment
 ) as Operation<MutedUsersQuery, { readonly first?: number | null; readonly after?: string | null }>;
 
 export type SuspendedAccountQuery = { readonly account: SuspendedAccount | null };

@@ -19,6 +19,7 @@ import {
   muteSuspendedMutation,
   blockSuspendedMutation,
 } from './operations.generated.ts';
+import { UserHandle } from '../../components/user-handle.tsx';
 import '../follow-requests/requests.css';
 
 const suspendedActions = {

@@ -4,6 +4,7 @@ import type { PageInfo } from '../../model/fragments.generated.ts';
 import type { User } from '../../model/fragments.generated.ts';
 import type { UserError } from '../../model/operations.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
+import { remoteOriginFragment } from '../../model/fragments.generated.ts';
 import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
@@ -18,7 +19,7 @@ export type FollowRequestsQuery = {
   };
 };
 export const followRequestsQuery = (
-  "query($first:Int$after:String){page:followRequests(first:$first after:$after){edges{cursor node{...User bio}}pageInfo{...PageInfo}}}" + userFragment + pageInfoFragment
+  "query($first:Int$after:String){page:followRequests(first:$first after:$after){edges{cursor node{...User bio}}pageInfo{...PageInfo}}}" + userFragment + pageInfoFragment + remoteOriginFragment
 ) as Operation<FollowRequestsQuery, { readonly first?: number | null; readonly after?: string | null }>;
 
 export type HasFollowRequestsQuery = {
@@ -36,7 +37,7 @@ export type AcceptFollowerMutation = {
   };
 };
 export const acceptFollowerMutation = (
-  "mutation($input:FollowInput!){result:acceptFollower(input:$input){user{...User followsViewer}viewer{followerCount}userErrors{...UserError}}}" + userFragment + userErrorFragment
+  "mutation($input:FollowInput!){result:acceptFollower(input:$input){user{...User followsViewer}viewer{followerCount}userErrors{...UserError}}}" + userFragment + userErrorFragment + remoteOriginFragment
 ) as Operation<AcceptFollowerMutation, { readonly input: FollowInput }>;
 
 export type RemoveFollowerMutation = {
@@ -47,7 +48,7 @@ export type RemoveFollowerMutation = {
   };
 };
 export const removeFollowerMutation = (
-  "mutation($input:FollowInput!){result:removeFollower(input:$input){user{...User followsViewer}viewer{followerCount}userErrors{...UserError}}}" + userFragment + userErrorFragment
+  "mutation($input:FollowInput!){result:removeFollower(input:$input){user{...User followsViewer}viewer{followerCount}userErrors{...UserError}}}" + userFragment + userErrorFragment + remoteOriginFragment
 ) as Operation<RemoveFollowerMutation, { readonly input: FollowInput }>;
 
 export type LockAccountMutation = {

@@ -6,6 +6,7 @@ import { UserList } from './user-list.tsx';
 import { createPaged } from '../../model/pagination.ts';
 import { followingQuery, followersQuery } from './operations.generated.ts';
 import { storeUser } from '../../model/users.ts';
+import { isRemoteHandle } from '../../../../src/text/addresses.ts';
 
 export function FollowsPage({ handle, list }: { readonly handle: string; readonly list: 'followers' | 'following' }) {
   const title = list === 'followers' ? t('follows.followersOf', { handle }) : t('follows.followingOf', { handle });

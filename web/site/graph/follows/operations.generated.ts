@@ -3,12 +3,13 @@ import type { Operation } from '../../../base/operation.ts';
 import type { UserPage } from '../../model/fragments.generated.ts';
 import { listedUserFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
+import { remoteOriginFragment } from '../../model/fragments.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 import { userPageFragment } from '../../model/fragments.generated.ts';
 
 export type FollowersQuery = { readonly parent: { readonly page: UserPage } | null };
 export const followersQuery = (
-  "query($handle:String!$first:Int$after:String){parent:user(handle:$handle){page:followers(first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment
+  "query($handle:String!$first:Int$after:String){parent:user(handle:$handle){page:followers(first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment + remoteOriginFragment
 ) as Operation<FollowersQuery, {
   readonly handle: string;
   readonly first?: number | null;
@@ -17,7 +18,7 @@ export const followersQuery = (
 
 export type FollowingQuery = { readonly parent: { readonly page: UserPage } | null };
 export const followingQuery = (
-  "query($handle:String!$first:Int$after:String){parent:user(handle:$handle){page:following(first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment
+  "query($handle:String!$first:Int$after:String){parent:user(handle:$handle){page:following(first:$first after:$after){...UserPage}}}" + userPageFragment + listedUserFragment + pageInfoFragment + userFragment + remoteOriginFragment
 ) as Operation<FollowingQuery, {
   readonly handle: string;
   readonly first?: number | null;

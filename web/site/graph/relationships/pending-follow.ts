@@ -1,4 +1,6 @@
 import { pendingFollowQuery } from './pending-follow.generated.ts';
+import { execute } from '../../../base/api.ts';
+import { cachedUser } from '../../model/users.ts';
 
 /** A server that accepts follows automatically usually does so within seconds. */
 const delaysMs = [500, 1_000, 2_000, 4_000, 8_000, 15_000, 30_000, 60_000];

@@ -8,6 +8,9 @@ import { mutedUntil } from '../blocks/expiry.ts';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 import { Excerpt } from '../../components/rich-text.tsx';
 import { navigate } from '../../navigation/router.ts';
+import { DisplayName } from '../../components/emoji-text.tsx';
+import { UserHandle } from '../../components/user-handle.tsx';
+import type { CachedUser } from '../../model/users.ts';
 import './user-row.css';
 
 interface UserRowProps {

@@ -2,6 +2,7 @@ import { erasureParagraph } from '../../../../src/i18n/privacy.ts';
 import { t } from '../../../base/texts.ts';
 import { Query } from '../../components/query.tsx';
 import { erasurePeriodQuery } from './operations.generated.ts';
+import { site } from '../../../base/site.ts';
 
 /** What deleting an account does on this site. */
 export function DeletionWarning() {

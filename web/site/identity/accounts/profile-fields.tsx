@@ -1,5 +1,6 @@
 import { RichText } from '../../components/rich-text.tsx';
 import type { Profile } from '../../model/fragments.generated.ts';
+import { EmojiText } from '../../components/emoji-text.tsx';
 import './profile-fields.css';
 
 /** A profile that an earlier version stored in the browser has no fields. */

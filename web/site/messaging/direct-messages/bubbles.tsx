@@ -21,6 +21,7 @@ import { discardUnsent, sendAgain, unsent } from './unsent.ts';
 import type { Unsent } from './unsent.ts';
 import type { Message, Conversation } from './operations.generated.ts';
 import { unlikeMessageMutation, likeMessageMutation, deleteMessageMutation } from './operations.generated.ts';
+import { NameWithHost } from '../../components/names.tsx';
 
 /** A gap of this length between messages gets a timestamp. */
 const timestampGapMs = 20 * 60_000;

@@ -28,6 +28,7 @@ import {
   archiveConversationMutation,
   unarchiveConversationMutation,
 } from './operations.generated.ts';
+import { UserHandle } from '../../components/user-handle.tsx';
 
 /** Within this distance of the bottom, the newest message counts as visible. */
 const nearEndPixels = 80;

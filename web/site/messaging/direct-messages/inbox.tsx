@@ -20,6 +20,7 @@ import { conversationPath } from './unread.ts';
 import { unsent } from './unsent.ts';
 import type { ListedConversation } from './operations.generated.ts';
 import { conversationsQuery } from './operations.generated.ts';
+import { UserHandle } from '../../components/user-handle.tsx';
 
 export function Inbox() {
   const [folder, setFolder] = useHistoryState<'inbox' | 'requests' | 'archive'>('folder', 'inbox');

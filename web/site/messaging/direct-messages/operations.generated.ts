@@ -3,11 +3,13 @@ import type { ListedUser } from '../../model/fragments.generated.ts';
 import type { Media } from '../../model/fragments.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
 import type { PageInfo } from '../../model/fragments.generated.ts';
+import type { RemoteOrigin } from '../../model/fragments.generated.ts';
 import type { User } from '../../model/fragments.generated.ts';
 import type { UserError } from '../../model/operations.generated.ts';
 import { listedUserFragment } from '../../model/fragments.generated.ts';
 import { mediaFragment } from '../../model/fragments.generated.ts';
 import { pageInfoFragment } from '../../model/fragments.generated.ts';
+import { remoteOriginFragment } from '../../model/fragments.generated.ts';
 import { userErrorFragment } from '../../model/operations.generated.ts';
 import { userFragment } from '../../model/fragments.generated.ts';
 
@@ -50,8 +52,9 @@ export type Message = {
   readonly sender: { readonly handle: string; readonly name: string };
   readonly change: GroupChange | null;
   readonly media: ReadonlyArray<Media>;
+  readonly remote: RemoteOrigin | null;
 };
-export const messageFragment = "fragment Message on Message{id number createdAt text contentWarning sensitive likeCount viewerLikes sender{handle name}change{...GroupChange}media{...Media}}";
+export const messageFragment = "fragment Message on Message{id number createdAt text contentWarning sensitive likeCount viewerLikes sender{handle name}change{...GroupChange}media{...Media}remote{...RemoteOrigin}}";
 
 export type GroupChange = {
   readonly kind: GroupChangeKind;
@@ -109,7 +112,7 @@ export type ConversationsQuery = {
   };
 };
 export const conversationsQuery = (
-  "query($requests:Boolean$archived:Boolean$first:Int$after:String){page:conversations(requests:$requests archived:$archived first:$first after:$after){edges{cursor node{...ListedConversation}}pageInfo{...PageInfo}}}" + listedConversationFragment + pageInfoFragment + userFragment + groupChangeFragment
+  "query($requests:Boolean$archived:Boolean$first:Int$after:String){page:conversations(requests:$requests archived:$archived first:$first after:$after){edges{cursor node{...ListedConversation}}pageInfo{...PageInfo}}}" + listedConversationFragment + pageInfoFragment + userFragment + groupChangeFragment + remoteOriginFragment
 ) as Operation<ConversationsQuery, {
   readonly requests?: boolean | null;
   readonly archived?: boolean | null;
@@ -127,7 +130,7 @@ export type ConversationQuery = {
   } | null;
 };
 export const conversationQuery = (
-  "query($id:ID$with:[String!]$after:String){conversation(id:$id with:$with){...Conversation deletedAccountMessages messages(first:40 after:$after){edges{cursor node{...Message}}pageInfo{...PageInfo}}}}" + conversationFragment + messageFragment + pageInfoFragment + userFragment + groupChangeFragment + mediaFragment
+  "query($id:ID$with:[String!]$after:String){conversation(id:$id with:$with){...Conversation deletedAccountMessages messages(first:40 after:$after){edges{cursor node{...Message}}pageInfo{...PageInfo}}}}" + conversationFragment + messageFragment + pageInfoFragment + userFragment + groupChangeFragment + mediaFragment + remoteOriginFragment
 ) as Operation<ConversationQuery, {
   readonly id?: string | null;
   readonly with?: ReadonlyArray<string> | null;
@@ -138,7 +141,7 @@ export type FollowedRecipientsQuery = {
   readonly viewer: { readonly following: { readonly edges: ReadonlyArray<{ readonly node: User }> } } | null;
 };
 export const followedRecipientsQuery = (
-  "{viewer{following(first:6){edges{node{...User}}}}}" + userFragment
+  "{viewer{following(first:6){edges{node{...User}}}}}" + userFragment + remoteOriginFragment
 ) as Operation<FollowedRecipientsQuery, Record<string, never>>;
 
 export type SearchRecipientsQuery = {
@@ -149,7 +152,7 @@ export type SearchRecipientsQuery = {
   };
 };
 export const searchRecipientsQuery = (
-  "query($text:String!){search(text:$text type:USERS first:6){edges{node{__typename ...ListedUser}}}}" + listedUserFragment + userFragment
+  "query($text:String!){search(text:$text type:USERS first:6){edges{node{__typename ...ListedUser}}}}" + listedUserFragment + userFragment + remoteOriginFragment
 ) as Operation<SearchRecipientsQuery, { readonly text: string }>;
 
 export type MessageChangesSubscription = {
@@ -161,28 +164,28 @@ export type MessageChangesSubscription = {
   };
 };
 export const messageChangesSubscription = (
-  "subscription{change:messageChanges{conversation{...Conversation}message{...Message}updated{...Message}deletedId}}" + conversationFragment + messageFragment + userFragment + groupChangeFragment + mediaFragment
+  "subscription{change:messageChanges{conversation{...Conversation}message{...Message}updated{...Message}deletedId}}" + conversationFragment + messageFragment + userFragment + groupChangeFragment + mediaFragment + remoteOriginFragment
 ) as Operation<MessageChangesSubscription, Record<string, never>>;
 
 export type SendMessageMutation = {
   readonly result: { readonly message: Message | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const sendMessageMutation = (
-  "mutation($input:SendMessageInput!){result:sendMessage(input:$input){message{...Message}userErrors{...UserError}}}" + messageFragment + userErrorFragment + groupChangeFragment + mediaFragment
+  "mutation($input:SendMessageInput!){result:sendMessage(input:$input){message{...Message}userErrors{...UserError}}}" + messageFragment + userErrorFragment + groupChangeFragment + mediaFragment + remoteOriginFragment
 ) as Operation<SendMessageMutation, { readonly input: SendMessageInput }>;
 
 export type LikeMessageMutation = {
   readonly result: { readonly message: Message | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const likeMessageMutation = (
-  "mutation($input:LikeMessageInput!){result:likeMessage(input:$input){message{...Message}userErrors{...UserError}}}" + messageFragment + userErrorFragment + groupChangeFragment + mediaFragment
+  "mutation($input:LikeMessageInput!){result:likeMessage(input:$input){message{...Message}userErrors{...UserError}}}" + messageFragment + userErrorFragment + groupChangeFragment + mediaFragment + remoteOriginFragment
 ) as Operation<LikeMessageMutation, { readonly input: LikeMessageInput }>;
 
 export type UnlikeMessageMutation = {
   readonly result: { readonly message: Message | null; readonly userErrors: ReadonlyArray<UserError> };
 };
 export const unlikeMessageMutation = (
-  "mutation($input:LikeMessageInput!){result:unlikeMessage(input:$input){message{...Message}userErrors{...UserError}}}" + messageFragment + userErrorFragment + groupChangeFragment + mediaFragment
+  "mutation($input:LikeMessageInput!){result:unlikeMessage(input:$input){message{...Message}userErrors{...UserError}}}" + messageFragment + userErrorFragment + groupChangeFragment + mediaFragment + remoteOriginFragment
 ) as Operation<UnlikeMessageMutation, { readonly input: LikeMessageInput }>;
 
 export type DeleteMessageMutation = { readonly result: { readonly userErrors: ReadonlyArray<UserError> } };

@@ -10,6 +10,8 @@ import { UserAvatar } from '../../components/user-avatar.tsx';
 import type { User } from '../../model/fragments.generated.ts';
 import { expectType } from '../../../base/operation.ts';
 import { searchRecipientsQuery, followedRecipientsQuery } from './operations.generated.ts';
+import { UserHandle } from '../../components/user-handle.tsx';
+import { canResolve, resolveRemote } from '../../model/resolve.ts';
 
 export const othersMax = 7;
 const debounceMs = 150;
@@ -57,7 +59,7 @@ export function Recipients({ title, hint, submit, members = [], onSubmit, onClos
     if (isBusy) return;
     setBusy(true);
     try {
-      const user = (await resolveRemote(text.trim()))?.user;
+      const user = (await resolveRemote(text.trim())).user;
       if (!user) setRefusal(t('fediverse.notFound'));
       else choose((now) => (isViewer(user.handle) || [...members, ...now].includes(user.handle) ? now : [...now, user.handle]));
     } catch (error) {

@@ -18,6 +18,7 @@ import { RecordEntry } from '../record/entry.tsx';
 import { AccountActions } from '../administration/account-actions.tsx';
 import type { Case } from './operations.generated.ts';
 import { makeNoteMutation, lookAtCaseMutation, caseQuery } from './operations.generated.ts';
+import { isRemoteHandle } from '../../../../src/text/addresses.ts';
 
 interface CaseTarget {
   readonly handle: string;

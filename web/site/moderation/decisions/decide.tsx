@@ -13,6 +13,7 @@ import type { Case } from '../cases/operations.generated.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import type { Measure } from './operations.generated.ts';
 import { decideMutation } from './operations.generated.ts';
+import { isRemoteHandle } from '../../../../src/text/addresses.ts';
 
 const verbs = {
   MESSAGE: 'decisions.sendMessage',

@@ -1,4 +1,4 @@
-import { t } from '../../../base/texts.ts';
+import { t, rich } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
@@ -7,6 +7,8 @@ import { neverSuggest } from './reported-users.ts';
 import { pendingReport } from '../../model/report-target.ts';
 import type { FormValues } from '../../../ui/form.tsx';
 import { reportMutation } from './operations.generated.ts';
+import { hostOfHandle } from '../../../../src/text/addresses.ts';
+import { site } from '../../../base/site.ts';
 
 export function ReportDialog() {
   const { value } = pendingReport;

@@ -1,5 +1,5 @@
 import { useEffect, useId, useState } from 'preact/hooks';
-import { isMembersOnly } from '../../../../base/site.ts';
+import { isMembersOnly, site } from '../../../../base/site.ts';
 import { t } from '../../../../base/texts.ts';
 import { Icon } from '../../../../ui/icon.tsx';
 import { draftOf, isDraftEmpty, saveDraft } from '../../../model/drafts.ts';
