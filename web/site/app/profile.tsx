@@ -39,7 +39,7 @@ const NotifyButton = lazy(async () => (await import('../graph/follow-options/fol
 const PrivateNote = lazy(async () => (await import('../graph/private-notes/private-note.tsx')).PrivateNote, { hideSpinner: true });
 const SuspendedProfile = lazy(async () => (await import('../graph/blocks/suspended.tsx')).SuspendedProfile);
 const RemoteNote = lazy(async () => (await import('../components/remote-note.tsx')).RemoteNote, { hideSpinner: true });
-const ProfileAddress = lazy(async () => (await import('../federation/local-accounts/address.tsx')).ProfileAddress, { hideSpinner: true });
+const ProfileAddress = lazy(async () => (await import('../federation/relationships/address.tsx')).ProfileAddress, { hideSpinner: true });
 const UnknownProfile = lazy(async () => (await import('../federation/actors/unknown-profile.tsx')).UnknownProfile);
 const EditProfile = lazy(async () => (await import('../identity/accounts/edit-profile.tsx')).EditProfile, { hideSpinner: true });
 

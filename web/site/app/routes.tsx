@@ -43,7 +43,7 @@ const publicRoutes: Routes = {
   '/': () => (viewer.value ? <Home /> : <Welcome />),
   '/oauth/authorize': lazy(async () => (await import('../identity/oauth/authorize.tsx')).Authorize),
   '/everyone': Everyone,
-  '/fediverse': lazy(async () => (await import('../federation/timeline/page.tsx')).FederatedTimeline),
+  '/fediverse': lazy(async () => (await import('../federation/posts/timeline.tsx')).FederatedTimeline),
   '/explore': lazy(async () => (await import('../feeds/trends/explore.tsx')).Explore),
   '/join': lazy(async () => (await import('../identity/registration/join.tsx')).Join),
   '/about': lazy(async () => (await import('./about.tsx')).About),

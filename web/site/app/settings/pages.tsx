@@ -14,7 +14,7 @@ import { ExportData } from '../../reporting/export/export.tsx';
 import { ImportData } from '../../reporting/import/import.tsx';
 import { Appearance, Language, Shortcuts } from './appearance.tsx';
 import { QuotePolicySettings } from '../../content/quotes/policy.tsx';
-import { FederationSettings } from '../../federation/local-accounts/settings.tsx';
+import { FederationSettings } from '../../federation/relationships/settings.tsx';
 
 /** The pages below `/settings`. Each consists of `<section>` elements that the features provide. */
 export const settingsPages = [

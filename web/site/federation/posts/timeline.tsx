@@ -5,7 +5,7 @@ import { Empty } from '../../components/empty.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { TimelineView } from '../../feeds/timelines/timeline-view.tsx';
 import { getTimeline } from '../../feeds/timelines/timeline.ts';
-import './page.css';
+import './timeline.css';
 
 export function FederatedTimeline() {
   const timeline = getTimeline('fediverse', { query: publicTimelineQuery, live: publicPostsSubscription, variables: { scope: 'ALL' } });
