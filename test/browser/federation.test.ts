@@ -1,6 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
-import { relatedHandles } from '../support/federation/reads.ts';
 import { mentioning, startScriptedPeer } from '../support/federation/scripted-peer.ts';
 import type { Json } from '../support/federation/scripted-peer.ts';
 import { freeOrigins } from '../support/federation/system.ts';
@@ -188,6 +187,7 @@ describe.skipIf((await findBrowser()) === undefined)('federation on a phone (ski
     await inspect(staff, 'case', '.mod-action');
     expect(await staff.locator('.mod-action, .mod-foot button').allTextContents()).toEqual(['Delete post', 'Limit', 'Suspend']);
     await staff.getByLabel('Suspend').check();
+    await staff.getByLabel('Reason').fill('Spam');
     await click(staff, 'Suspend');
     await staff.waitForURL('**/moderation');
   });

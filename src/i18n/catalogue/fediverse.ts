@@ -153,6 +153,7 @@ export const fediverseTexts = {
     ja: '他のサーバーのアカウントです。措置はこのサイトにのみ適用され、本人には通知されません。',
     ar: 'هذا الحساب على خادم آخر. يسري قرارك على هذا الموقع فقط، ولا يُبلَّغ صاحب الحساب.',
   },
+  'fediverse.moderationReason': { en: 'Reason', de: 'Begründung', es: 'Motivo', fr: 'Motif', ja: '理由', ar: 'السبب' },
   'fediverse.title': {
     en: 'Fediverse',
     de: 'Fediverse',

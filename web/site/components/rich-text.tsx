@@ -1,4 +1,3 @@
-import { textParts } from '../../../src/text/text-parts.ts';
 import type { TextPart } from '../../../src/text/text-parts.ts';
 import { siteUrl } from '../../base/urls.ts';
 import { isUnknownHandle } from '../model/unknown-handles.ts';

@@ -1,4 +1,3 @@
-import { textParts } from '../../../../src/text/text-parts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';

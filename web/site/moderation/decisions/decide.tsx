@@ -84,6 +84,7 @@ export function DecisionForm({
         {isRemote && <p class="mod-meta">{t('fediverse.moderationNote')}</p>}
         {!person.viewerMayChangeSuspension && <p class="mod-meta">{t('decisions.suspendedByOperator')}</p>}
         {measures.length > 0 && <ActionDetails measures={measures} rules={rules} />}
+        {measures.length > 0 && isRemote && <MessageField label={t('fediverse.moderationReason')} />}
         {measures.length > 0 && !isRemote && <MessageField label={t('decisions.message')} hint={t('decisions.messageHint')} />}
         {person.lastDecision !== initialDecisionId && latestDecision && <RecordEntry entry={latestDecision} where="case" />}
       </Form>
