@@ -34,6 +34,7 @@ export async function recordActivity(db: Queryable, activity: ActivityRef, subje
       values ($1, $2, $3, $4, $5, $6, $7, case when $2 not in ('Follow', 'Block') then now() + interval '1 year' end)
       on conflict (actor, activity) do update set user_id = $1, kind = $2, target = $3, published = greatest(old.published, $7),
         is_applied = old.is_applied and not ${isNewer}, undone_by = case when not ${isNewer} then old.undone_by end,
+        received_at = case when ${isNewer} then now() else old.received_at end,
         uri = case when ${isNewer} then $6 else old.uri end, expires_at = case when ${isNewer} then excluded.expires_at else old.expires_at end
       returning is_applied`,
     values: [...valuesOf(subject), ...keyOf(activity), activity.uri, published ?? null],
@@ -52,8 +53,10 @@ export async function markApplied(db: Queryable, activity: ActivityRef): Promise
 export interface Retracted {
   readonly kind: string | null;
   readonly target: string | null;
-  /** The retraction that was recorded before this one. */
-  readonly earlier: string | null;
+  /** When the activity first arrived. Both times are text, which keeps PostgreSQL's microseconds. */
+  readonly receivedAt: string;
+  /** When this retraction first arrived. */
+  readonly undoneAt: string;
 }
 
 /** Records that an activity was undone or an object deleted, even if it has not arrived. A version that is newer than `published` stays. */
@@ -65,21 +68,41 @@ export async function recordRetraction(
 ): Promise<Retracted | undefined> {
   const [row] = await db.query<Retracted>({
     name: 'record-retraction',
-    text: `with before as (select undone_by from ${ledger} where actor = $1 and activity = $2)
-      insert into ${ledger} as old (actor, activity, undone_by, published, expires_at) values ($1, $2, $3, $4, ${retractionExpiry})
-      on conflict (actor, activity) do update set undone_by = $3, uri = null, expires_at = excluded.expires_at where (old.published > $4) is not true
-      returning kind, target, (select undone_by from before) as earlier`,
+    text: `insert into ${ledger} as old (actor, activity, undone_by, undone_at, published, expires_at)
+      values ($1, $2, $3, now(), $4, ${retractionExpiry})
+      on conflict (actor, activity) do update set undone_by = $3, uri = null, expires_at = excluded.expires_at,
+        undone_at = case when old.undone_by = $3 then old.undone_at else now() end,
+        published = case when old.target is null then greatest(old.published, $4) else old.published end
+      where (old.published > $4) is not true
+      returning kind, target, received_at::text as "receivedAt", undone_at::text as "undoneAt"`,
     values: [...keyOf(activity), by, published ?? null],
   });
   return row;
 }
 
-/** Retracts all activities about a subject, except those published after `until`. */
-export async function retractAll(db: Queryable, subject: Subject, by: string, until?: number): Promise<void> {
+interface Cutoff {
+  readonly published?: number | undefined;
+  readonly receivedAt?: string;
+}
+
+/** Retracts all activities about a subject, except those published or received after `until`. */
+export async function retractAll(db: Queryable, subject: Subject, by: string, until: Cutoff = {}): Promise<void> {
   await db.query({
-    text: `update ${ledger} set undone_by = $4, uri = null, expires_at = ${retractionExpiry} where ${ofSubject} and undone_by is null and (published > $5) is not true`,
-    values: [...valuesOf(subject), by, until ?? null],
+    text: `update ${ledger} set undone_by = $4, undone_at = now(), uri = null, expires_at = ${retractionExpiry}
+      where ${ofSubject} and undone_by is null and (published > $5 or received_at > $6) is not true`,
+    values: [...valuesOf(subject), by, until.published ?? null, until.receivedAt ?? null],
   });
+}
+
+/** Keeps the ids of a relation that has ended only for as long as a retry of its Undo may need them. */
+export async function expireAll(db: Queryable, subject: Subject): Promise<void> {
+  const text = `update ${ledger} set expires_at = least(expires_at, ${retractionExpiry}) where ${ofSubject}`;
+  await db.query({ text, values: valuesOf(subject) });
+}
+
+export async function isAbout(db: Queryable, activity: ActivityRef, subject: Subject): Promise<boolean> {
+  const text = `select from ${ledger} where ${ofSubject} and actor = $4 and activity = $5`;
+  return (await db.query({ text, values: [...valuesOf(subject), ...keyOf(activity)] })).length > 0;
 }
 
 export async function isRetracted(db: Queryable, activity: ActivityRef): Promise<boolean> {

@@ -6,7 +6,7 @@ import { documentOf, hasType, uriOf } from '../protocol/document.ts';
 import { remoteContext } from '../server/services.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { readTime } from '../vocabulary/text.ts';
-import { findActivityUri, markApplied, recordActivity, recordRetraction, retractAll } from './queries.ts';
+import { findActivityUri, isRetracted, markApplied, recordActivity, recordRetraction, retractAll } from './queries.ts';
 import type { Subject } from './queries.ts';
 
 /** An activity that establishes a relation which an Undo ends. */
@@ -14,7 +14,7 @@ export interface Reversible {
   readonly kind: string;
   /** The activity types that mean it. */
   readonly types: readonly string[];
-  /** A new activity replaces the earlier ones, and an Undo ends the relation whichever of them it names. */
+  /** A new activity replaces the earlier ones, so its Undo retracts them too. */
   readonly isExclusive?: true;
   /** Returns the handle or post id that an activity's `object` refers to. */
   findTarget(services: FederatingServices, objectUri: string): Promise<string | undefined>;
@@ -45,7 +45,8 @@ export async function perform(
     { userId: actor.userId, kind: reversible.kind, target },
   ];
   if (!(await recordActivity(services.database, activity, subject, published))) return;
-  await reconcile(services, reversible, subject);
+  if (!(await isRetracted(services.database, activity))) await reversible.set(remoteContext(services, subject), target, true);
+  await endIfUndone(services, reversible, subject);
   await markApplied(services.database, activity);
 }
 
@@ -73,17 +74,22 @@ export function undoHandler(reversibles: readonly Reversible[]): ActivityHandler
     const target = recorded.target ?? (objectUri && (await reversible.findTarget(services, objectUri)));
     if (!target) return true;
     const subject = { userId: actor.userId, kind: reversible.kind, target };
-    // Some servers name another activity than the one that they sent, so the Undo is also matched by who and what.
-    const mayNameAnother = reversible.isExclusive || recorded.target === null;
-    if (mayNameAnother && recorded.earlier !== commandId) await retractAll(database, subject, commandId, published);
-    await reconcile(services, reversible, subject);
+    // Some servers name another activity than the one that they sent, so the Undo is also matched by who and what. An Undo without a date
+    // spares what arrived after the activity that it names. The cutoff is stored, so a retry retracts the same activities.
+    const isKnown = recorded.target !== null;
+    const receivedAt = isKnown && published === undefined ? recorded.receivedAt : recorded.undoneAt;
+    if (reversible.isExclusive || !isKnown) await retractAll(database, subject, commandId, { published, receivedAt });
+    await endIfUndone(services, reversible, subject);
     return true;
   };
 }
 
-/** Makes the relation match the ledger. It checks again afterwards, because a concurrent request may have sent the opposite command. */
-async function reconcile(services: FederatingServices, reversible: Reversible, subject: Subject): Promise<void> {
-  for (let applied: boolean | undefined; ;) {
+/**
+ * Ends the relation if the ledger has no activity left for it. Otherwise it changes nothing, because the local user may have ended the
+ * relation. It checks again after each command, because a concurrent request may have sent the opposite one.
+ */
+async function endIfUndone(services: FederatingServices, reversible: Reversible, subject: Subject): Promise<void> {
+  for (let applied = true; ;) {
     const isOn = (await findActivityUri(services.database, subject)) !== undefined;
     if (isOn === applied) return;
     await reversible.set(remoteContext(services, subject), subject.target, isOn);

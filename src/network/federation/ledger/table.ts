@@ -18,6 +18,7 @@ create table if not exists starling.federation_ledger (
   is_applied boolean not null default false,
   -- Identifies the Undo or Delete.
   undone_by text,
+  undone_at timestamptz,
   expires_at timestamptz,
   primary key (actor, activity));
 create index if not exists federation_ledger_by_target on starling.federation_ledger (user_id, kind, target);

@@ -1,6 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { followUser, unfollowUser } from '../../graph/follows/service.ts';
 import { live } from '../../model/live-schema.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { findActorById } from '../actors/queries.ts';
 import type { ActivityHandler } from '../inbox/incoming.ts';
 import { findActivityUri, isRetracted } from '../ledger/queries.ts';
@@ -25,12 +26,13 @@ export const follow: Reversible = {
 /** Every Follow is answered, even a repeated one, because the first answer may have been lost. */
 export const handleFollow: ActivityHandler = async (incoming) => {
   const { services, activity } = incoming;
+  // The Undo of a Block may have arrived a moment ago.
+  await waitForLogTail(services);
   const followee = await findFederatedUserByUri(services, uriOf(activity['object']));
   if (followee === undefined) return true;
   const [actor, { uri, published }] = [await incoming.ensureActor(), identify(incoming)];
   await perform(services, follow, { actor, uri, published, target: followee.handle });
-  if (!(await isRetracted(services.database, { actorUri: actor.uri, uri })))
-    await enqueueActivities(services, answerPublisher, answer(followee.id, actor.userId, uri));
+  await enqueueActivities(services, answerPublisher, answer(followee.id, actor.userId, uri));
   return true;
 };
 
@@ -66,6 +68,8 @@ export const answerPublisher: Publisher<AnswerJob> = {
       followUri ??
       (await findActivityUri(database, { userId: followerId, kind: follow.kind, target: parseActorUri(federation.origin, actor)! }));
     if (follower === undefined || requestedBy || (blocks && id === undefined)) return undefined;
+    // Servers match a Reject by who and whom, so the answer to a withdrawn Follow could end a newer one.
+    if (followUri && (await isRetracted(database, { actorUri: follower.uri, uri: followUri }))) return undefined;
     const object = { id, type: 'Follow', actor: follower.uri, object: actor };
     return { activity: { type: followedBy && !follower.isSuspended ? 'Accept' : 'Reject', to: [follower.uri], object } };
   },

@@ -1,3 +1,4 @@
+import { userIdOf } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { acceptFollower, removeFollower } from '../../graph/follow-requests/service.ts';
 import { live } from '../../model/live-schema.ts';
@@ -5,52 +6,68 @@ import { findActorById } from '../actors/queries.ts';
 import { fetchProfile } from '../fetches/backfill.ts';
 import type { ActivityHandler } from '../inbox/incoming.ts';
 import { relationChange, relationPublisher } from '../ledger/publisher.ts';
-import { isRetracted, retractAll } from '../ledger/queries.ts';
+import { isAbout, isRetracted, retractAll } from '../ledger/queries.ts';
 import { enqueueActivities } from '../outbox/enqueue.ts';
 import type { Reaction } from '../outbox/publisher.ts';
 import { documentOf, hasType, uriOf } from '../protocol/document.ts';
-import { findFederatedUserByUri } from '../server/local-users.ts';
+import { parseActorUri } from '../protocol/local-uris.ts';
 import { contextFor, remoteContext } from '../server/services.ts';
+import type { FederatingServices } from '../server/services.ts';
 import { enqueueTasks } from '../tasks/task.ts';
 import type { Task } from '../tasks/task.ts';
 
 // Local users who follow remote ones. Every remote account is locked here, so a follow is a request until its server accepts it.
 
 const hourMs = 3_600_000;
+/** The wait before each repetition of an unanswered Follow. */
 const repeatAfterMs = [hourMs / 6, 6 * hourMs, 48 * hourMs];
 
-/** Handles Accept and Reject. They are matched by who and whom, because some servers do not repeat the Follow's id. */
+/** Handles Accept and Reject. An embedded Follow is matched by who and whom, because some servers do not repeat its id. */
 export const handleFollowAnswer: ActivityHandler = async ({ services, activity, known, commandId }) => {
   const [uri, embedded] = [uriOf(activity['object']), documentOf(activity['object'])];
   if (known === undefined || (embedded?.['type'] && !hasType(embedded, 'Follow'))) return false;
-  const followerUri = uriOf(embedded?.['actor']) ?? uri?.split('/activities/')[0];
-  const follower = await findFederatedUserByUri(services, followerUri);
-  if (follower === undefined) return true;
-  // A late answer to a follow that has ended says nothing about a newer one.
+  const actorUri = uriOf(embedded?.['actor']) ?? uri?.split('/activities/')[0] ?? '';
+  const handle = parseActorUri(services.federation.origin, actorUri);
+  if (handle === undefined) return false;
+  const { database } = services;
+  const subject = { userId: userIdOf(handle, services.namespace), kind: 'Follow', target: known.userId };
+  // Servers also accept and reject likes, reposts and quotes by their id.
+  if (!embedded?.['type'] && !(uri && (await isAbout(database, { actorUri, uri }, subject)))) return false;
+
+  // A late answer to a follow that has ended says nothing about a newer one, unless the account accepts everyone.
   const isAccepted = hasType(activity, 'Accept');
-  if (uri && !isAccepted && (await isRetracted(services.database, { actorUri: followerUri!, uri }))) return true;
-  await (isAccepted ? acceptFollower : removeFollower)(remoteContext(services, known), { handle: follower.handle, commandId });
-  if (!isAccepted) await retractAll(services.database, { userId: follower.id, kind: 'Follow', target: known.userId }, commandId);
+  const isLate = uri !== undefined && (await isRetracted(database, { actorUri, uri }));
+  if (isLate && (!isAccepted || (await approvesManually(services, known.userId)))) return true;
+  await (isAccepted ? acceptFollower : removeFollower)(remoteContext(services, known), { handle, commandId });
+  if (!isAccepted) await retractAll(database, subject, commandId);
   else await fetchProfile(services, known);
   return true;
 };
+
+async function approvesManually(services: FederatingServices, userId: UserId): Promise<boolean> {
+  return (await contextFor(services, null).loaders.users.load(userId))?.remote?.locked ?? false;
+}
 
 interface PendingFollow {
   readonly follower: UserId;
   readonly followee: UserId;
   readonly place: number;
-  readonly delayMs: number;
+  /** An index into `repeatAfterMs`. */
+  readonly round: number;
 }
 
 /** A lost Accept would leave the follow pending forever. Some servers ignore a second Follow, so an Undo goes first. */
 export const repeatFollowTask: Task<PendingFollow> = {
   name: 'repeat follow',
-  async run(services, { follower, followee, place, delayMs }) {
+  async run(services, pending) {
+    const { follower, followee, place, round } = pending;
     const text = `select from ${live}.follow_requests where follower = $1 and followee = $2 and place = $3`;
     if ((await services.database.query({ text, values: [follower, followee, place] })).length === 0) return;
-    // Someone who approves followers by hand is asked again only once.
-    const isManual = (await contextFor(services, null).loaders.users.load(followee))?.remote?.locked;
-    if (isManual && delayMs !== repeatAfterMs.at(-1)) return;
+    if (round < repeatAfterMs.length - 1) {
+      await scheduleRepeat(services, { ...pending, round: round + 1 });
+      // Someone who approves followers by hand is asked again only in the last round.
+      if (await approvesManually(services, followee)) return;
+    }
     await enqueueActivities(
       services,
       relationPublisher,
@@ -61,12 +78,14 @@ export const repeatFollowTask: Task<PendingFollow> = {
 
 export const watchPendingFollow: Reaction = ({ event, user, place }, services) => {
   if (event.type !== 'UserFollowed') return undefined;
-  const followee = event.followeeId;
-  const requests = repeatAfterMs.map((delayMs) => ({
-    input: { follower: user, followee, place, delayMs },
-    host: user,
-    userId: user,
-    delayMs,
-  }));
-  return findActorById(services.database, followee).then((actor) => actor && enqueueTasks(services, repeatFollowTask, requests));
+  const pending = { follower: user, followee: event.followeeId, place, round: 0 };
+  return findActorById(services.database, pending.followee).then((actor) => actor && scheduleRepeat(services, pending));
 };
+
+/** These tasks have their own lane, so that thousands of imported follows leave room for the user's other tasks. */
+function scheduleRepeat(services: FederatingServices, input: PendingFollow): Promise<void> {
+  const { follower, round } = input;
+  return enqueueTasks(services, repeatFollowTask, [
+    { input, host: `follows of ${follower}`, userId: follower, delayMs: repeatAfterMs[round]! },
+  ]);
+}

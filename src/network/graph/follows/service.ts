@@ -2,17 +2,21 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
+import { isRemoteHandle } from '../../../text/addresses.ts';
 import type { Context } from '../../model/context.ts';
-import { findUserId, findOrFetchUserId } from '../../model/lookups.ts';
+import { findOrFetchUserId, parseAccountInput } from '../../model/lookups.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { fail, toResult } from '../../model/result.ts';
+import type { Failure } from '../../model/result.ts';
 import { changeRelationship } from '../relationships/service.ts';
 import type { OtherUserInput, RelationshipResult } from '../relationships/service.ts';
-import { checkReach } from '../../identity/privacy/reach.ts';
+import { checkFederates, checkReach } from '../../identity/privacy/reach.ts';
 
 /** Following a private account sends a follow request. */
 export async function followUser(context: Context, { handle, commandId }: OtherUserInput): Promise<RelationshipResult> {
   viewerOf(context);
+  const cannotLookUp = context.services.fediverse && (await checkLookup(context, handle));
+  if (cannotLookUp) return cannotLookUp;
   const followeeId = await findOrFetchUserId(handle, context);
   if (followeeId === undefined) return fail('user-not-found', 'handle');
   const unreachable = await checkReach(context, await context.loaders.users.load(followeeId), 'handle');
@@ -37,6 +41,12 @@ async function isClosedByMove(followeeId: UserId, { loaders }: Context): Promise
   // The `movedTo` of a remote user follows their profile with a delay.
   const hasMoved = followee?.remote ? followee.remote.movedTo : followee?.movedTo && (await loaders.users.load(followee.movedTo));
   return Boolean(hasMoved) && !(await loaders.relations.load(followeeId)).follows;
+}
+
+/** No other server is asked about an address that the viewer could not follow anyway. */
+async function checkLookup(context: Context, input: string): Promise<Failure | undefined> {
+  const handle = parseAccountInput(input, context.services.publicUrl);
+  return handle && isRemoteHandle(handle) ? checkFederates(context, 'handle') : undefined;
 }
 
 async function hasBlockWith(otherId: UserId, context: Context): Promise<boolean> {
