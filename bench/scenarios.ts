@@ -5,6 +5,7 @@ import { measureCores } from './scenarios/cores.ts';
 import { measureErasure } from './scenarios/erasure.ts';
 import { measureEvents } from './scenarios/events.ts';
 import { measureFanOut } from './scenarios/fan-out.ts';
+import { measureFederation } from './scenarios/federation.ts';
 import { measureApps } from './scenarios/apps.ts';
 import { measureWorstGrowth } from './scenarios/growth.ts';
 import { measureHome } from './scenarios/home.ts';
@@ -48,6 +49,7 @@ const scenarios = {
   cluster: measureCluster,
   growth: measureWorstGrowth,
   erasure: measureErasure,
+  federation: measureFederation,
   compare: measureAgainstCheckout,
   tracing: measureTracing,
   'busy-day': measureBusyDay,
@@ -57,7 +59,7 @@ export type ScenarioName = keyof typeof scenarios;
 export const scenarioNames = Object.keys(scenarios) as readonly ScenarioName[];
 
 /** These run only when named explicitly. */
-const long = new Set<string>(['million', 'erasure', 'compare', 'tracing', 'busy-day']);
+const long = new Set<string>(['million', 'erasure', 'federation', 'compare', 'tracing', 'busy-day']);
 export const defaultScenarios = scenarioNames.filter((name) => !long.has(name));
 
 export const runScenario = (name: ScenarioName, testbed: Testbed): Results => scenarios[name](testbed);

@@ -3,6 +3,8 @@ import type { Page } from '../src/projections/pages.ts';
 import type { PostRow } from '../src/network/model/post-row.ts';
 import type { UserId } from '../src/events/ids.ts';
 import { memoryAfterCollection } from '../test/support/heap.ts';
+import { positionParameter } from '../src/events/position.ts';
+import { eventually } from '../test/support/wait-for.ts';
 import { built } from './built.ts';
 import { serveCalls, reportProgress } from './calls.ts';
 import { startConstantGateway } from './constant-gateway.ts';
@@ -61,7 +63,7 @@ const handlers = {
     const { runNode } = await built('dist/operations/run-node.js');
     // The OpenTelemetry SDK reads the environment of the process.
     Object.assign(process.env, env);
-    const config = readConfig({ data: directory, port: '0', label: 'bench' }, env);
+    const config = readConfig({ data: directory, port: env['STARLING_PORT'] ?? '0', label: 'bench' }, env);
     own = await runNode(config, ['gateway', 'actors', 'projections'], createLogger('warn'));
     constant = await startConstantGateway(own.node);
     return { port: Number(new URL(own.node.url!).port), baselinePort: constant.port };
@@ -99,6 +101,17 @@ const handlers = {
       10 * 60_000,
     );
     if (!reached) throw new Error('the projections did not catch up in ten minutes');
+  },
+
+  /** Resolves when the outbox has read the whole log and sent everything, and no fetch is due. */
+  async delivered(): Promise<void> {
+    const { log, readSide } = running().node;
+    const idle = {
+      text: `select from starling.federation_checkpoints where place >= $1 and not exists (select from starling.federation_deliveries)
+        and not exists (select from starling.federation_tasks where due_at <= now())`,
+      values: [positionParameter((await log.tail())!.position)],
+    };
+    await eventually(async () => (await readSide!.database.query(idle)).length > 0, 'the outbox is empty', 5 * 60_000, 100);
   },
 
   /** Vacuums now. Otherwise autovacuum would start within 15 seconds and affect only some rounds of the next measurement. */

@@ -2,10 +2,11 @@ import { createAndReadPost, createPost, expected } from '../documents.ts';
 import { atLeast } from '../harness.ts';
 import type { Result } from '../harness.ts';
 import { httpSide } from '../measure/http-side.ts';
+import { withLogCheck } from '../measure/log-check.ts';
 import { comparisonResult } from '../measure/results.ts';
 import { measureSides } from '../measure/sides.ts';
-import type { Schedule, Side } from '../measure/sides.ts';
-import type { System, Testbed } from '../testbed.ts';
+import type { Schedule } from '../measure/sides.ts';
+import type { Testbed } from '../testbed.ts';
 
 /** Compares durable posts by all users with a gateway whose resolver returns a constant. */
 export async function* measurePosts(testbed: Testbed): AsyncGenerator<Result> {
@@ -25,19 +26,4 @@ export async function* measurePosts(testbed: Testbed): AsyncGenerator<Result> {
   }
   yield compare({ title: 'durable posts', target: atLeast(0.25) }, createPost, testbed.sizes.longSchedule);
   yield compare({ title: 'durable posts, read back in the same request' }, createAndReadPost, testbed.sizes.schedule);
-}
-
-/** Fails a round unless every acknowledged post is in the log. */
-function withLogCheck(system: System, side: Side): Side {
-  return {
-    ...side,
-    async run(forMs) {
-      const before = await system.call('eventCount', undefined);
-      const work = await side.run(forMs);
-      const appended = (await system.call('eventCount', undefined)) - before;
-      if (appended < work.operations)
-        throw new Error(`${work.operations} posts were acknowledged, but only ${appended} events are in the log`);
-      return work;
-    },
-  };
 }

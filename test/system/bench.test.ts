@@ -25,6 +25,7 @@ test.runIf(soakMinutes > 0)(
       'posts',
       'latency',
       'fan-out',
+      'federation',
       'social',
       'memory',
       'scaling',

@@ -1,11 +1,8 @@
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { readFile, writeFile } from 'node:fs/promises';
-import { userInfo } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { freePorts } from '../../../src/operations/cluster/free-ports.ts';
-import { endWithRunner } from '../../support/end-with-runner.ts';
+import { isNginxMissing, launchNginx, nginxSkipNote } from '../../support/nginx.ts';
 import { register } from '../../support/graphql-client.ts';
 import { readPage } from '../../support/page-links.ts';
 import { download, formOf, sample, upload } from '../../support/images.ts';
@@ -17,33 +14,22 @@ import type { WholeSystem } from '../../support/whole-system.ts';
 
 // deploy/nginx.conf in a real nginx, changed only in its ports, its file paths and TLS.
 
-const isMissing = spawnSync('nginx', ['-v']).error !== undefined;
 const example = readPage('deploy/nginx.conf');
 
 let system: WholeSystem;
 beforeAll(async () => {
-  if (!isMissing) system = await startWholeSystem();
+  if (!isNginxMissing) system = await startWholeSystem();
 });
 afterAll(() => system?.stop());
-beforeEach(({ skip }) => skip(isMissing, 'no "nginx" on PATH: Debian has it as nginx-light'));
+beforeEach(({ skip }) => skip(isNginxMissing, nginxSkipNote));
 
 async function startNginx(site: string, upstreamPort = Number(new URL(system.urls[0]).port)) {
   const [folder, [port]] = [await tempDir('nginx'), await freePorts(1)];
   const local = site
     .replace('443 ssl', `127.0.0.1:${port}`)
     .replace(':8080', `:${upstreamPort}`)
-    .replaceAll(/ssl_certificate.*/g, '')
-    .replaceAll('/var/log/nginx/', '');
-  const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((kind) => `${kind}_temp_path ${kind};`).join(' ');
-  const main = `daemon off; master_process off; user ${userInfo().username}; pid nginx.pid; error_log error.log; events {}`;
-  await writeFile(join(folder, 'nginx.conf'), `${main} http { ${temporary} access_log starling.log;\n${local} }`);
-  const nginx = spawn('nginx', ['-p', folder, '-c', 'nginx.conf', '-e', 'error.log'], { stdio: 'inherit' });
-  endWithRunner(nginx);
-  const ended = once(nginx, 'exit');
-  onTestFinished(async () => {
-    nginx.kill();
-    await ended;
-  });
+    .replaceAll(/ssl_certificate.*/g, '');
+  await launchNginx(folder, local);
   const url = `http://127.0.0.1:${port}`;
   await eventually(() => download(url).catch(() => false), 'nginx listens');
   const logs = async () => (await Promise.all(['starling.log', 'error.log'].map((name) => readFile(join(folder, name), 'utf8')))).join('');

@@ -1,0 +1,59 @@
+import { once } from 'node:events';
+import { Agent, request } from 'node:http';
+import type { IncomingMessage } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { startScriptedPeer } from '../../test/support/federation/scripted-peer.ts';
+import type { Json, ScriptedPeer, ScriptedUser } from '../../test/support/federation/scripted-peer.ts';
+
+// The other servers run in the benchmark's own process, each on its own loopback port.
+
+export interface RemoteUser extends ScriptedUser {
+  /** Sent as `X-Forwarded-For`, because the inbox limits key fetches per IP address. */
+  readonly clientAddress: string;
+}
+
+export interface RemoteServers {
+  readonly peers: readonly ScriptedPeer[];
+  /** Consecutive users are on different servers. */
+  readonly users: readonly RemoteUser[];
+}
+
+export interface SignedActivity {
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: Buffer;
+}
+
+export async function startRemoteServers(hosts: number, userCount: number): Promise<RemoteServers> {
+  const peers = await Promise.all(Array.from({ length: hosts }, startScriptedPeer));
+  const users = Array.from({ length: userCount }, (_, index) => {
+    const host = index % hosts;
+    return { ...peers[host]!.user(`user${index}`), clientAddress: `127.${1 + (host >> 8)}.${host & 255}.1` };
+  });
+  return { peers, users };
+}
+
+export function signActivity(origin: string, user: RemoteUser, type: string, object: Json | string): SignedActivity {
+  const body = Buffer.from(JSON.stringify(user.activity(type, object)));
+  const headers = { 'content-type': 'application/activity+json', 'x-forwarded-for': user.clientAddress };
+  return { body, headers: { ...headers, ...user.sign(`${origin}/inbox`, body) } };
+}
+
+/** Like a real sender, the load retries while the inbox is busy. The refusals count toward the CPU time. */
+const retriesMax = 20;
+
+/** @throws unless every activity is accepted. */
+export async function deliverAll(origin: string, activities: readonly SignedActivity[], connections: number): Promise<void> {
+  const [agent, remaining] = [new Agent({ keepAlive: true }), activities.values()];
+  async function send(activity: SignedActivity, retries: number): Promise<void> {
+    const sent = request(`${origin}/inbox`, { method: 'POST', agent, headers: activity.headers }).end(activity.body);
+    const [response] = (await once(sent, 'response')) as [IncomingMessage];
+    const [status, reason] = [response.statusCode, await text(response)];
+    if (status === 503 && retries > 0) return sleep(1_000).then(() => send(activity, retries - 1));
+    if (status !== 202) throw new Error(`the inbox responded with status ${status}: ${reason}`);
+  }
+  async function sendRemaining(): Promise<void> {
+    for (const activity of remaining) await send(activity, retriesMax);
+  }
+  await Promise.all(Array.from({ length: connections }, sendRemaining)).finally(() => agent.destroy());
+}
