@@ -19,6 +19,7 @@ import { filtersTexts } from './catalogue/filters.ts';
 import { followsTexts } from './catalogue/follows.ts';
 import { linkPreviewsTexts } from './catalogue/link-previews.ts';
 import { importTexts } from './catalogue/import.ts';
+import { listImportTexts } from './catalogue/list-import.ts';
 import { listsTexts } from './catalogue/lists.ts';
 import { loginTexts } from './catalogue/login.ts';
 import { mailTexts } from './catalogue/mail.ts';
@@ -75,6 +76,7 @@ export const catalogue = {
   ...followsTexts,
   ...linkPreviewsTexts,
   ...importTexts,
+  ...listImportTexts,
   ...listsTexts,
   ...loginTexts,
   ...mailTexts,

@@ -76,6 +76,7 @@ export { movesFeature } from './federation/moves/feature.ts';
 export { remoteObjectsFeature } from './federation/objects/feature.ts';
 export { federationOutboxFeature } from './federation/outbox/feature.ts';
 export { remoteContentFeature } from './federation/remote-content/feature.ts';
+export { listImportFeature } from './federation/list-import/feature.ts';
 export { federationTasksFeature } from './federation/tasks/feature.ts';
 export { federatedQuotesFeature } from './federation/quotes/feature.ts';
 export { serverIdentityFeature } from './federation/server/feature.ts';

@@ -58,6 +58,12 @@ export const federationLimits = {
   domainRulesMax: 50_000,
   /** Length of a domain rule's comment. A longer one is shortened. */
   domainCommentLengthMax: 300,
+  /** Accounts in a user's imported follow, block and mute lists at one time. */
+  listImportAccountsMax: 10_000,
+  /** Failed accounts that the report of such an import names. */
+  listImportFailuresShownMax: 500,
+  /** Time for which such an import runs and keeps its report. */
+  listImportKeptMs: 14 * 24 * 3_600_000,
   /** Earlier posts of a thread that are fetched for one reply. */
   remoteAncestorsMax: 20,
   /** Replies to a remote post, or recent posts of a remote user, that are fetched. */

@@ -8,6 +8,7 @@ import type { Task } from './tasks/task.ts';
 import { fetchProfileTask, fetchRepliesTask } from './fetches/backfill.ts';
 import { completeNoteTask, syncPostTask } from './fetches/tasks.ts';
 import { relationPublisher } from './ledger/publisher.ts';
+import { listImportTask } from './list-import/task.ts';
 import { messagePublisher } from './messages/publisher.ts';
 import { fetchRepostTask } from './reactions/incoming.ts';
 import { repeatFollowTask, watchPendingFollow } from './relationships/following.ts';
@@ -48,6 +49,7 @@ export const tasks: readonly Task<unknown>[] = [
   transferTask,
   completeNoteTask,
   syncPostTask,
+  listImportTask,
   fetchRepliesTask,
   fetchProfileTask,
   fetchRepostTask,

@@ -1,6 +1,14 @@
 import type { Texts } from '../../text.ts';
 
 export const importErrorTexts = {
+  'error.tooManyImportedAccounts': {
+    en: 'You can import at most {max} accounts at a time. Import the rest when these are done.',
+    de: 'Du kannst höchstens {max} Konten auf einmal importieren. Importiere den Rest danach.',
+    es: 'Puedes importar como máximo {max} cuentas a la vez. Importa el resto después.',
+    fr: 'Tu peux importer au plus {max} comptes à la fois. Importe le reste ensuite.',
+    ja: '一度にインポートできるアカウントは{max}件までです。残りは完了後にインポートしてください。',
+    ar: 'الحد الأقصى للحسابات في كل استيراد هو {max}. استورد الباقي بعد انتهائه.',
+  },
   'error.importUnrecognized': {
     en: 'This file cannot be imported. Choose the ZIP archive from Starling, Mastodon or Twitter/X, or the file following_accounts.csv.',
     de: 'Diese Datei lässt sich nicht importieren. Wähle das ZIP-Archiv von Starling, Mastodon oder Twitter/X oder die Datei following_accounts.csv.',

@@ -6,6 +6,10 @@ export type Source<Type extends keyof ObjectTypes> = Type extends keyof Sources 
 
 export type AccountLinkPurpose = 'RESET' | 'CONFIRM' | 'UNDO';
 
+export type AccountListFailureReason = 'INVALID' | 'NOT_FOUND' | 'UNREACHABLE' | 'MOVED' | 'NOT_ALLOWED';
+
+export type AccountListKind = 'FOLLOWS' | 'BLOCKS' | 'MUTES';
+
 export type AppealState = 'OPEN' | 'GRANTED' | 'DECLINED';
 
 export type DirectoryOrder = 'ACTIVE' | 'NEW';
@@ -329,6 +333,11 @@ export interface GiveResetLinkInput {
   readonly password?: string | null;
 }
 
+export interface ImportAccountListInput {
+  readonly kind: AccountListKind;
+  readonly accounts: ReadonlyArray<ListedAccountInput>;
+}
+
 export interface JoinByProviderInput {
   readonly ticket: string;
   readonly handle: string;
@@ -368,6 +377,12 @@ export interface ListMemberInput {
   readonly id: string;
   readonly handle: string;
   readonly commandId?: string | null;
+}
+
+export interface ListedAccountInput {
+  readonly address: string;
+  readonly hideReposts?: boolean | null;
+  readonly notify?: boolean | null;
 }
 
 export interface LockInput {
@@ -686,6 +701,20 @@ export interface ObjectTypes {
     readonly address?: string | null;
     readonly handle: string;
     readonly purpose: AccountLinkPurpose;
+  };
+  AccountListFailure: {
+    readonly address: string;
+    readonly reason: AccountListFailureReason;
+  };
+  AccountListImport: {
+    readonly failedCount: number;
+    readonly failures: ReadonlyArray<Source<'AccountListFailure'>>;
+    readonly importedCount: number;
+    readonly pendingCount: number;
+    readonly resumesAt?: number | null;
+  };
+  AccountListImportPayload: {
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
   ActivityRate: {
     readonly kind: string;
@@ -1234,6 +1263,7 @@ export interface ObjectTypes {
     readonly changeEmail: Source<'MailPayload'>;
     readonly changePassword: Source<'SessionPayload'>;
     readonly changePrivacy: Source<'ChangePrivacyPayload'>;
+    readonly clearAccountListImport: Source<'AccountListImportPayload'>;
     readonly confirmEmail: Source<'MailPayload'>;
     readonly createFilter: Source<'FilterPayload'>;
     readonly createInvitation: Source<'InvitationPayload'>;
@@ -1261,6 +1291,7 @@ export interface ObjectTypes {
     readonly giveResetLink: Source<'GiveResetLinkPayload'>;
     readonly hideAnswer: Source<'PostPayload'>;
     readonly hideAnswersOf: Source<'HideAnswersPayload'>;
+    readonly importAccountList: Source<'AccountListImportPayload'>;
     readonly joinByProvider: Source<'SessionPayload'>;
     readonly launchTracker: Source<'TrackerPayload'>;
     readonly leaveGroup: Source<'GroupPayload'>;
@@ -1565,6 +1596,7 @@ export interface ObjectTypes {
     readonly about: Source<'About'>;
     readonly accountAliases: ReadonlyArray<Source<'AccountAlias'>>;
     readonly accountLink?: Source<'AccountLink'> | null;
+    readonly accountListImport?: Source<'AccountListImport'> | null;
     readonly announcements: ReadonlyArray<Source<'Announcement'>>;
     readonly appRequest: Source<'AppRequest'>;
     readonly applicationCount: number;
@@ -2201,6 +2233,9 @@ export interface FieldArguments {
   };
   'Mutation.hideAnswersOf': {
     readonly handle: string;
+  };
+  'Mutation.importAccountList': {
+    readonly input: ImportAccountListInput;
   };
   'Mutation.joinByProvider': {
     readonly input: JoinByProviderInput;

@@ -1,7 +1,9 @@
 import { useRef, useState } from 'preact/hooks';
+import { site } from '../../../base/site.ts';
 import { t } from '../../../base/texts.ts';
 import { Form } from '../../../ui/form.tsx';
 import type { FormValues } from '../../../ui/form.tsx';
+import { ListImportForm } from './list-import.tsx';
 import { uploadFile } from './requests.ts';
 
 export function ImportForm({ bytesMax }: { readonly bytesMax: number }) {
@@ -13,6 +15,8 @@ export function ImportForm({ bytesMax }: { readonly bytesMax: number }) {
     picker.current!.value = '';
   };
   const start = (entered: FormValues) => uploadFile(file!, { visibility: 'followers', ...entered }).then(() => setFile(undefined));
+  const isList = /\.csv$/i.test(file?.name ?? '');
+  const namesRemoteAccounts = isList && site.federates;
   return (
     <>
       <div class="import-file">
@@ -22,9 +26,10 @@ export function ImportForm({ bytesMax }: { readonly bytesMax: number }) {
         </button>
         {file ? <bdi translate={false}>{file.name}</bdi> : <small>{t('import.fileHint', { max: bytesMax / 1024 ** 3 })}</small>}
       </div>
-      {file && (
+      {file && namesRemoteAccounts && <ListImportForm key={file.name} file={file} onStarted={() => setFile(undefined)} />}
+      {file && !namesRemoteAccounts && (
         <Form key={file.name} submit={t('import.start')} onSubmit={start}>
-          {/\.csv$/i.test(file.name) ? <ServerField /> : <AudienceField />}
+          {isList ? <ServerField /> : <AudienceField />}
         </Form>
       )}
     </>

@@ -1,9 +1,11 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { ApiError } from '../../../base/api.ts';
+import { site } from '../../../base/site.ts';
 import { t } from '../../../base/texts.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { loadViewer } from '../../model/viewer.ts';
 import { ImportForm } from './form.tsx';
+import { ListImportReport } from './list-import.tsx';
 import { ImportProgress, ImportSummary } from './report.tsx';
 import { loadStatus, status, upload } from './requests.ts';
 import './import.css';
@@ -36,6 +38,7 @@ export function ImportData() {
       <p>{t('import.intro')}</p>
       {isRunning && <ImportProgress progress={latest?.progress} />}
       <div aria-live="polite">{!isRunning && latest && <ImportSummary latest={latest} />}</div>
+      {site.federates && <ListImportReport />}
       {problem && <p role="alert">{problem}</p>}
       {/* The form stays mounted, so that it keeps the file and shows the error if the upload fails. */}
       <div hidden={isRunning}>{status.value ? <ImportForm bytesMax={status.value.bytesMax} /> : !problem && <Spinner />}</div>

@@ -1,0 +1,34 @@
+import { signal } from '@preact/signals';
+import { execute } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { mutateOnce } from '../../model/mutate.ts';
+import { readAccountList } from './account-list.ts';
+import { accountListImportQuery, clearAccountListImportMutation, importAccountListMutation } from './operations.generated.ts';
+import type { AccountListKind, ListProgress } from './operations.generated.ts';
+
+/** Keeps each request below the limit for a body. */
+const batchSize = 250;
+
+export const listProgress = signal<ListProgress | null>(null);
+
+export async function loadListProgress(): Promise<void> {
+  listProgress.value = (await execute(accountListImportQuery)).accountListImport;
+}
+
+export async function clearListImport(): Promise<void> {
+  await mutateOnce(clearAccountListImportMutation);
+  listProgress.value = null;
+}
+
+/** A list joins a running import, and replaces the report of a finished one. */
+export async function importList(file: File, kind: AccountListKind): Promise<void> {
+  const accounts = readAccountList(await file.text());
+  if (accounts.length === 0) throw new Error(t('listImport.noAddresses'));
+  await loadListProgress();
+  if (listProgress.value?.pendingCount === 0) await clearListImport();
+  try {
+    while (accounts.length > 0) await mutateOnce(importAccountListMutation, { input: { kind, accounts: accounts.splice(0, batchSize) } });
+  } finally {
+    await loadListProgress();
+  }
+}
