@@ -13,6 +13,8 @@ import { measureCopyBaseline } from './copy-baseline.ts';
 import type { CopyBaseline } from './copy-baseline.ts';
 import { deleteContent } from './erasure/deletions.ts';
 import { timeErasure } from './erasure/timed-erasure.ts';
+import { addRemoteFollowers } from './federation/followers.ts';
+import type { RemoteFollowers } from './federation/followers.ts';
 import { measureLogBaseline } from './log-baseline.ts';
 import type { Sample } from './measure/sides.ts';
 import { addReactions } from './social-load.ts';
@@ -102,6 +104,8 @@ const handlers = {
     );
     if (!reached) throw new Error('the projections did not catch up in ten minutes');
   },
+
+  addRemoteFollowers: (input: RemoteFollowers): Promise<void> => addRemoteFollowers(running().node, input),
 
   /** Resolves when the outbox has read the whole log and sent everything, and no fetch is due. */
   async delivered(): Promise<void> {

@@ -8,15 +8,10 @@ import type { Json, ScriptedPeer, ScriptedUser } from '../../test/support/federa
 
 // The other servers run in the benchmark's own process, each on its own loopback port.
 
-export interface RemoteUser extends ScriptedUser {
-  /** Sent as `X-Forwarded-For`, because the inbox limits key fetches per IP address. */
-  readonly clientAddress: string;
-}
-
 export interface RemoteServers {
   readonly peers: readonly ScriptedPeer[];
   /** Consecutive users are on different servers. */
-  readonly users: readonly RemoteUser[];
+  readonly users: readonly ScriptedUser[];
 }
 
 export interface SignedActivity {
@@ -26,17 +21,13 @@ export interface SignedActivity {
 
 export async function startRemoteServers(hosts: number, userCount: number): Promise<RemoteServers> {
   const peers = await Promise.all(Array.from({ length: hosts }, startScriptedPeer));
-  const users = Array.from({ length: userCount }, (_, index) => {
-    const host = index % hosts;
-    return { ...peers[host]!.user(`user${index}`), clientAddress: `127.${1 + (host >> 8)}.${host & 255}.1` };
-  });
+  const users = Array.from({ length: userCount }, (_, index) => peers[index % hosts]!.user(`user${index}`));
   return { peers, users };
 }
 
-export function signActivity(origin: string, user: RemoteUser, type: string, object: Json | string): SignedActivity {
+export function signActivity(origin: string, user: ScriptedUser, type: string, object: Json): SignedActivity {
   const body = Buffer.from(JSON.stringify(user.activity(type, object)));
-  const headers = { 'content-type': 'application/activity+json', 'x-forwarded-for': user.clientAddress };
-  return { body, headers: { ...headers, ...user.sign(`${origin}/inbox`, body) } };
+  return { body, headers: { 'content-type': 'application/activity+json', ...user.sign(`${origin}/inbox`, body) } };
 }
 
 /** Like a real sender, the load retries while the inbox is busy. The refusals count toward the CPU time. */

@@ -3,6 +3,7 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
+import { sharedLookup } from '../server/shared-lookup.ts';
 import type { RemoteActor } from './actor.ts';
 import { shortHash } from './commands.ts';
 
@@ -10,10 +11,15 @@ const selectActors = `select user_id as "userId", handle, uri, inbox, shared_inb
     featured_uri as "featuredUri", keys::json, ${isInactive('users.id')} as "isSuspended"
   from ${live}.remote_actors join ${live}.users on users.id = user_id`;
 
+const actorByUri = sharedLookup<RemoteActor, 'hash'>(
+  'remote-actor',
+  ['hash'],
+  `${selectActors} where uri_hash = asked.hash order by users.place`,
+);
+
 /** Returns undefined if the account is unknown or deleted. If a race has created two accounts for one URI, the first counts. */
-export async function findActor(db: Queryable, uri: string): Promise<RemoteActor | undefined> {
-  const text = `${selectActors} where uri_hash = $1 order by users.place`;
-  return (await db.query<RemoteActor>({ name: 'remote-actor', text, values: [shortHash(uri)] }))[0];
+export function findActor(db: Queryable, uri: string): Promise<RemoteActor | undefined> {
+  return actorByUri(db, { hash: shortHash(uri) });
 }
 
 /** Leaves out local and deleted users. */

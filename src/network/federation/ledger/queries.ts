@@ -1,6 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { shortHash } from '../actors/commands.ts';
+import { sharedLookup } from '../server/shared-lookup.ts';
 
 // The ledger remembers activities that can be undone, and every Undo and Delete. Activities arrive twice and in any order, and an Undo may name
 // nothing but an id.
@@ -105,9 +106,14 @@ export async function isAbout(db: Queryable, activity: ActivityRef, subject: Sub
   return (await db.query({ text, values: [...valuesOf(subject), ...keyOf(activity)] })).length > 0;
 }
 
-export async function isRetracted(db: Queryable, activity: ActivityRef): Promise<boolean> {
-  const text = `select from ${ledger} where actor = $1 and activity = $2 and undone_by is not null`;
-  return (await db.query({ name: 'is-retracted', text, values: keyOf(activity) })).length > 0;
+const findRetraction = sharedLookup(
+  'is-retracted',
+  ['actor', 'activity'],
+  `select from ${ledger} where actor = asked.actor and activity = asked.activity and undone_by is not null`,
+);
+
+export async function isRetracted(db: Queryable, { actorUri, uri }: ActivityRef): Promise<boolean> {
+  return (await findRetraction(db, { actor: shortHash(actorUri), activity: shortHash(uri) })) !== undefined;
 }
 
 /** The id of the latest activity about a subject that has not been undone. */

@@ -6,23 +6,23 @@ import type { RemoteActor } from '../actors/actor.ts';
 import { findObject } from '../objects/queries.ts';
 import { isLocalUri } from '../protocol/local-uris.ts';
 import type { FederatingServices } from '../server/services.ts';
+import { sharedLookup } from '../server/shared-lookup.ts';
 import type { Note } from '../vocabulary/note.ts';
 import { findLocalAddressees } from './mentions.ts';
+
+const followersIn = (table: string): string =>
+  `select from ${live}.${table} where followee = asked.author::uuid and followed_at <= asked.until::bigint`;
+const findFollower = sharedLookup(
+  'has-local-follower',
+  ['author', 'until'],
+  `${followersIn('follows')} union all ${followersIn('follow_requests')}`,
+);
 
 /**
  * Whether a local user has followed the author since before `time`. A pending follow counts, because the Accept may arrive after the first post.
  */
 export async function hasLocalFollower(db: Queryable, author: UserId, time = Number.MAX_SAFE_INTEGER): Promise<boolean> {
-  const from = (table: string): string => `select from ${live}.${table} where followee = $1 and followed_at <= $2`;
-  return (
-    (
-      await db.query({
-        name: 'has-local-follower',
-        text: `${from('follows')} union all ${from('follow_requests')} limit 1`,
-        values: [author, time],
-      })
-    ).length > 0
-  );
+  return (await findFollower(db, { author, until: String(time) })) !== undefined;
 }
 
 /** Whether a post addresses a local user, or refers to a local post. */
