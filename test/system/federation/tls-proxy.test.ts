@@ -58,13 +58,13 @@ async function startBehindProxy() {
   );
   trustInFetch(await readFile(ca));
   await eventually(() => fetch(`${origin}/actor`).catch(() => false), 'nginx listens');
-  return { origin, fedify };
+  return { origin, fedify, directUrl: starling.url };
 }
 
 test('through a TLS proxy, ada talks with a server that requires signed GETs', async ({ skip }) => {
   skip(isNginxMissing, nginxSkipNote);
-  const { origin, fedify } = await startBehindProxy();
-  const [[ada], adaUri] = [await signUp(origin, 'ada'), `${origin}/users/ada`];
+  const { origin, fedify, directUrl } = await startBehindProxy();
+  const [[ada], adaUri] = [await signUp(directUrl, 'ada'), `${origin}/users/ada`];
   const unsigned = async (url: URL | string) => (await fetch(url, { headers: { accept: 'application/activity+json' } })).status;
   expect(await unsigned(fedify.uri)).toBe(401);
 
