@@ -1,4 +1,4 @@
-import { InvalidSignature, requireCovered, signedHost } from './signature.ts';
+import { InvalidSignature, requireCovered, signedHosts } from './signature.ts';
 import type { Signature, SignedRequest } from './signature.ts';
 
 const parameterPattern = /\s*(\w+)=(?:"([^"]*)"|([\d.]+))\s*(?:,|$)/gy;
@@ -20,9 +20,9 @@ export function parseCavage(request: SignedRequest): Signature {
   const hasCreated = covered.includes('(created)');
   requireCovered(covered, ['(request-target)', 'host', ...(hasCreated ? [] : ['date']), ...(body ? ['digest'] : [])]);
 
-  function valueOf(name: string, path: string): string {
+  function valueOf(name: string, path: string, host: string): string {
     if (name === '(request-target)') return `${method.toLowerCase()} ${path}`;
-    if (name === 'host') return signedHost(request);
+    if (name === 'host') return host;
     const value = name === '(created)' || name === '(expires)' ? parameters.get(name.slice(1, -1)) : headers[name];
     if (typeof value !== 'string') throw new InvalidSignature('A signed header is missing from the request.');
     return value;
@@ -33,7 +33,9 @@ export function parseCavage(request: SignedRequest): Signature {
   return {
     keyId,
     bytes: Buffer.from(encoded, 'base64'),
-    bases: Array.from(paths, (path) => covered.map((name) => `${name}: ${valueOf(name, path)}`).join('\n')),
+    bases: signedHosts(request).flatMap((host) =>
+      Array.from(paths, (path) => covered.map((name) => `${name}: ${valueOf(name, path, host)}`).join('\n')),
+    ),
     createdAt: hasCreated ? Number(parameters.get('created')) * 1_000 : Date.parse(headers.date ?? ''),
     expiresAt: Number(parameters.get('expires') ?? Infinity) * 1_000,
     digestHeader: 'digest',

@@ -1,6 +1,6 @@
 import { httpbis } from 'http-message-signatures';
 import { isInnerList, parseDictionary, serializeInnerList, serializeItem } from 'structured-headers';
-import { InvalidSignature, requireCovered, signedHost } from './signature.ts';
+import { InvalidSignature, requireCovered, signedHosts } from './signature.ts';
 import type { Signature, SignedRequest } from './signature.ts';
 
 const malformed = 'The Signature or Signature-Input header does not follow RFC 9421.';
@@ -33,12 +33,15 @@ function parse(request: SignedRequest): Signature {
   const destination = covered.includes('@path') && covered.includes('@authority') ? [] : ['@target-uri'];
   requireCovered(covered, ['@method', ...destination, ...(body ? ['content-digest'] : [])]);
 
-  const message = { method, url: origin + target, headers: { ...(headers as Record<string, string>), host: signedHost(request) } };
-  const lines = httpbis.createSignatureBase({ fields: components.map((component) => serializeItem(component)) }, message);
+  const bases = signedHosts(request).map((host) => {
+    const message = { method, url: origin + target, headers: { ...(headers as Record<string, string>), host } };
+    const lines = httpbis.createSignatureBase({ fields: components.map((component) => serializeItem(component)) }, message);
+    return httpbis.formatSignatureBase([...lines, ['"@signature-params"', [serializeInnerList(input)]]]);
+  });
   return {
     keyId,
     bytes: Buffer.from(bytes),
-    bases: [httpbis.formatSignatureBase([...lines, ['"@signature-params"', [serializeInnerList(input)]]])],
+    bases,
     createdAt: created * 1_000,
     expiresAt: typeof expires === 'number' ? expires * 1_000 : Infinity,
     digestHeader: 'content-digest',

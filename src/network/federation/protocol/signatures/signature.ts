@@ -34,8 +34,8 @@ export function requireCovered(covered: readonly unknown[], required: readonly s
   if (new Set(covered).size < covered.length) throw new InvalidSignature('The signature lists a header twice.');
 }
 
-/** Proxies may rewrite `Host`, so the header counts only if it names this server. Some senders omit the port. */
-export function signedHost({ origin, headers }: SignedRequest): string {
+/** Proxies may rewrite `Host`, so the header counts only if it names this server. If it has no port, the sender or a proxy has omitted it. */
+export function signedHosts({ origin, headers }: SignedRequest): string[] {
   const { host, hostname } = new URL(origin);
-  return headers.host === hostname ? hostname : host;
+  return headers.host === hostname && hostname !== host ? [host, hostname] : [host];
 }
