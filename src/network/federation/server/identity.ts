@@ -23,7 +23,8 @@ export async function loadServerKey(
   for (;;) {
     const { head, event } = await readLastEvent(systemStreams.log, serverIdentityStream, 'ServerKeyCreated');
     if (event === undefined) {
-      if (!cluster.understands?.(serverIdentityEvents.ServerKeyCreated.generation))
+      // `cluster.understands` is false until this node has been in the cluster for a while.
+      if (cluster.nodes().some(({ understands }) => understands.events < serverIdentityEvents.ServerKeyCreated.generation))
         throw new ConfigError('--federation: a node in the cluster runs an older version: upgrade all nodes first');
       await createServerKey(systemStreams, siteKey, origin, head);
       continue;
