@@ -32,6 +32,7 @@ import { oauthTexts } from './catalogue/oauth.ts';
 import { passwordTexts } from './catalogue/password.ts';
 import { pollsTexts } from './catalogue/polls.ts';
 import { postsTexts } from './catalogue/posts.ts';
+import { movesTexts } from './catalogue/moves.ts';
 import { privateNotesTexts } from './catalogue/private-notes.ts';
 import { profileFieldsTexts } from './catalogue/profile-fields.ts';
 import { profileTexts } from './catalogue/profile.ts';
@@ -89,6 +90,7 @@ export const catalogue = {
   ...passwordTexts,
   ...pollsTexts,
   ...postsTexts,
+  ...movesTexts,
   ...privateNotesTexts,
   ...profileFieldsTexts,
   ...profileTexts,

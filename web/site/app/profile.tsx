@@ -36,6 +36,7 @@ import './profile.css';
 
 const ListsDialog = lazy(async () => (await import('../feeds/lists/members.tsx')).ListsDialog, { hideSpinner: true });
 const NotifyButton = lazy(async () => (await import('../graph/follow-options/follow-options.tsx')).NotifyButton, { hideSpinner: true });
+const MovedNotice = lazy(async () => (await import('../federation/moves/notice.tsx')).MovedNotice, { hideSpinner: true });
 const PrivateNote = lazy(async () => (await import('../graph/private-notes/private-note.tsx')).PrivateNote, { hideSpinner: true });
 const SuspendedProfile = lazy(async () => (await import('../graph/blocks/suspended.tsx')).SuspendedProfile);
 const RemoteNote = lazy(async () => (await import('../components/remote-note.tsx')).RemoteNote, { hideSpinner: true });
@@ -94,6 +95,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
   const [isEditing, setEditing] = useState(false);
   const [isListsDialogOpen, setListsDialogOpen] = useState(false);
   const isOwn = isViewer(handle);
+  const hasFollowButton = !profile.movedTo || profile.viewerFollows || profile.viewerRequested || profile.viewerBlocks;
   const followOptions = cachedUser(handle).value?.viewerFollowOptions;
   return (
     <section class="profile">
@@ -128,7 +130,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
           </a>
         )}
         {followOptions && <NotifyButton handle={handle} isOn={followOptions.notify} />}
-        <FollowButton handle={handle} />
+        {hasFollowButton && <FollowButton handle={handle} />}
       </div>
       <h2>
         <DisplayName of={profile} />
@@ -137,6 +139,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
         <bdi dir="ltr">@{handle}</bdi> {profile.staffRole && <RoleBadge of={profile.staffRole} />}{' '}
         {profile.bot && <span>{t('profileFields.bot')}</span>} {followsViewer && <span>{t('profile.followsYou')}</span>}
       </p>
+      {profile.movedTo && <MovedNotice target={profile.movedTo.handle} linksToSettings={isOwn} />}
       {profile.locked && (
         <p class="profile-muted">
           <Icon name="lock" />

@@ -73,6 +73,7 @@ const loggedInRoutes: Routes = {
   '/settings/notifications': Settings,
   '/settings/display': Settings,
   '/settings/data': Settings,
+  '/settings/move': Settings,
 };
 
 registerRoutes(Object.keys({ ...publicRoutes, ...loggedInRoutes }));

@@ -41,6 +41,7 @@ export type Profile = User & {
   readonly bio: string;
   readonly bot: boolean;
   readonly fields: ReadonlyArray<{ readonly name: string; readonly value: string }>;
+  readonly movedTo: { readonly handle: string } | null;
   readonly header: { readonly url: string; readonly description: string | null } | null;
   readonly createdAt: string;
   readonly postCount: number;
@@ -50,7 +51,7 @@ export type Profile = User & {
   readonly staffRole: Role | null;
   readonly pinnedPosts: ReadonlyArray<{ readonly id: string }>;
 };
-export const profileFragment = "fragment Profile on User{...User bio bot fields{name value}header{url description}createdAt postCount followerCount followingCount followsViewer staffRole pinnedPosts{id}}";
+export const profileFragment = "fragment Profile on User{...User bio bot fields{name value}movedTo{handle}header{url description}createdAt postCount followerCount followingCount followsViewer staffRole pinnedPosts{id}}";
 
 export type Relationship = {
   readonly handle: string;

@@ -11,11 +11,12 @@ import { viewer } from '../../model/viewer.ts';
 import { settingsPages } from './pages.tsx';
 
 export function Overview() {
+  const pages = settingsPages.filter(({ path }) => site.federates || path !== '/settings/move');
   return (
     <>
       <section>
         <OwnProfile />
-        {settingsPages.map((page) => (
+        {pages.map((page) => (
           <PageLink key={page.path} {...page} />
         ))}
       </section>

@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
 import { site } from '../../../base/site.ts';
 import { t } from '../../../base/texts.ts';
+import { MoveSettings } from '../../federation/moves/settings.tsx';
 import { EmailDigestSettings } from '../../feeds/email-digests/settings.tsx';
 import { PushSettings } from '../../feeds/web-push/settings.tsx';
 import { MutedAndBlocked } from '../../graph/blocks/settings.tsx';
@@ -29,6 +30,7 @@ export const settingsPages = [
   },
   { path: '/settings/display', icon: 'globe', title: t('settings.display'), hint: t('settings.displayHint'), View: DisplayPage },
   { path: '/settings/data', icon: 'down', title: t('settings.data'), hint: t('settings.dataHint'), View: DataPage },
+  { path: '/settings/move', icon: 'flock', title: t('moves.title'), hint: t('moves.hint'), View: MoveSettings },
 ] as const;
 
 function AccountPage() {
