@@ -162,7 +162,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
         <span>{rich('profile.joined', { month: <bdi>{monthFormat.format(new Date(createdAt))}</bdi> })}</span>
       </p>
       {profile.remote && <RemoteNote kind="profile" url={profile.remote.url} />}
-      {!profile.remote && site.federates && (isOwn || !viewer.value) && <ProfileAddress handle={handle} />}
+      {!profile.remote && !profile.movedTo && site.federates && (isOwn || !viewer.value) && <ProfileAddress handle={handle} />}
       {!isOwn && viewer.value && <PrivateNote handle={handle} />}
       {isOwn && (
         <nav class="profile-own" aria-label={t('profile.ownPages')}>
