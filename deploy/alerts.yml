@@ -57,6 +57,11 @@ groups:
         for: 5m
         annotations:
           summary: 'Webhook delivery is {{ $value | humanizeDuration }} behind: the receiver is failing or too slow, and `starling status` shows the last error'
+      - alert: StarlingFederationFailing
+        expr: sum(increase(starling_federation_deliveries_total{outcome=~"retry|rejected|unavailable"}[1h])) > 100 unless sum(increase(starling_federation_deliveries_total{outcome="delivered"}[1h])) > 0
+        for: 15m
+        annotations:
+          summary: 'No delivery to another server has succeeded for an hour: run `starling federation check`'
       - alert: StarlingErasureOverdue
         expr: max(starling_erasure_overdue_seconds) > 86400
         for: 1h

@@ -25,6 +25,7 @@ import { loginTexts } from './catalogue/login.ts';
 import { mailTexts } from './catalogue/mail.ts';
 import { clipTexts } from './catalogue/clips.ts';
 import { mediaTexts } from './catalogue/media.ts';
+import { federationAdminTexts } from './catalogue/federation-admin.ts';
 import { membersOnlyTexts } from './catalogue/members-only.ts';
 import { moderationTexts } from './catalogue/moderation.ts';
 import { notificationsTexts } from './catalogue/notifications.ts';
@@ -83,6 +84,7 @@ export const catalogue = {
   ...mailTexts,
   ...mediaTexts,
   ...clipTexts,
+  ...federationAdminTexts,
   ...membersOnlyTexts,
   ...moderationTexts,
   ...notificationsTexts,

@@ -75,6 +75,7 @@ export { remoteMediaFeature } from './federation/media/feature.ts';
 export { movesFeature } from './federation/moves/feature.ts';
 export { remoteObjectsFeature } from './federation/objects/feature.ts';
 export { federationOutboxFeature } from './federation/outbox/feature.ts';
+export { peersFeature } from './federation/peers/feature.ts';
 export { remoteContentFeature } from './federation/remote-content/feature.ts';
 export { listImportFeature } from './federation/list-import/feature.ts';
 export { federationTasksFeature } from './federation/tasks/feature.ts';

@@ -89,6 +89,7 @@ export interface Node {
   readonly media: Config['media'];
   readonly ffmpeg: Config['ffmpeg'];
   readonly siteKeySource: Config['siteKey'];
+  readonly federationSettings: Pick<Config, 'federation' | 'federationOrigins' | 'internetAccess' | 'trustedProxies'>;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -196,6 +197,7 @@ export async function startNode(application: Application, config: Config, option
     media: config.media,
     ffmpeg: config.ffmpeg,
     siteKeySource: config.siteKey,
+    federationSettings: config,
   };
 
   async function startReadSide(at: DatabaseTarget): Promise<ReadSide> {

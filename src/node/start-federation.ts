@@ -22,6 +22,7 @@ import { startTaskWorker } from '../network/federation/tasks/worker.ts';
 import { createLookups } from '../network/federation/lookup/service.ts';
 import type { Fediverse } from '../network/model/fediverse.ts';
 import { startExpiry } from '../network/federation/expiry/expire.ts';
+import { measureBacklog } from '../network/federation/peers/monitoring.ts';
 
 type Ports = GatewayPorts & { readonly outbound: OutboundGate; readonly internet: Internet };
 
@@ -62,6 +63,8 @@ export async function startFederation(local: NetworkServices, ports: Ports, conf
 }
 
 function startWorkers(services: FederatingServices, outbound: OutboundGate, config: Config, stack: ShutdownStack): void {
+  const stopMeasuring = measureBacklog(services);
+  stack.push('federation metrics', async () => stopMeasuring());
   stack.push('enforcement of domain rules', startEnforcingRules(services));
   stack.push('expiry of remote content', startExpiry(services, config.remoteContentDays));
   stack.push('collection of activities', startCollector(services, publishers, reactions));

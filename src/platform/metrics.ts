@@ -77,6 +77,16 @@ export function createMetrics(options: { process?: boolean } = {}) {
     webhookRequests: counter('starling_webhook_requests_total', 'Webhook requests by outcome: the HTTP status, timeout or network-error', [
       'outcome',
     ]),
+    federationDeliveries: counter('starling_federation_deliveries_total', 'Attempts to deliver an activity to another server, by outcome', [
+      'outcome',
+    ]),
+    federationInbox: counter(
+      'starling_federation_inbox_requests_total',
+      'Activities from other servers, by the HTTP status of the response',
+      ['status'],
+    ),
+    federationBacklog: gauge('starling_federation_backlog', 'Activities that are waiting for delivery to other servers'),
+    federationFailingPeers: gauge('starling_federation_failing_peers', 'Other servers to which the latest delivery failed'),
     erasureOverdue: gauge('starling_erasure_overdue_seconds', 'How long the scheduled erasure has been due'),
     webhookLag: gauge('starling_webhook_lag_seconds', 'Age of the oldest event that is waiting for webhook delivery'),
     dependencyFailing: gauge('starling_dependency_failing', '1 while "starling status" reports DEGRADED because of this external system', [

@@ -32,6 +32,8 @@ export function inboxRoutes(services: FederatingServices, { admit, clientInfoOf 
     app.removeAllContentTypeParsers();
     app.addContentTypeParser('*', (_: FastifyRequest, payload: IncomingMessage) => readBody(payload, bytesMax));
 
+    app.addHook('onResponse', async (_, { statusCode }) => services.metrics.federationInbox.inc({ status: statusCode }));
+
     app.setErrorHandler((error: FastifyError, request, reply) => {
       const refusal = bodyErrors[error.code] ?? toRefusal(services, error);
       if (refusal.status < 429) authenticator.unverified.add(subnetOf(request));

@@ -1,8 +1,113 @@
-import type { CommandGroup } from '../command.ts';
+import type { Finding } from '../../operations/federation/finding.ts';
+import type { Peer } from '../../network/federation/peers/service.ts';
+import { limits } from '../../config/limits.ts';
+import { UsageError } from '../../config/usage-error.ts';
+import { checkFederationJob, listPeersJob, replaceServerKeyJob, retryDeliveriesJob } from '../../operations/federation/jobs.ts';
+import { sanitizeLine } from '../../text/control-characters.ts';
+import { counted } from '../../text/counted.ts';
+import { formatMinute } from '../../text/minute.ts';
+import { adminJobTarget, existingSystem, jsonOption, printResult, systemSettings } from '../command.ts';
+import type { CommandGroup, CommandModule } from '../command.ts';
 import { domainRuleActions } from './domain-rules.ts';
+
+const check: CommandModule = {
+  spec: {
+    ...systemSettings,
+    name: 'federation check',
+    summary: 'Test the public URL, TLS, the proxy and WebFinger of a running site.',
+    positionals: [
+      {
+        name: 'ADDRESS',
+        optional: true,
+        description: 'an account on another server, as name@host, to also test outgoing requests and the clock',
+      },
+    ],
+    options: jsonOption,
+    notes: ['The exit code is 1 if a check fails. The command stores nothing, and contacts no other server unless you name an account.'],
+  },
+  async run(args, context) {
+    const [address] = args.positionals;
+    const result = await context.doJob(checkFederationJob, { address }, await existingSystem(args, { logLevel: 'warn' }));
+    const hint =
+      result.ok && !address
+        ? ['', 'To test outgoing requests too, add an account on another server: starling federation check name@host']
+        : [];
+    printResult(args, context, result, [...result.findings.flatMap(describeFinding), ...hint].join('\n'));
+    return result.ok ? 0 : 1;
+  },
+};
+
+function describeFinding({ check: name, outcome, detail, advice }: Finding): string[] {
+  const label = (outcome === 'failed' ? 'FAILED' : outcome).padEnd(9) + name.padEnd(14);
+  return [label + sanitizeLine(detail), ...(advice ? [' '.repeat(label.length) + advice] : [])];
+}
+
+const peers: CommandModule = {
+  spec: {
+    ...systemSettings,
+    name: 'federation peers',
+    summary: `List up to ${limits.pageSizeMax} servers with their backlog and last error, the failing ones first.`,
+    positionals: [{ name: 'TEXT', optional: true, description: 'a part of the host name' }],
+    options: jsonOption,
+  },
+  async run(args, context) {
+    const found = (await context.doJob(listPeersJob, { search: args.positionals[0] }, await adminJobTarget(args))).peers;
+    const dated = found.map((peer) => ({
+      ...peer,
+      lastErrorAt: toDate(peer.lastErrorAt),
+      deliveredAt: toDate(peer.deliveredAt),
+      nextAttemptAt: toDate(peer.nextAttemptAt),
+    }));
+    return printResult(args, context, { peers: dated }, found.map(describePeer).join('\n') || 'No servers were found.');
+  },
+};
+
+const toDate = (time: number | null): string | null => (time === null ? null : new Date(time).toISOString());
+
+function describePeer({ host, accounts, backlog, failing, suspended, lastError, lastErrorAt }: Peer): string {
+  const error = lastErrorAt === null ? '' : `\n  last error at ${formatMinute(lastErrorAt)} UTC: ${sanitizeLine(lastError ?? '')}`;
+  return `${host}  ${counted(accounts, 'account')}, ${backlog} waiting${suspended ? ', suspended' : failing ? ', FAILING' : ''}${error}`;
+}
+
+const retry: CommandModule = {
+  spec: {
+    ...systemSettings,
+    name: 'federation retry',
+    summary: 'Send waiting activities now instead of at their next retry.',
+    positionals: [{ name: 'HOST', optional: true, description: 'one server (default: all)' }],
+    options: jsonOption,
+  },
+  async run(args, context) {
+    const result = await context.doJob(retryDeliveriesJob, { host: args.positionals[0] }, await adminJobTarget(args));
+    return printResult(
+      args,
+      context,
+      result,
+      result.servers > 0 ? `Retrying ${counted(result.servers, 'server')}.` : 'Nothing is waiting for a retry.',
+    );
+  },
+};
+
+const keyWarning = 'Servers that have cached the old key reject your posts until they fetch the new one, which can take days.';
+
+const replaceKey: CommandModule = {
+  spec: {
+    ...systemSettings,
+    environment: [...systemSettings.environment, 'siteKey'],
+    name: 'federation replace-key',
+    summary: 'Create a new signing key after the site key was lost or stolen.',
+    options: { yes: { description: 'confirm the replacement' }, ...jsonOption },
+    notes: [keyWarning],
+  },
+  async run(args, context) {
+    if (!args.switches.has('yes')) throw new UsageError(`add --yes to replace the key. ${keyWarning}`);
+    const result = await context.doJob(replaceServerKeyJob, {}, await existingSystem(args, { logLevel: 'warn' }));
+    return printResult(args, context, result, `${result.origin} has a new signing key. Restart all gateways, and make a new backup.`);
+  },
+};
 
 export const group: CommandGroup = {
   name: 'federation',
   summary: 'Check federation, and block or allow other servers.',
-  actions: { ...domainRuleActions },
+  actions: { check, peers, retry, ...domainRuleActions, 'replace-key': replaceKey },
 };

@@ -22,5 +22,11 @@ export async function run(args: Arguments, context: CommandContext): Promise<num
     result.registration === 'OPEN'
       ? '\nRegistration is open, so anyone can become a member. To change that, run "starling registration invited".'
       : '';
-  return printResult(args, context, result, result.membersOnly ? `Only members can read the site.${warning}` : 'Anyone can read the site.');
+  const paused = result.federationPaused ? '\nFederation is paused. Other servers keep the posts that they already have.' : '';
+  return printResult(
+    args,
+    context,
+    result,
+    result.membersOnly ? `Only members can read the site.${warning}${paused}` : 'Anyone can read the site.',
+  );
 }

@@ -24,6 +24,8 @@ export async function runUntilStopped(
 ): Promise<number> {
   const startedAt = clock.monotonicMs();
   if (wantsDemo && configured.backendOnly) throw new ConfigError('--demo: the demo is a public site, so it cannot run with --backend-only');
+  if (wantsDemo && configured.federation)
+    throw new ConfigError('--demo: anyone can log in to the simulated accounts, so the demo cannot run with --federation');
   // A demo makes the operations dashboard public.
   const config: Config = wantsDemo
     ? { ...configured, operators: 'everybody', internetAccess: demoInternetAccess(configured.internetAccess) }
@@ -84,6 +86,7 @@ function printBanner(terminal: Terminal, { id, roles, url }: Node, config: Confi
     config.backendOnly ? `  Moderation ${site}/moderation` : `  Site       ${site}/`,
     `  GraphiQL   ${url}/graphiql`,
     `  GraphQL    ${url}/graphql  (HTTP and WebSocket)`,
+    ...(config.federation ? [`  Federation @name@${new URL(config.publicUrl!).host}  (test it with: npx starling federation check)`] : []),
     `  Health     ${url}/healthz  and ${url}/readyz`,
     `  Metrics    ${url}/metrics`,
     `  Memory     up to ${config.timelineMemoryMb} MB for timelines, including ${Math.min(config.postsMemoryMb, config.timelineMemoryMb)} MB for posts  (--timeline-memory)`,

@@ -17,5 +17,9 @@ export const membersOnlyJob = defineJob('members-only', { enabled: optional(bool
       'UNAVAILABLE',
       'a node in the cluster runs an older version that would ignore this setting: upgrade all nodes first',
     );
-  return { membersOnly: setting.isOn, registration: await getRegistrationMode(asOperator(node, context)) };
+  return {
+    membersOnly: setting.isOn,
+    ...(setting.isOn && node.federationSettings.federation && { federationPaused: true }),
+    registration: await getRegistrationMode(asOperator(node, context)),
+  };
 });

@@ -34,6 +34,7 @@ import { measureStorage, mediaFolderOf } from '../../node/storage.ts';
 import type { StoreFolders } from '../../node/storage.ts';
 import { findLocalCluster } from '../cluster/local-cluster.ts';
 import { findLagWarnings } from './lag-warnings.ts';
+import { federationWarnings } from '../../network/federation/peers/monitoring.ts';
 
 /** The status of a cluster, read by a process that is not a member. */
 export interface ClusterReport extends Pick<
@@ -100,6 +101,7 @@ export async function readClusterStatus(
         ...(erasure?.warnings ?? []),
         ...findExtensionTableWarnings(extensionTables),
         ...dependencyFailures.map(describeFailure),
+        ...(database ? await federationWarnings(database, log) : []),
         ...(database ? await stateLossWarnings(database) : []),
         ...(database ? await rowMigrationWarnings(database) : []),
       ],

@@ -31,6 +31,7 @@ import { findStorageWarnings } from './storage-warnings.ts';
 import { measureStorage, storeFoldersOf } from '../../node/storage.ts';
 import type { Storage } from '../../node/storage.ts';
 import { findLagWarnings } from './lag-warnings.ts';
+import { federationWarnings } from '../../network/federation/peers/monitoring.ts';
 
 /** The sampling interval for the command rate. */
 const statusSampleMs = 250;
@@ -145,6 +146,7 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
       ...(erasure?.warnings ?? []),
       ...findExtensionTableWarnings(extensionTables),
       ...dependencyFailures.map(describeFailure),
+      ...(node.readSide ? await federationWarnings(node.readSide.database, node.log) : []),
       ...(node.readSide ? await stateLossWarnings(node.readSide.database) : []),
       ...(node.readSide ? await rowMigrationWarnings(node.readSide.database) : []),
     ],

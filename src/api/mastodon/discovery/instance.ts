@@ -15,6 +15,7 @@ import { linkLengthMax } from '../../../text/text-length.ts';
 import { textToHtml } from '../../../network/model/text-html.ts';
 import type { PrivacyFacts } from '../../../i18n/privacy.ts';
 import { readPrivacyFacts } from '../../../network/instance/about/privacy-facts.ts';
+import { listKnownServers } from '../../../network/federation/peers/service.ts';
 
 /** The Mastodon version that we report. Apps enable features by both numbers, such as quotes from API version 7. */
 const reported = { version: '4.5.0', api: 7 };
@@ -34,7 +35,8 @@ export const instanceRoutes = [
     pageHandler(({ privacy, language }, facts) => [privacy, ...privacyParagraphs(translatorOf(language), facts)]),
   ),
   route('GET instance/translation_languages', null, () => ({})),
-  ...['peers', 'activity', 'languages', 'domain_blocks'].map((list) => route(`GET instance/${list}`, null, () => [])),
+  route('GET instance/peers', null, ({ context }) => listKnownServers(context)),
+  ...['activity', 'languages', 'domain_blocks'].map((list) => route(`GET instance/${list}`, null, () => [])),
 ];
 
 function instanceV2(site: SiteInfo, contact: Account | null) {

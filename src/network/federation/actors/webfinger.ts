@@ -4,13 +4,17 @@ import { FederationClient } from '../protocol/client.ts';
 import { documentsOf, stringOf, uriOf } from '../protocol/document.ts';
 import { FetchFailed } from '../protocol/fetch-failed.ts';
 
+export function webFingerUrl(client: FederationClient, address: string): string {
+  const resource = encodeURIComponent(`acct:${address}`).replaceAll('%3A', ':').replace('%40', '@');
+  return `${client.originOf(hostOfHandle(address)!)}/.well-known/webfinger?resource=${resource}`;
+}
+
 /**
  * Asks an address's domain for its actor. `subject` is the address that the domain prefers.
  * @throws {FetchFailed}
  */
 export async function lookUpAddress(client: FederationClient, address: string): Promise<{ uri: string; subject: string | undefined }> {
-  const resource = encodeURIComponent(`acct:${address}`).replaceAll('%3A', ':').replace('%40', '@');
-  const response = await client.fetchJson(`${client.originOf(hostOfHandle(address)!)}/.well-known/webfinger?resource=${resource}`);
+  const response = await client.fetchJson(webFingerUrl(client, address));
   const link = documentsOf(response['links']).find(
     ({ rel, type }) => rel === 'self' && /^application\/(?:activity|ld)\+json/.test(stringOf(type) ?? ''),
   );

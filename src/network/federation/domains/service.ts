@@ -29,7 +29,7 @@ export interface RuleChangeOutcome {
 }
 
 /** Rules can be prepared before federation is turned on. */
-function loadRules(caller: Caller): Promise<DomainRules> {
+export function loadRules(caller: Caller): Promise<DomainRules> {
   const shared = isCommandLine(caller) ? undefined : caller.services.federation?.domains;
   return (shared ?? new DomainRules(caller.services.systemStreams.log)).refresh();
 }

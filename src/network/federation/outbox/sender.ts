@@ -89,6 +89,7 @@ export class OutboxSender {
       if (turn.pauseMs !== undefined || signal.aborted) return;
       const outcome = await this.#send(pending);
       if (signal.aborted && outcome.type === 'unavailable') return;
+      this.#services.metrics.federationDeliveries.inc({ outcome: outcome.type });
       turn.hasDelivered ||= outcome.type === 'delivered';
       if ('reason' in outcome) turn.error = outcome.reason;
       if (outcome.type === 'retry') return this.#queue.postpone(pending, retryDelayMs(pending.attempts, outcome.retryAfterMs));

@@ -2,12 +2,13 @@ import { createPrivateKey, generateKeyPair } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
 import { promisify } from 'node:util';
 import { ConfigError } from '../../../config/config.ts';
-import type { ExpectedVersion } from '../../../events/event-log.ts';
+import type { ExpectedVersion, EventLog } from '../../../events/event-log.ts';
 import type { SiteKey } from '../../../platform/site-key.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
 import type { SystemStreamPorts } from '../../model/system-stream.ts';
 import { serverIdentityEvents, serverIdentityStream } from './events.ts';
+import type { ServerKeyCreated } from './events.ts';
 
 const purpose = 'federation key';
 
@@ -31,14 +32,28 @@ export async function loadServerKey(
     }
     if (event.origin !== origin)
       throw new ConfigError(`--public-url: other servers know this site as ${event.origin}: use that URL, or start without --federation`);
-    const pem = siteKey.open(purpose, event.sealedKey);
-    if (pem === undefined)
-      throw new ConfigError('--federation: the signing key was encrypted with another site key: restore site.key or STARLING_SITE_KEY');
-    return { privateKey: createPrivateKey(pem), commit: event.commit };
+    const privateKey = openServerKey(siteKey, event);
+    if (privateKey === undefined)
+      throw new ConfigError(
+        '--federation: the signing key was encrypted with another site key: restore site.key or STARLING_SITE_KEY, or run "starling federation replace-key" if it is lost',
+      );
+    return { privateKey, commit: (await findFirstCommit(systemStreams.log)) ?? event.commit };
   }
 }
 
-async function createServerKey(ports: SystemStreamPorts, siteKey: SiteKey, origin: string, head: ExpectedVersion): Promise<void> {
+/** Replacing the key does not change when federation began. */
+async function findFirstCommit(log: EventLog): Promise<number | undefined> {
+  for await (const [first] of log.read(serverIdentityStream)) if (first) return first.commit;
+  return undefined;
+}
+
+/** Returns undefined if another site key encrypted it. */
+export function openServerKey(siteKey: SiteKey, { sealedKey }: ServerKeyCreated): KeyObject | undefined {
+  const pem = siteKey.open(purpose, sealedKey);
+  return pem === undefined ? undefined : createPrivateKey(pem);
+}
+
+export async function createServerKey(ports: SystemStreamPorts, siteKey: SiteKey, origin: string, head: ExpectedVersion): Promise<void> {
   const { privateKey } = await promisify(generateKeyPair)('rsa', { modulusLength: 2_048 });
   const sealedKey = siteKey.seal(purpose, privateKey.export({ type: 'pkcs8', format: 'pem' }).toString());
   await appendSystemEvent(ports, serverIdentityStream, head, { type: 'ServerKeyCreated', origin, sealedKey });

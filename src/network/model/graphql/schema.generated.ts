@@ -1346,6 +1346,7 @@ export interface ObjectTypes {
     readonly requestPasswordReset: Source<'MailPayload'>;
     readonly resetPassword: Source<'SessionPayload'>;
     readonly restoreTrend: Source<'TrendPayload'>;
+    readonly retryDeliveries: Source<'RetryDeliveriesPayload'>;
     readonly revokeHiddenQuotes: Source<'RevokeHiddenQuotesPayload'>;
     readonly revokeQuote: Source<'PostPayload'>;
     readonly schedulePost: Source<'ScheduledPostPayload'>;
@@ -1448,6 +1449,17 @@ export interface ObjectTypes {
   PasskeyOptionsPayload: {
     readonly options?: string | null;
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  Peer: {
+    readonly accounts: number;
+    readonly backlog: number;
+    readonly deliveredAt?: number | null;
+    readonly failing: boolean;
+    readonly host: string;
+    readonly lastError?: string | null;
+    readonly lastErrorAt?: number | null;
+    readonly nextAttemptAt?: number | null;
+    readonly suspended: boolean;
   };
   PictureStatus: {
     readonly away?: string | null;
@@ -1632,6 +1644,7 @@ export interface ObjectTypes {
     readonly node?: Node | null;
     readonly notifications: Source<'NotificationConnection'>;
     readonly notificationsReadUpTo: Position;
+    readonly peers: ReadonlyArray<Source<'Peer'>>;
     readonly post?: Source<'Post'> | null;
     readonly postByUrl?: Source<'Post'> | null;
     readonly posts: ReadonlyArray<Source<'Post'> | null>;
@@ -1746,6 +1759,9 @@ export interface ObjectTypes {
   Resolved: {
     readonly post?: Source<'Post'> | null;
     readonly user?: Source<'User'> | null;
+  };
+  RetryDeliveriesPayload: {
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
   };
   RevokeHiddenQuotesPayload: {
     readonly userErrors: ReadonlyArray<Source<'UserError'>>;
@@ -2383,6 +2399,9 @@ export interface FieldArguments {
   'Mutation.restoreTrend': {
     readonly input: TrendInput;
   };
+  'Mutation.retryDeliveries': {
+    readonly host?: string | null;
+  };
   'Mutation.revokeHiddenQuotes': {
     readonly id: string;
   };
@@ -2664,6 +2683,9 @@ export interface FieldArguments {
     readonly atLeast?: Position | null;
     readonly only?: NotificationFilter | null;
     readonly exceptGroups?: ReadonlyArray<string> | null;
+  };
+  'Query.peers': {
+    readonly search: string;
   };
   'Query.post': {
     readonly id: string;

@@ -7,6 +7,7 @@ import { role } from '../../identity/roles/role.ts';
 import { Queue } from './queue.tsx';
 import { RecordPage } from '../record/page.tsx';
 import { Members } from '../administration/members.tsx';
+import { site } from '../../../base/site.ts';
 
 const tabs = [
   { path: '/moderation', name: 'moderation.queue', View: Queue },
@@ -42,6 +43,11 @@ function SiteLinks() {
       <a class="button" href={siteUrl('/settings/joining')}>
         {t('registration.title')}
       </a>
+      {role.value === 'OPERATOR' && !site.isBackendOnly && (
+        <a class="button" href={siteUrl('/moderation/federation')}>
+          {t('peers.federation')}
+        </a>
+      )}
       {role.value === 'OPERATOR' && (
         <a class="button" href={siteUrl('/settings/site')}>
           {t('about.edit')}

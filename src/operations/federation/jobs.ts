@@ -1,0 +1,38 @@
+import { optional, defineJob, textArg } from '../jobs/job.ts';
+import { listPeers, retryDeliveries } from '../../network/federation/peers/service.ts';
+import { serverIdentityStream } from '../../network/federation/server/events.ts';
+import { createServerKey } from '../../network/federation/server/identity.ts';
+import { readLastEvent } from '../../network/model/system-stream.ts';
+import { ensureSiteKey } from '../../platform/disk/site-key-file.ts';
+import { createSiteKey } from '../../platform/site-key.ts';
+import { normalizeAddress } from '../../text/addresses.ts';
+import { asOperator, toJobError } from '../admin/as-operator.ts';
+import { JobFailed } from '../jobs/job-failed.ts';
+import { checkFederation } from './check.ts';
+
+export const checkFederationJob = defineJob('check-federation', { address: optional(textArg) }, async (node, input, { signal }) => {
+  const address = normalizeAddress(input.address ?? '');
+  if (input.address && !address)
+    throw new JobFailed('BAD_REQUEST', `${JSON.stringify(input.address)} is not an address: use the form name@example.org`);
+  const findings = await checkFederation(node, address, signal);
+  return { ok: findings.every(({ outcome }) => outcome !== 'failed'), findings };
+});
+
+export const listPeersJob = defineJob('list-peers', { search: optional(textArg) }, async (node, { search = '' }, context) => ({
+  peers: await listPeers(asOperator(node, context), search),
+}));
+
+export const retryDeliveriesJob = defineJob('retry-deliveries', { host: optional(textArg) }, async (node, { host }, context) => {
+  const result = await retryDeliveries(asOperator(node, context), host ?? null);
+  if (!result.ok) throw toJobError(result);
+  return { servers: result.servers };
+});
+
+export const replaceServerKeyJob = defineJob('replace-server-key', {}, async (node, _, context) => {
+  const { head, event } = await readLastEvent(node.log, serverIdentityStream, 'ServerKeyCreated');
+  if (event === undefined) throw new JobFailed('NOT_FOUND', 'this system has never federated, so it has no signing key');
+  if (node.siteKeySource === undefined) throw new JobFailed('BAD_REQUEST', 'set STARLING_SITE_KEY to the value that the gateways will use');
+  const siteKey = createSiteKey(await ensureSiteKey(node.siteKeySource, node.random), node.random);
+  await createServerKey(asOperator(node, context).services.systemStreams, siteKey, event.origin, head);
+  return { origin: event.origin };
+});

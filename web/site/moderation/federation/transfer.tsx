@@ -1,0 +1,73 @@
+import { t } from '../../../base/texts.ts';
+import { execute } from '../../../base/api.ts';
+import type { DomainSeverity } from './operations.generated.ts';
+import { exportDomainRulesQuery } from './operations.generated.ts';
+import { useRef, useState } from 'preact/hooks';
+import { readDomainList } from '../../../../src/text/domain-list.ts';
+import type { DomainList } from '../../../../src/text/domain-list.ts';
+import { Form } from '../../../ui/form.tsx';
+import { showToast } from '../../../ui/toast.tsx';
+import { ChangeDialog } from './change-dialog.tsx';
+import type { ChangeProps } from './change-dialog.tsx';
+import { SeverityField } from './severity.tsx';
+
+const revokeDelayMs = 60_000;
+const skippedShownMax = 20;
+
+export function ImportRules({ onChange }: Pick<ChangeProps, 'onChange'>) {
+  const [list, setList] = useState<DomainList>();
+  const picker = useRef<HTMLInputElement>(null);
+
+  async function read(): Promise<void> {
+    const text = await picker.current!.files?.[0]?.text();
+    // Otherwise, choosing the same file again would fire no event.
+    picker.current!.value = '';
+    const found = readDomainList(text ?? '');
+    if (found.rules.length > 0) setList(found);
+    else showToast(t('domains.emptyFile'));
+  }
+
+  return (
+    <>
+      <input ref={picker} type="file" accept=".csv,.txt" hidden onChange={() => void read().catch(() => showToast(t('common.failed')))} />
+      <button class="button" type="button" onClick={() => picker.current!.click()}>
+        {t('domains.import')}
+      </button>
+      {list && <ImportDialog {...list} onChange={onChange} onClose={() => setList(undefined)} />}
+    </>
+  );
+}
+
+function ImportDialog({ rules, skipped, ...props }: DomainList & ChangeProps) {
+  // Nothing is preselected, because a plain list can also be an allow list.
+  const [chosen, choose] = useState<DomainSeverity>();
+  const set = rules.map((rule) => ({ ...rule, severity: (rule.severity?.toUpperCase() ?? chosen) as DomainSeverity }));
+  return (
+    <ChangeDialog {...props} title={t('domains.import')} input={{ set, keepExisting: true }}>
+      <p>{t('domains.importHint', { number: rules.length })}</p>
+      {skipped.length > 0 && (
+        <details class="mod-quote">
+          <summary>{t('domains.skipped', { number: skipped.length })}</summary>
+          <p class="mod-text" dir="ltr">
+            {skipped.slice(0, skippedShownMax).join('\n')}
+          </p>
+        </details>
+      )}
+      {rules.some(({ severity }) => severity === undefined) && <SeverityField value={chosen} onChange={choose} />}
+    </ChangeDialog>
+  );
+}
+
+export function ExportRules({ allowed }: { readonly allowed: boolean }) {
+  async function save(): Promise<void> {
+    const { domainPolicy } = await execute(exportDomainRulesQuery, { allowed });
+    const href = URL.createObjectURL(new Blob([domainPolicy.csv], { type: 'text/csv' }));
+    Object.assign(document.createElement('a'), { href, download: allowed ? 'domain_allows.csv' : 'domain_blocks.csv' }).click();
+    setTimeout(() => URL.revokeObjectURL(href), revokeDelayMs);
+  }
+  return (
+    <Form submit={allowed ? t('domains.exportAllowed') : t('domains.exportBlocked')} kind="" onSubmit={save}>
+      {null}
+    </Form>
+  );
+}
