@@ -1,4 +1,3 @@
-import Papa from 'papaparse';
 import { parseDomain } from './domain-rule.ts';
 import type { DomainRule, Severity } from './domain-rule.ts';
 
@@ -7,6 +6,11 @@ export interface DomainList {
   readonly rules: readonly (Omit<DomainRule, 'severity'> & { readonly severity: Severity | undefined })[];
   /** The beginnings of the rows that are not rules. Published lists often obfuscate domains, as in `ex**ple.org`. */
   readonly skipped: readonly string[];
+}
+
+/** Callers pass Papa Parse, because code that is shared with the site imports no packages. */
+interface CsvParser {
+  parse(text: string, options: { delimiter: string; newline: '\n' }): { data: string[][]; errors: { row?: number | undefined }[] };
 }
 
 export const mastodonColumns = ['domain', 'severity', 'reject_media', 'reject_reports', 'public_comment', 'obfuscate'];
@@ -23,9 +27,9 @@ const isTrue = (cell: string): boolean => /^(?:true|t|yes|1)$/i.test(cell);
 const toColumn = (cell: string): string => cell.trim().replace(/^#/, '').toLowerCase();
 
 /** Reads Mastodon's CSV format, also after a spreadsheet has saved it, or a list with one domain on each line. */
-export function readDomainList(text: string): DomainList {
+export function readDomainList(text: string, csv: CsvParser): DomainList {
   const delimiter = /^\W*domain"?([;\t])/i.exec(text)?.[1] ?? ',';
-  const { data, errors } = Papa.parse<string[]>(text.replaceAll(/\r\n?/g, '\n'), { delimiter, newline: '\n' });
+  const { data, errors } = csv.parse(text.replaceAll(/\r\n?/g, '\n'), { delimiter, newline: '\n' });
   const malformed = new Set(errors.map(({ row }) => row));
   const header = data.find((row) => row.map(toColumn).includes('domain') && !row.some((cell) => cell.includes('.')));
   const columns = header?.map(toColumn) ?? mastodonColumns;

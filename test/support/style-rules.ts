@@ -71,7 +71,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'cli-progress': ['src/cli/terminal'],
   esbuild: ['src/operations/load'],
   '@streamparser/json': ['src/import/text'],
-  papaparse: ['src/import/text'],
+  papaparse: ['src/import/text', 'src/operations/admin', 'web/site/moderation/federation'],
   nodemailer: ['src/network/instance/mail/smtp.ts'],
   '@simplewebauthn/server': ['src/network/identity/passkeys/webauthn.ts'],
   'openid-client': ['src/network/identity/oidc/provider.ts'],

@@ -1,3 +1,4 @@
+import Papa from 'papaparse';
 import { readFile, stat } from 'node:fs/promises';
 import { optional, oneOf, booleanArg, defineJob, pathArg, textArg } from '../jobs/job.ts';
 import type { Node } from '../../node/node.ts';
@@ -51,7 +52,7 @@ export const importDomainRulesJob = defineJob(
   'import-domain-rules',
   { file: pathArg, severity: optional(oneOf(severities)), dryRun: booleanArg },
   async (node, { file, severity: defaultSeverity, dryRun }, context) => {
-    const { rules, skipped } = readDomainList(await readList(file));
+    const { rules, skipped } = readDomainList(await readList(file), Papa);
     if (rules.length === 0)
       throw new JobFailed('BAD_FILE', `${file} contains no domains: use Mastodon's CSV format, or one domain on each line`);
     const set = rules.map(({ severity = defaultSeverity, ...rule }) => {

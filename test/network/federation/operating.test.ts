@@ -1,22 +1,17 @@
 import { once } from 'node:events';
-import { readFile } from 'node:fs/promises';
 import { createServer, request as forward } from 'node:http';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { createServer as createTlsServer } from 'node:https';
-import type { AddressInfo } from 'node:net';
-import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { federationWarnings } from '../../../src/network/federation/peers/monitoring.ts';
 import { loadServerKey } from '../../../src/network/federation/server/identity.ts';
 import type { JobName } from '../../../src/operations/control/protocol.ts';
 import { checkSite } from '../../../src/operations/federation/check-site.ts';
 import type { Finding } from '../../../src/operations/federation/finding.ts';
-import { createCertificates } from '../../support/certificates.ts';
 import { generateKeys, startScriptedPeer } from '../../support/federation/scripted-peer.ts';
 import type { ScriptedPeer } from '../../support/federation/scripted-peer.ts';
 import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
 import type { FederatedSystem } from '../../support/federation/system.ts';
 import { quietJob } from '../../support/moderated-site.ts';
-import { tempDir } from '../../support/temp-dir.ts';
 import { signUp } from '../../support/user-client.ts';
 import type { UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -108,12 +103,8 @@ test.for<[string, Fault, string]>([
   expect(await failures()).toMatchObject([{ advice: expect.stringContaining(advice) }]);
 });
 
-test('the check diagnoses an untrusted certificate', async () => {
-  const { cert, key } = (await createCertificates(await tempDir('tls'))).server;
-  const server = createTlsServer({ cert: await readFile(cert), key: await readFile(key) });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  onTestFinished(() => void server.close());
-  const origin = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
+test('the check diagnoses a port without TLS', async () => {
+  const origin = `https://${peer.host}`;
   expect(await checkSite({ ...generateKeys(), ...quietJob, origin, clock: system.node.clock })).toMatchObject([
     { check: 'TLS', outcome: 'failed' },
   ]);

@@ -1,3 +1,4 @@
+import Papa from 'papaparse';
 import { expect, test } from 'vitest';
 import { writeDomainList } from '../../../src/network/federation/domains/csv.ts';
 import { readDomainList } from '../../../src/text/domain-list.ts';
@@ -15,13 +16,13 @@ test.for([
   ],
   ["a spreadsheet's copy", `\ufeff${header.replaceAll(',', ';')}\r\n"Spam.Example";silence;TRUE;FALSE;"spam, ""lots""";FALSE\r\n;;;;;\r\n`],
 ])('reads a block list: %s', ([, text]) => {
-  expect(readDomainList(text!)).toEqual({ rules: [rule], skipped: [] });
+  expect(readDomainList(text!, Papa)).toEqual({ rules: [rule], skipped: [] });
 });
 
 test('reads a plain list, and reports the rows that are not rules', () => {
   const skipped = ['ex**ple.org', 'social', '42', 'bob@a.example', 'c.example,ban', 'd.example,suspend,,,open'];
   const lines = ['# My list', '*.a.example', 'https://b.example/about', 'bücher.example.', ...skipped];
-  const list = readDomainList(lines.join('\n').replace('open', '"open'));
+  const list = readDomainList(lines.join('\n').replace('open', '"open'), Papa);
   expect(list.rules).toMatchObject(['a.example', 'b.example', 'xn--bcher-kva.example'].map((domain) => ({ domain, severity: undefined })));
   expect(list.skipped).toEqual(skipped);
 });

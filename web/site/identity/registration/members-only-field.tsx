@@ -1,3 +1,4 @@
+import { site } from '../../../base/site.ts';
 import { t } from '../../../base/texts.ts';
 import './registration.css';
 
@@ -20,6 +21,7 @@ export function MembersOnlyField({ value, onChange, isRegistrationOpen }: Member
           </label>
         ))}
       </div>
+      {value && site.federationHost && <p class="registration-note">{t('peers.pauseWarning')}</p>}
       {value && isRegistrationOpen && (
         <p class="registration-note" role="alert">
           {t('membersOnly.openRegistration')}

@@ -4,7 +4,8 @@ import { mutateOnce } from '../../model/mutate.ts';
 
 export type Totals = Record<'changes' | 'accounts' | 'incomingFollows' | 'outgoingFollows', number>;
 
-/** Stays below the size limit of a request. */
+/** These stay below the limits on the size of a request and on the number of its values. */
+const batchRulesMax = 400;
 const batchBytesMax = 100_000;
 
 /** Sends a long list in several requests, and adds up their results. */
@@ -24,7 +25,7 @@ function toBatches(rules: readonly DomainRuleInput[]): DomainRuleInput[][] {
   for (const rule of rules) {
     const size = new TextEncoder().encode(JSON.stringify(rule)).length;
     bytes += size;
-    if (bytes > batchBytesMax) {
+    if (bytes > batchBytesMax || batches.at(-1)!.length === batchRulesMax) {
       batches.push([]);
       bytes = size;
     }

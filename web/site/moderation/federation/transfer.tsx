@@ -1,3 +1,4 @@
+import Papa from 'papaparse';
 import { t } from '../../../base/texts.ts';
 import { execute } from '../../../base/api.ts';
 import type { DomainSeverity } from './operations.generated.ts';
@@ -22,7 +23,7 @@ export function ImportRules({ onChange }: Pick<ChangeProps, 'onChange'>) {
     const text = await picker.current!.files?.[0]?.text();
     // Otherwise, choosing the same file again would fire no event.
     picker.current!.value = '';
-    const found = readDomainList(text ?? '');
+    const found = readDomainList(text ?? '', Papa);
     if (found.rules.length > 0) setList(found);
     else showToast(t('domains.emptyFile'));
   }
