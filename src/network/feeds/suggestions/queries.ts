@@ -88,7 +88,8 @@ const exclusionsFor = (source: Suggestion['source']) =>
     isLimited('candidate.id'),
     `exists (select from ${live}.${moderationRecord.name} where user_id = candidate.id and at > $2 and measures && '{WARN,DELETE,LIMIT,SUSPEND}')`,
     hasChosen('candidate.id', 'notSuggested'),
-    `exists (select from ${live}.users moved where moved.id = candidate.id and moved.moved_to is not null)`,
+    // Remote users have no way to opt out of our suggestions.
+    `exists (select from ${live}.users away where away.id = candidate.id and (away.moved_to is not null or away.host is not null))`,
     ...(source === 'INVITER' ? [] : [isIgnored]),
   ].join(' or ');
 
