@@ -28,7 +28,7 @@ export function FederationPage() {
   }, [entered]);
   return (
     <>
-      <PageHeader title={t('peers.federation')} />
+      <PageHeader title={t('peers.federation')} hasBack parentPath="/moderation" />
       <div class="tabs" role="group" aria-label={t('peers.federation')}>
         {tabs.map(([name, label]) => (
           <button key={name} type="button" aria-pressed={name === tab} onClick={() => setTab(name)}>
