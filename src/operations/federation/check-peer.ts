@@ -1,7 +1,7 @@
 import { failed, passed, reasonOf, warned } from './finding.ts';
 import type { Finding } from './finding.ts';
 import { lookUpAddress, webFingerUrl } from '../../network/federation/actors/webfinger.ts';
-import { FederationClient } from '../../network/federation/protocol/client.ts';
+import type { FederationClient } from '../../network/federation/protocol/client.ts';
 import { hostOf } from '../../network/federation/protocol/document.ts';
 import { ignoreFetchFailure } from '../../network/federation/tasks/task.ts';
 import type { Clock } from '../../platform/clock.ts';

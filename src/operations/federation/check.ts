@@ -1,5 +1,5 @@
 import type { Node } from '../../node/node.ts';
-import { failed, passed, reasonOf, warned } from './finding.ts';
+import { failed, passed, warned } from './finding.ts';
 import type { Finding } from './finding.ts';
 import { DomainRules } from '../../network/federation/domains/rules.ts';
 import { FederationClient } from '../../network/federation/protocol/client.ts';
