@@ -146,7 +146,7 @@ async function addRemoteData({ node }: WholeSystem): Promise<void> {
   await execute('Vote', { ...post, choices: [0, 1], isLate: false, addsChoice: true });
   const [postId, remote] = [newId(), { uri: 'https://remote.example/said_remotely', url: 'https://remote.example/' }];
   await execute('CreatePost', { postId, text: 'said_remotely', details: { remote, mentions: [friend] }, closed: false });
-  await execute('DeletePost', { postId, authorId: userId });
+  await execute('ExpirePost', { postId });
   await execute('MakeReport', { reportId: newId(), userId, reason: 'Spam', forward: true }, idOf(friend));
   await execute('ApplyDomainMeasure', { measure: 'limit', byOperator: true });
 

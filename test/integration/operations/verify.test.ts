@@ -214,7 +214,7 @@ describe('read models', () => {
     ['update network5.users set created_at = created_at + 1 where handle = $9', { users: 1 }],
     ['update network5.users set post_count = 5, follower_count = 5 where handle = $9', { counts: 2 }],
     [
-      `insert into network5.users select '00000000-0000-4000-8000-000000000001', 7, created_at, 0, 0, 0, 'nobody', 'Nobody', '', null, null, null, false, null, null, '', 0, null from network5.users where handle = $9`,
+      `insert into network5.users select '00000000-0000-4000-8000-000000000001', 7, created_at, 0, 0, 0, 'nobody', 'Nobody', '', null, null, null, false, null, null, null, '', 0, null from network5.users where handle = $9`,
       { users: 1 },
     ],
     [

@@ -236,7 +236,7 @@ export const generators: Partial<Record<Command['type'], Generator>> = {
       { userId: post?.owner, postId: post?.postId },
       { userId: message?.owner, postId: message?.messageId },
     ]);
-    return { reportId: id(), reason: marker(), ...subject };
+    return { reportId: id(), reason: marker(), forward: pick([true, false]), ...subject };
   },
   CloseReport: ({ own }) => own('ReportMade'),
   Decide: ({ id, otherId, own, all, pick, marker, time, state }) => ({

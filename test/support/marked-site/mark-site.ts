@@ -73,6 +73,9 @@ export async function markSite(site: Site): Promise<MarkedSite> {
   await leaver.send('updateProfile', { name: leaver.mark('second name') });
   await keeper.send('setPrivateNote', { handle: 'leaver', text: leaver.mark("another user's note") });
   removals.push(await markRemoteContent(site, markers));
+  const alias = `leaver@${site.peer.host}`;
+  for (const user of [remover, leaver]) await user.send('addAccountAlias', { address: alias });
+  removals.push(() => remover.send('removeAccountAlias', { handle: alias }));
   await markModeration(operator, leaver, markers);
   await markHeldPosts(operator, keeper, await signUp('reported', 'kept', 'kept'));
   removals.push(await markAdministration(operator, site, markers));

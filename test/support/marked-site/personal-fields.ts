@@ -19,8 +19,14 @@ export interface PersonalValue {
   readonly handle: string | undefined;
 }
 
-/** These values are too short for a search, or are user ids. */
-const unmarkable = new Set(['PollVoted.choices', 'InvitationUsed.userIds', 'PostScheduled.parentId', 'DefaultLanguageChosen.language']);
+/** These values are too short for a search, or are user ids or handles, which outlast their accounts. */
+const unmarkable = new Set([
+  'PollVoted.choices',
+  'InvitationUsed.userIds',
+  'PostScheduled.parentId',
+  'DefaultLanguageChosen.language',
+  'AliasAdded.handle',
+]);
 
 /** Reads the values of all `personal` fields from the site's log. */
 export async function readPersonalValues({ directory }: Site): Promise<PersonalValue[]> {

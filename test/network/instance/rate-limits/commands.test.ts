@@ -107,7 +107,7 @@ test.each([
   ],
   ['follows', ['FollowUser']],
   ['posts', ['Repost']],
-  ['profile', ['ChangeFaces', 'StoreRemoteActor', 'UpdateProfile']],
+  ['profile', ['AddAlias', 'ChangeFaces', 'MoveAccount', 'RemoveAlias', 'StoreRemoteActor', 'UpdateProfile']],
 ] as const)('the policy %s applies to exactly these commands', (policy, types) => {
   expect(commandsWith(policy).toSorted()).toEqual(types);
 });
