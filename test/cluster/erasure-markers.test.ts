@@ -4,6 +4,8 @@ import { startCluster } from '../support/cluster-process.ts';
 import { checkErasure } from '../support/marked-site/check-erasure.ts';
 import { startSiteServices } from '../support/marked-site/site.ts';
 import { startStarling } from '../support/starling-process.ts';
+import { ensureSiteKey } from '../../src/platform/disk/site-key-file.ts';
+import { systemRandom } from '../../src/platform/random.ts';
 
 test('an erasure under load leaves no deleted content in the files of any node or replica', { timeout: 400_000 }, async () => {
   const services = await startSiteServices();
@@ -14,7 +16,13 @@ test('an erasure under load leaves no deleted content in the files of any node o
   const gateway = await startStarling({
     dataDirectory: join(cluster.directory, 'gateway-2'),
     args: ['--roles', 'gateway', '--cores', '1'],
-    env: { ...services.env, ...cluster.env, STARLING_LOG_REPLICAS: '3', STARLING_MEDIA: join(cluster.directory, 'media') },
+    env: {
+      ...services.env,
+      ...cluster.env,
+      STARLING_SITE_KEY: await ensureSiteKey({ directory: cluster.directory }, systemRandom),
+      STARLING_LOG_REPLICAS: '3',
+      STARLING_MEDIA: join(cluster.directory, 'media'),
+    },
   });
   onTestFinished(async () => void (await gateway.stop()));
 

@@ -123,5 +123,5 @@ function isEvidence({ stream, events }: RecordedCommit, { userId, postId }: Hold
   const [event] = events;
   if (event.type === 'PostCreated' || event.type === 'PostEdited' || event.type === 'LinkPreviewAttached') return event.postId === postId;
   if (event.type === 'MessageSent') return event.messageId === postId;
-  return postId === undefined && (event.type === 'UserRegistered' || event.type === 'ProfileChanged');
+  return postId === undefined && events.some(({ type }) => type === 'UserRegistered' || type === 'ProfileChanged');
 }

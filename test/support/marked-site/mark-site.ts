@@ -11,6 +11,7 @@ import type { Client, Site } from './site.ts';
 import { writers } from './user-content.ts';
 import type { MarkedUser } from './user-content.ts';
 import { markRemoteContent } from './remote-content.ts';
+import { noPassword } from '../../../src/network/identity/accounts/login-methods.ts';
 
 // Three users create the same content. `keeper` keeps it, `remover` removes each item, and `leaver` deletes the account.
 // The posts of `reported` are deleted too, but moderation holds them.
@@ -52,7 +53,8 @@ export async function markSite(site: Site): Promise<MarkedSite> {
 
   async function markGeneratedValues(fate: Fate, owner: string): Promise<void> {
     for (const { name, field, value, handle } of await readPersonalValues(site))
-      if (handle?.split('@')[0] === owner && generatedFields.has(field)) markers.add(fate, `${handle}: ${name}`, value as string);
+      if (handle?.split('@')[0] === owner && generatedFields.has(field) && value !== noPassword)
+        markers.add(fate, `${handle}: ${name}`, value as string);
   }
 
   expect(await runScripted(['user', 'create', 'operator', '--data', site.directory], `${password}\n`)).toMatchObject({ exitCode: 0 });
