@@ -36,7 +36,7 @@ export function inboxRoutes(services: FederatingServices, { admit, clientInfoOf 
 
     app.setErrorHandler((error: FastifyError, request, reply) => {
       const refusal = bodyErrors[error.code] ?? toRefusal(services, error);
-      if (refusal.status < 429) authenticator.unverified.add(subnetOf(request));
+      if (error.code in bodyErrors) authenticator.unverified.add(subnetOf(request));
       services.logger.debug({ status: refusal.status, reason: error.message }, 'refused an activity');
       return sendRefusal(reply, refusal);
     });

@@ -19,6 +19,7 @@ import { transferTask } from './moves/transfer.ts';
 import { sendTotalsAfterVote, sendTotalsTask, votePublisher } from './polls/outgoing.ts';
 import { quotePublisher, refreshRevokedQuote } from './quotes/publisher.ts';
 import { reportPublisher } from './reports/publisher.ts';
+import { checkInboxTask } from './outbox/missing-inbox.ts';
 
 export const publishers: readonly Publisher<unknown>[] = [
   profilePublisher,
@@ -55,4 +56,5 @@ export const tasks: readonly Task<unknown>[] = [
   fetchRepostTask,
   repeatFollowTask,
   sendTotalsTask,
+  checkInboxTask,
 ];

@@ -34,8 +34,12 @@ export async function readAncestors(
       select posts.id from above join ${live}.posts on posts.id = above.id where ${isShown} order by number desc`,
     values: [viewer, post, count],
   });
-  const ids = found.map(({ id }) => id);
-  return findPosts(db, logId, viewer, ids);
+  return findPosts(db, logId, viewer, withoutCycle(found, post));
+}
+
+/** Imported and remote replies can form a cycle. Each ancestor is kept where it is nearest to the post. */
+function withoutCycle(ancestors: readonly { readonly id: PostId }[], post: PostId): PostId[] {
+  return [...new Set(ancestors.map(({ id }) => id).toReversed())].filter((id) => id !== post).toReversed();
 }
 
 /** Returns the descendants of a post, depth first and oldest first. Replies below a deleted or hidden post are omitted. */
@@ -63,7 +67,7 @@ export async function readAncestorIds(db: Queryable, post: PostId, count: number
       select id from above where id <> $1 order by number desc`,
     values: [post, count],
   });
-  return found.map(({ id }) => id);
+  return withoutCycle(found, post);
 }
 
 /** Includes deleted replies. */

@@ -26,6 +26,7 @@ export async function lookUpAddress(client: FederationClient, address: string): 
 /**
  * A server at social.example.org may give its users addresses at example.org. That counts only if both hosts confirm it. Otherwise the address on
  * the actor's own host is used, for which the actor needs nobody's consent.
+ * @throws {FetchFailed} if a host is unavailable, because the handle could never be corrected.
  */
 export async function findPreferredAddress(client: FederationClient, uri: string, ownAddress: Handle): Promise<Handle> {
   try {
@@ -33,7 +34,7 @@ export async function findPreferredAddress(client: FederationClient, uri: string
     if (subject === undefined || subject.includes('~') || hostOfHandle(subject) === hostOfHandle(ownAddress)) return ownAddress;
     return (await lookUpAddress(client, subject)).uri === uri ? (subject as Handle) : ownAddress;
   } catch (error) {
-    if (error instanceof FetchFailed) return ownAddress;
+    if (error instanceof FetchFailed && error.kind !== 'unavailable') return ownAddress;
     throw error;
   }
 }

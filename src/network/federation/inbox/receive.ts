@@ -20,20 +20,25 @@ export async function receiveActivity(
   services: FederatingServices,
   request: PeerRequest & { readonly body: Buffer },
 ): Promise<'accepted' | 'unverified'> {
+  const { authenticator } = services.federation;
+  function refuseUnverified(error: unknown): never {
+    if (error instanceof ActivityRefused && error.status < 429) authenticator.unverified.add(request.subnet);
+    throw error;
+  }
+
   const activity = parseDocument(request.body);
   if (activity === undefined)
-    throw new ActivityRefused(400, `The body must be a JSON object with at most ${limits.federationDocumentDepthMax} levels.`);
+    refuseUnverified(new ActivityRefused(400, `The body must be a JSON object with at most ${limits.federationDocumentDepthMax} levels.`));
   const actorUri = uriOf(activity['actor']);
-  if (actorUri === undefined) throw new ActivityRefused(400, 'The activity has no "actor".');
+  if (actorUri === undefined) refuseUnverified(new ActivityRefused(400, 'The activity has no "actor".'));
 
   // Large servers announce every deleted account to everyone. Their keys can no longer be fetched.
   const deletesActor = hasType(activity, 'Delete') && uriOf(activity['object']) === actorUri;
   if (deletesActor && (await findActor(services.database, actorUri)) === undefined) return 'unverified';
 
-  const { authenticator } = services.federation;
-  const sender = await authenticator.authenticate(services, request, actorUri);
+  const sender = await authenticator.authenticate(services, request, actorUri).catch(refuseUnverified);
   if (sender.uri !== actorUri) {
-    if (sender.known) await handleForwarded(services, activity);
+    if (sender.known?.isSuspended === false) await handleForwarded(services, activity);
     return 'unverified';
   }
   if (!haveSameOrigin(uriOf(activity['id']) ?? actorUri, actorUri))

@@ -26,7 +26,8 @@ export async function storeMessage(services: FederatingServices, author: RemoteA
     await waitForLogTail(services);
     return (await findRemoteObjects(services.database, uri)).filter(({ authorId, isMessage }) => isMessage && authorId === author.userId);
   };
-  if (newestOf(await findVersions()) <= updatedAt) await deliver(services, context, note);
+  const stored = await findVersions();
+  if (newestOf(stored) <= updatedAt) await deliver(services, context, note, stored);
   const versions = await findVersions();
   for (const { id, updatedAt: version } of versions) if ((version ?? 0) < newestOf(versions)) await deleteMessage(context, { id });
 }
@@ -34,16 +35,24 @@ export async function storeMessage(services: FederatingServices, author: RemoteA
 const newestOf = (versions: readonly KnownObject[]): number => Math.max(0, ...versions.map(({ updatedAt }) => updatedAt ?? 0));
 
 /** If the recipients cannot form one conversation, because they are too many or one blocks the sender, each gets a copy. */
-async function deliver(services: FederatingServices, context: Context, note: Note): Promise<void> {
+async function deliver(services: FederatingServices, context: Context, note: Note, stored: readonly KnownObject[]): Promise<void> {
   const { language: _language, ...details } = note.details;
   const locals = (await findLocalAddressees(services, note)).map(({ handle }) => handle);
   const parent = note.parentUri === undefined ? undefined : await findObject(services, note.parentUri);
-  const send = (to: readonly string[], copy: string): Promise<Result> => {
-    const messageId = parseMessageId(remoteObjectId(viewerOf(context), `${details.remote.uri} ${details.remote.updatedAt ?? 0} ${copy}`))!;
-    return receiveMessage(context, to, { ...details, messageId, text: note.text, ...(parent && { inReplyTo: parent.id }) });
-  };
-  if (locals.length === 0) return;
-  if (note.addressees.length <= othersMax && (await send([...locals, ...(await findRemoteRecipients(services, note))], '')).ok) return;
+  const idOf = (copy: string): string =>
+    remoteObjectId(viewerOf(context), `${details.remote.uri} ${details.remote.updatedAt ?? 0} ${copy}`);
+  const isStored = (copy: string): boolean => stored.some(({ id }) => id === idOf(copy));
+  const send = (to: readonly string[], copy: string): Promise<Result> =>
+    receiveMessage(context, to, {
+      ...details,
+      messageId: parseMessageId(idOf(copy))!,
+      text: note.text,
+      ...(parent && { inReplyTo: parent.id }),
+    });
+  // A duplicate must take the same path as the original, even if a block has begun or ended since.
+  if (locals.length === 0 || isStored('')) return;
+  const mayShare = note.addressees.length <= othersMax && !locals.some(isStored);
+  if (mayShare && (await send([...locals, ...(await findRemoteRecipients(services, note))], '')).ok) return;
   for (const handle of locals) await send([handle], handle);
 }
 

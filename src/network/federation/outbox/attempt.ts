@@ -11,7 +11,12 @@ import type { Prepared } from './writer.ts';
 export type Outcome =
   | { readonly type: 'delivered' | 'skipped' }
   /** `rejected` is final, `retry` concerns this activity, and `unavailable` the whole host. */
-  | { readonly type: 'rejected' | 'retry' | 'unavailable'; readonly reason: string; readonly retryAfterMs?: number };
+  | {
+      readonly type: 'rejected' | 'retry' | 'unavailable';
+      readonly reason: string;
+      readonly status?: number;
+      readonly retryAfterMs?: number;
+    };
 
 const [second, minute, hour] = [1_000, 60_000, 3_600_000];
 const delaysMs = [2 * second, 5 * second, 15 * second, minute, 5 * minute, 30 * minute, 2 * hour, 6 * hour, 12 * hour, 24 * hour];
@@ -34,11 +39,17 @@ export async function attemptDelivery(
     // The order matters: some servers acknowledge RFC 9421 and discard the activity later.
     if (first.status < 300 || ([400, 401].includes(first.status) && (await send('rfc9421')).status < 300)) return { type: 'delivered' };
     const retryAfterMs = parseRetryAfter(first.headers['retry-after'], clock.now());
-    return { type: classify(first.status, attempts + 1), reason: describe(first), retryAfterMs };
+    return { type: classify(first.status, attempts + 1), reason: describe(first), status: first.status, retryAfterMs };
   } catch (error) {
     if (!(error instanceof FetchFailed)) throw error;
     return { type: error.kind === 'refused' ? 'rejected' : 'unavailable', reason: error.message };
   }
+}
+
+/** Status 503 can also concern a single activity. That is likely if the host has just accepted another, or was up when this one last failed. */
+export function narrowFailure(outcome: Outcome, { attempts }: Pending, hasDelivered: boolean): Outcome {
+  const isIsolated = outcome.type === 'unavailable' && outcome.status !== undefined && (hasDelivered || attempts > 0);
+  return isIsolated ? { ...outcome, type: 'retry' } : outcome;
 }
 
 function classify(status: number, attempts: number): 'rejected' | 'retry' | 'unavailable' {

@@ -7,12 +7,13 @@ import { repeat } from '../../../platform/repeat.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 import type { OutboundGate } from '../../instance/outbound/gate.ts';
 import type { FederatingServices } from '../server/services.ts';
-import { attemptDelivery, retryDelayMs } from './attempt.ts';
+import { attemptDelivery, narrowFailure, retryDelayMs } from './attempt.ts';
 import type { Outcome } from './attempt.ts';
 import type { Publisher } from './publisher.ts';
 import { OutboxQueue, leaseMs } from './queue.ts';
 import type { LeasedHost, Pending, Turn } from './queue.ts';
 import { createWriter } from './writer.ts';
+import { checkMissingInbox } from './missing-inbox.ts';
 
 const pollMs = 1_000;
 const failingMax = limits.federationHostsAtOnceMax / 8;
@@ -73,6 +74,8 @@ export class OutboxSender {
     const slots = new Semaphore(leased.failures > 0 ? 1 : limits.federationDeliveriesPerHostMax);
     try {
       const lanes = [...groupBy(await this.#queue.next(leased.host), ({ sender }) => sender).values()];
+      // Senders take turns at probing a failing host, in case one of their activities is the cause.
+      lanes.push(...lanes.splice(0, leased.failures % lanes.length));
       const results = await Promise.allSettled(lanes.map((lane) => slots.run(() => this.#sendInOrder(lane, leased, turn))));
       for (const result of results) if (result.status === 'rejected') throw result.reason;
       await this.#queue.release(leased.host, turn);
@@ -87,7 +90,7 @@ export class OutboxSender {
     const { signal } = this.#stopping;
     for (const pending of lane) {
       if (turn.pauseMs !== undefined || signal.aborted) return;
-      const outcome = await this.#send(pending);
+      const outcome = narrowFailure(await this.#send(pending), pending, failures > 0 && turn.hasDelivered);
       if (signal.aborted && outcome.type === 'unavailable') return;
       this.#services.metrics.federationDeliveries.inc({ outcome: outcome.type });
       turn.hasDelivered ||= outcome.type === 'delivered';
@@ -102,7 +105,9 @@ export class OutboxSender {
     if (!this.#services.federation.domains.allows(pending.host)) return { type: 'skipped' };
     const prepared = await this.#write(pending);
     if (!prepared || (prepared.reveals && !(await this.#queue.hasReader(pending.host, prepared.reveals)))) return { type: 'skipped' };
-    return attemptDelivery(this.#services, pending, prepared, this.#stopping.signal);
+    const outcome = await attemptDelivery(this.#services, pending, prepared, this.#stopping.signal);
+    await checkMissingInbox(this.#services, pending, outcome).catch((error: unknown) => this.#warn(error));
+    return outcome;
   }
 
   #warn(error: unknown): void {

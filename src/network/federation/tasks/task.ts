@@ -40,13 +40,15 @@ export async function enqueueTasks<Input>(
     input: JSON.stringify(input),
     id: shortHash(JSON.stringify([task.name, input])),
   }));
+  // A task that has started may have read the old state already, so a second one waits behind it.
+  const started = 'select from starling.federation_tasks task where task.id = wanted.id and attempts > 0';
   const full = await database.query({
     name: 'enqueue-federation-tasks',
     text: `with wanted as (select * from json_to_recordset($2) as wanted (id text, input text, host text, "userId" uuid, "delayMs" float8)),
       crowded as (select from (select distinct host from wanted where "delayMs" is null) hosts
         where exists (select from starling.federation_tasks waiting where waiting.host = hosts.host offset ${limits.federationTasksPerHostMax})),
       queued as (insert into starling.federation_tasks (id, name, input, host, user_id, due_at, expires_at)
-        select id, $1, input::json, host, "userId", due, due + interval '${limits.federationRetryMs} ms'
+        select id || case when exists (${started}) then '+' else '' end, $1, input::json, host, "userId", due, due + interval '${limits.federationRetryMs} ms'
         from wanted, lateral (select clock_timestamp() + coalesce("delayMs", 0) * interval '1 ms' as due) times
         where not exists (select from crowded) on conflict do nothing)
       select from crowded`,
