@@ -7,6 +7,7 @@ import { leaveFediverseTask, leaveWhenLocalOnly } from './relationships/local-on
 import type { Task } from './tasks/task.ts';
 import { fetchProfileTask, fetchRepliesTask } from './fetches/backfill.ts';
 import { completeNoteTask, syncPostTask } from './fetches/tasks.ts';
+import { catchUpAccountTask, catchUpWhenRestored } from './inbox/restored-accounts.ts';
 import { relationPublisher } from './ledger/publisher.ts';
 import { listImportTask } from './list-import/task.ts';
 import { messagePublisher } from './messages/publisher.ts';
@@ -35,6 +36,7 @@ export const publishers: readonly Publisher<unknown>[] = [
 ];
 
 export const reactions: readonly Reaction[] = [
+  catchUpWhenRestored,
   leaveWhenLocalOnly,
   transferAfterMove,
   watchRedirect,
@@ -57,4 +59,5 @@ export const tasks: readonly Task<unknown>[] = [
   repeatFollowTask,
   sendTotalsTask,
   checkInboxTask,
+  catchUpAccountTask,
 ];

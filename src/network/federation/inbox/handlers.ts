@@ -12,6 +12,8 @@ import { handleFollowAnswer } from '../relationships/following.ts';
 import { handleMove } from '../moves/incoming.ts';
 import { handleAuthorizationDelete, handleQuoteAnswer, handleQuoteRequest } from '../quotes/handlers.ts';
 
+export const reversibles = [follow, block, like, announce];
+
 /** The handlers of each activity type, in the order in which they are tried. Other activities are acknowledged and dropped. */
 export const activityHandlers: readonly (readonly [type: string, handler: ActivityHandler])[] = [
   ['Follow', handleFollow],
@@ -22,7 +24,7 @@ export const activityHandlers: readonly (readonly [type: string, handler: Activi
   ['Reject', handleFollowAnswer],
   ['Block', reversibleHandler(block)],
   ['Move', handleMove],
-  ['Undo', undoHandler([follow, block, like, announce])],
+  ['Undo', undoHandler(reversibles)],
   // A vote is addressed like a direct message, so it is tried first.
   ['Create', handleVote],
   ['Create', handleNote],

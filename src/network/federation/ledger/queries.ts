@@ -20,6 +20,7 @@ export interface ActivityRef {
 
 const ledger = 'starling.federation_ledger';
 const ofSubject = 'user_id = $1 and kind = $2 and target = $3';
+const activityExpiry = "case when $2 not in ('Follow', 'Block') then now() + interval '1 year' end";
 /** Longer than any sender retries. */
 const retractionExpiry = "now() + interval '14 days'";
 
@@ -32,7 +33,7 @@ export async function recordActivity(db: Queryable, activity: ActivityRef, subje
   const [row] = await db.query<{ is_applied: boolean }>({
     name: 'record-activity',
     text: `insert into ${ledger} as old (user_id, kind, target, actor, activity, uri, published, expires_at)
-      values ($1, $2, $3, $4, $5, $6, $7, case when $2 not in ('Follow', 'Block') then now() + interval '1 year' end)
+      values ($1, $2, $3, $4, $5, $6, $7, ${activityExpiry})
       on conflict (actor, activity) do update set user_id = $1, kind = $2, target = $3, published = greatest(old.published, $7),
         is_applied = old.is_applied and not ${isNewer}, undone_by = case when not ${isNewer} then old.undone_by end,
         received_at = case when ${isNewer} then now() else old.received_at end,
@@ -86,13 +87,20 @@ interface Cutoff {
   readonly receivedAt?: string;
 }
 
-/** Retracts all activities about a subject, except those published or received after `until`. */
+/** Retracts all activities about a subject, except those published or received after `until`. With a cutoff this is a guess, so they keep their `uri`. */
 export async function retractAll(db: Queryable, subject: Subject, by: string, until: Cutoff = {}): Promise<void> {
   await db.query({
-    text: `update ${ledger} set undone_by = $4, undone_at = now(), uri = null, expires_at = ${retractionExpiry}
+    text: `update ${ledger} set undone_by = $4, undone_at = now(), uri = case when $6::timestamptz is not null then uri end, expires_at = ${retractionExpiry}
       where ${ofSubject} and undone_by is null and (published > $5 or received_at > $6) is not true`,
     values: [...valuesOf(subject), by, until.published ?? null, until.receivedAt ?? null],
   });
+}
+
+/** Takes back the guesses of `retractAll` for each Undo whose own activity has arrived after all. Returns whether there were any. */
+export async function restoreMistaken(db: Queryable, subject: Subject): Promise<boolean> {
+  const text = `update ${ledger} set undone_by = null, expires_at = ${activityExpiry}
+    where ${ofSubject} and uri is not null and undone_by in (select undone_by from ${ledger} where ${ofSubject} and uri is null) returning 1`;
+  return (await db.query({ name: 'restore-activities', text, values: valuesOf(subject) })).length > 0;
 }
 
 /** Keeps the ids of a relation that has ended only for as long as a retry of its Undo may need them. */
@@ -114,6 +122,13 @@ const findRetraction = sharedLookup(
 
 export async function isRetracted(db: Queryable, { actorUri, uri }: ActivityRef): Promise<boolean> {
   return (await findRetraction(db, { actor: shortHash(actorUri), activity: shortHash(uri) })) !== undefined;
+}
+
+/** A user's blocks, and the relations that they have recently ended. */
+export function listRestrictions(db: Queryable, userId: UserId, kind: string): Promise<readonly (Subject & { readonly isOn: boolean })[]> {
+  const text = `select user_id as "userId", kind, target, bool_or(undone_by is null) as "isOn" from ${ledger} where user_id = $1 and kind = $2
+    group by 1, 2, 3 having kind = 'Block' or every(undone_by is not null)`;
+  return db.query({ text, values: [userId, kind] });
 }
 
 /** The id of the latest activity about a subject that has not been undone. */

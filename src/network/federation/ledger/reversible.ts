@@ -6,7 +6,7 @@ import { documentOf, hasType, uriOf } from '../protocol/document.ts';
 import { remoteContext } from '../server/services.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { readTime } from '../vocabulary/text.ts';
-import { findActivityUri, isRetracted, markApplied, recordActivity, recordRetraction, retractAll } from './queries.ts';
+import { findActivityUri, isRetracted, markApplied, recordActivity, recordRetraction, restoreMistaken, retractAll } from './queries.ts';
 import type { Subject } from './queries.ts';
 
 /** An activity that establishes a relation which an Undo ends. */
@@ -88,8 +88,10 @@ export function undoHandler(reversibles: readonly Reversible[]): ActivityHandler
  * Ends the relation if the ledger has no activity left for it. Otherwise it changes nothing, because the local user may have ended the
  * relation. It checks again after each command, because a concurrent request may have sent the opposite one.
  */
-async function endIfUndone(services: FederatingServices, reversible: Reversible, subject: Subject): Promise<void> {
+export async function endIfUndone(services: FederatingServices, reversible: Reversible, subject: Subject): Promise<void> {
   for (let applied = true; ;) {
+    if (!reversible.isExclusive && (await restoreMistaken(services.database, subject)))
+      await reversible.set(remoteContext(services, subject), subject.target, (applied = true));
     const isOn = (await findActivityUri(services.database, subject)) !== undefined;
     if (isOn === applied) return;
     await reversible.set(remoteContext(services, subject), subject.target, isOn);

@@ -24,7 +24,8 @@ async function storedEvents({ uri }: ScriptedUser): Promise<string[]> {
   const types: string[] = [];
   for await (const commits of system.node.log.read(userStreamOf((await findActor(database, uri))!.userId)))
     types.push(...commits.flatMap(({ events }) => events.map(({ type }) => type)));
-  return types.filter((type) => type !== 'CommandNoted');
+  // Actors append these even if they change nothing.
+  return types.filter((type) => !['CommandNoted', 'PostUnliked', 'RepostUndone'].includes(type));
 }
 
 test.for(seedsToRun(6))('duplicates, reordering and concurrency give the same result (seed %i)', async (seed) => {
@@ -45,7 +46,7 @@ test.for(seedsToRun(6))('duplicates, reordering and concurrency give the same re
     }),
     ...['Like', 'Announce'].flatMap((type) => {
       const react = (post: typeof kept) => activity(type, uriOf(post), { to: publicCollection });
-      return [...undone(react(dropped)), react(kept)];
+      return [...undone(react(dropped)), ...undone(react(kept)), react(kept)];
     }),
     ...['A', 'C'].map((name) => activity('Create', user.note('', { ...direct, name, inReplyTo: uriOf(kept) }))),
     activity('Follow', uriOf(ada)),
@@ -74,6 +75,8 @@ test.for(seedsToRun(6))('duplicates, reordering and concurrency give the same re
   const before = await storedEvents(user);
   for (const each of history) await user.deliver(system, each);
   expect(await storedEvents(user)).toEqual(before);
+  await system.caughtUp();
+  expect(await readPost(ada, kept.id)).toMatchObject({ likeCount: 1, repostCount: 1 });
 });
 
 describe('threads', () => {

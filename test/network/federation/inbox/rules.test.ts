@@ -93,13 +93,17 @@ describe('local rules', () => {
     const [remote, post] = [peer.user('returning'), await ben.post('Root')];
     const notes = [remote.note('Reply', { inReplyTo: uriOf(post) }), remote.note('Message', { to: uriOf(ben), cc: [] })];
     for (const note of notes) await remote.send(system, 'Create', note);
+    const done = [await remote.send(system, 'Follow', uriOf(ben)), await remote.send(system, 'Like', uriOf(post))];
     await moderate('suspend-user', remote);
     await system.caughtUp();
     for (const { id } of notes) await remote.send(system, 'Delete', id);
+    for (const each of done) await remote.send(system, 'Undo', each);
+    await remote.send(system, 'Block', uriOf(ada));
     await moderate('restore-user', remote);
     await system.settled();
     expect(await readPost(ben, post.id, 'likeCount replyCount')).toEqual({ likeCount: 0, replyCount: 0 });
     expect([await messageTexts(ben, remote.handle), await relatedHandles(ben, 'followers')]).toEqual([[], []]);
+    expect(await ada.act('follow', `handle: "${remote.handle}"`)).toBe('blocked');
   });
 });
 

@@ -1,0 +1,28 @@
+import type { UserId } from '../../../events/ids.ts';
+import { findActorById } from '../actors/queries.ts';
+import { listRestrictions } from '../ledger/queries.ts';
+import { endIfUndone } from '../ledger/reversible.ts';
+import type { Reaction } from '../outbox/publisher.ts';
+import { remoteContext } from '../server/services.ts';
+import { enqueueTasks } from '../tasks/task.ts';
+import type { Task } from '../tasks/task.ts';
+import { reversibles } from './handlers.ts';
+
+/** A suspended account accepts no commands, so what its user undid and whom they blocked in the meantime is applied afterwards. */
+export const catchUpAccountTask: Task<UserId> = {
+  name: 'catch up account',
+  async run(services, userId) {
+    for (const reversible of reversibles)
+      for (const subject of await listRestrictions(services.database, userId, reversible.kind)) {
+        if (subject.isOn) await reversible.set(remoteContext(services, subject), subject.target, true);
+        await endIfUndone(services, reversible, subject);
+      }
+  },
+};
+
+export const catchUpWhenRestored: Reaction = ({ event, user }, services) =>
+  event.type === 'AccountRestored'
+    ? findActorById(services.database, user).then(
+        (actor) => actor && enqueueTasks(services, catchUpAccountTask, [{ input: user, host: user, userId: user }]),
+      )
+    : undefined;
