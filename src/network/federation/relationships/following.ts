@@ -38,7 +38,9 @@ export const handleFollowAnswer: ActivityHandler = async ({ services, activity, 
   const isAccepted = hasType(activity, 'Accept');
   const isLate = uri !== undefined && (await isRetracted(database, { actorUri, uri }));
   if (isLate && (!isAccepted || (await approvesManually(services, known.userId)))) return true;
-  await (isAccepted ? acceptFollower : removeFollower)(remoteContext(services, known), { handle, commandId });
+  const context = remoteContext(services, known);
+  if (isAccepted && !(await context.loaders.relations.load(subject.userId)).requestedBy) return true;
+  await (isAccepted ? acceptFollower : removeFollower)(context, { handle, commandId });
   if (!isAccepted) await retractAll(database, subject, commandId);
   else await fetchProfile(services, known);
   return true;
