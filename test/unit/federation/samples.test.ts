@@ -78,7 +78,7 @@ const notes: Record<string, object> = {
   'peertube/comment': reply,
   'peertube/video': { authorUri: expect.stringContaining('/accounts/'), text: excerpt },
   'pixelfed/create-picture': { details: { media: [{ ...image, width: 1_620 }] } },
-  'pixelfed/create-reply': { ...reply, text: expect.not.stringContaining('@') },
+  'pixelfed/create-reply': { ...reply, text: expect.stringMatching(/^[^@]+$/) },
   'pleroma/chat-message': { audience: 'direct', addressees: [uri] },
   'pleroma/create-reply': { ...reply, text: startsWithMention },
   'pleroma/note-followers-only': { audience: 'followers' },
