@@ -1,8 +1,7 @@
 // Ensures that the tests have a nats-server. If none is recent enough, this downloads Debian's newest package from the machine's configured
 // mirror and unpacks it into node_modules/.cache. It installs nothing and does not change apt's sources. To test another version, set
 // STARLING_NATS_SERVER=/path/to/nats-server.
-import { execFileSync } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { findNatsServer, natsServerCache } from '../src/operations/cluster/nats-server-binary.ts';
 import { versionMin, versionMinReplicated } from '../src/events/jetstream/server-version.ts';

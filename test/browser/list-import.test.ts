@@ -21,7 +21,9 @@ describe.skipIf((await findBrowser()) === undefined)('importing a follow list (s
     await window.logInWithToken(origin, user.token);
     await window.goto(`${origin}/settings/data`);
     const csv = `Account address,Show boosts,Notify on new posts,Languages\n${bob.handle},true,false,\n${missing},true,false,\n`;
-    await window.locator('.import [type=file]').setInputFiles({ name: 'following_accounts.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) });
+    await window
+      .locator('.import [type=file]')
+      .setInputFiles({ name: 'following_accounts.csv', mimeType: 'text/csv', buffer: Buffer.from(csv) });
     await inspect(window, `list-import-form-${locale}`, '[value=FOLLOWS]:checked');
     await window.locator('.import [type=submit]').click();
     await inspect(window, `list-import-running-${locale}`, '.import-card');

@@ -8,7 +8,7 @@ import { createManualClock } from '../support/manual-clock.ts';
 
 // Every URL leads to one of these servers, so that even a broken guard sends nothing elsewhere.
 const [peer, intranet, own] = await Promise.all([startScriptedPeer(), startScriptedPeer(), startScriptedPeer()]);
-const [clock, connect] = [createManualClock(), vi.fn(noInternet.connect.bind(noInternet))];
+const [clock, connect] = [createManualClock(), vi.fn<typeof noInternet.connect>(noInternet.connect.bind(noInternet))];
 const client = new FederationClient({
   clock,
   internet: { resolve: async () => ['127.0.0.1'], connect },

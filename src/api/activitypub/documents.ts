@@ -62,9 +62,9 @@ export function addDocumentRoutes(
       const peerRequest = toPeerRequest(services, request, clientInfoOf(request.raw));
       const reader = await services.federation.authenticator.identifyReader(services, peerRequest);
       const served = await serve(services, request.params as Params, reader);
-      if (served === undefined) return sendRefusal(reply, { status: 404, message: 'Not found.' });
+      if (served === undefined) return await sendRefusal(reply, { status: 404, message: 'Not found.' });
       const document = served === 'gone' ? { id: services.federation.origin + request.url, type: 'Tombstone' } : served;
-      return reply
+      return await reply
         .code(served === 'gone' ? 410 : 200)
         .header('cache-control', 'private, no-store')
         .type(activityMediaType)

@@ -1,6 +1,5 @@
 import { attachmentsOf, visibilityOf } from '../../network/content/posts/presentation.ts';
 import type { Context } from '../../network/model/context.ts';
-import { postTime } from '../../network/model/post-id.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
 import { formatMedia, mediaExample } from './media.ts';
 import { formatUser, userExample } from './users.ts';

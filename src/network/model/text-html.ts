@@ -1,4 +1,3 @@
-import { textParts } from '../../text/text-parts.ts';
 import type { TextPart } from '../../text/text-parts.ts';
 import { html } from '../../platform/html.ts';
 import { hrefOf } from './linked-text.ts';

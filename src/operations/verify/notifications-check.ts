@@ -7,7 +7,6 @@ import type { PostId } from '../../network/model/post-id.ts';
 import { comparePositions, packPosition, packEventPosition, unpackPosition } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
-import { extractEntities } from '../../text/entities.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
 import type { Subscriber } from './records.ts';

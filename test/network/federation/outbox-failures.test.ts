@@ -32,7 +32,10 @@ async function forgetDeliveries(): Promise<void> {
   for (const { received, requests } of [healthy, flaky]) received.length = requests.length = 0;
 }
 
-const deliveredTo = (peer: ScriptedPeer) => expect.poll(() => peer.received.map(summarize), { timeout: 45_000 });
+function deliveredTo(peer: ScriptedPeer) {
+  return expect.poll(() => peer.received.map(summarize), { timeout: 45_000 });
+}
+
 const sql = (text: string) => system.services.database.query({ text, values: [flaky.host] });
 
 function failWith(status: number, headers = {}): void {

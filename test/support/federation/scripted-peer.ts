@@ -9,6 +9,7 @@ import { signatureHeaders } from '../../../src/network/federation/protocol/signa
 
 // A test double for what real servers cannot be made to do: send activities twice, out of order or forged, and fail on demand.
 
+// oxlint-disable-next-line typescript/no-explicit-any -- tests assert on the shape
 export type Json = Record<string, any>;
 export type ScriptedPeer = Awaited<ReturnType<typeof startScriptedPeer>>;
 export type ScriptedUser = ReturnType<ScriptedPeer['user']>;

@@ -66,7 +66,7 @@ export async function startSnac(origin: string) {
   const token = (await (await eventually(() => fetch(`${origin}/oauth/x-snac-get-token`, login), 'snac2 listens')).text()).trim();
 
   /** Calls its Mastodon API as bob. */
-  async function api(method: string, path: string, body: Json = {}): Promise<any> {
+  async function api(method: string, path: string, body: Json = {}): Promise<Json[string]> {
     const response = await fetch(`${origin}/api/v1/${path}`, {
       method,
       headers: { ...headers, authorization: `Bearer ${token}`, 'content-type': 'application/json' },

@@ -3,7 +3,6 @@ import type { EventType } from '../../../events/event-types.ts';
 import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { extractEntities } from '../../../text/entities.ts';
 import { isPostDetails, isFederated, mentionedHandles } from '../posts/details.ts';
 import { isPostHistory, editedElsewhereAt } from '../posts/history.ts';
 import type { PostDetails } from '../posts/details.ts';

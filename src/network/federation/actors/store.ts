@@ -7,7 +7,7 @@ import { waitForPosition, waitForLogTail } from '../../model/read-your-writes.ts
 import { hostOf } from '../protocol/document.ts';
 import type { Document } from '../protocol/document.ts';
 import { FetchFailed } from '../protocol/fetch-failed.ts';
-import { MinuteCounter } from '../server/minute-counter.ts';
+import type { MinuteCounter } from '../server/minute-counter.ts';
 import { contextFor } from '../server/services.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { readActor } from '../vocabulary/actor.ts';

@@ -1,6 +1,6 @@
 import type { Handle } from '../../../platform/handle.ts';
 import { hostOfHandle, normalizeAddress } from '../../../text/addresses.ts';
-import { FederationClient } from '../protocol/client.ts';
+import type { FederationClient } from '../protocol/client.ts';
 import { documentsOf, stringOf, uriOf } from '../protocol/document.ts';
 import { FetchFailed } from '../protocol/fetch-failed.ts';
 

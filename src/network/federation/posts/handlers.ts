@@ -2,10 +2,9 @@ import { findActor } from '../actors/queries.ts';
 import { ActivityRefused } from '../inbox/incoming.ts';
 import type { ActivityHandler, Incoming } from '../inbox/incoming.ts';
 import { recordRetraction } from '../ledger/queries.ts';
-import { findObject } from '../objects/queries.ts';
 import { documentOf, hasType, uriOf, haveSameOrigin, hostOf, urisOf } from '../protocol/document.ts';
 import { isPost, readNote } from '../vocabulary/note.ts';
-import { concernsUs, isExpected } from './relevance.ts';
+import { concernsUs, isUpdateWanted } from './relevance.ts';
 import { deleteObject, storeNote } from './store.ts';
 import { findMissingReferences } from '../fetches/fetch-post.ts';
 import { completeNoteTask, syncPosts } from '../fetches/tasks.ts';
@@ -23,10 +22,8 @@ export const handleNote: ActivityHandler = async (incoming) => {
   if (note?.authorUri !== actorUri)
     throw new ActivityRefused(403, "The object is not the actor's own, or its id belongs to another server.");
 
-  const isWanted = hasType(activity, 'Create')
-    ? await concernsUs(services, note, known)
-    : (await isExpected(services, note, known)) || (await findObject(services, note.details.remote.uri)) !== undefined;
-  if (!isWanted) return true;
+  const isWanted = hasType(activity, 'Create') ? concernsUs : isUpdateWanted;
+  if (!(await isWanted(services, note, known))) return true;
   const [author, [missing]] = [await incoming.ensureActor(), await findMissingReferences(services, note)];
   await (missing === undefined
     ? storeNote(services, author, note, 'delivered')

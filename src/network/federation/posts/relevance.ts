@@ -37,14 +37,27 @@ export async function addressesUs(services: FederatingServices, note: Note): Pro
 export async function concernsUs(services: FederatingServices, note: Note, author: RemoteActor | undefined): Promise<boolean> {
   if (note.audience === 'direct') return addressesUs(services, note);
   if ((author && (await hasLocalFollower(services.database, author.userId))) || (await addressesUs(services, note))) return true;
-  return note.audience !== 'followers' && note.parentUri !== undefined && (await findObject(services, note.parentUri)) !== undefined;
+  return repliesToKnownPost(services, note);
 }
+
+/** Like `concernsUs`, but an edit of an old post that we never had must not make it appear as new. */
+export async function isUpdateWanted(services: FederatingServices, note: Note, author: RemoteActor | undefined): Promise<boolean> {
+  if ((await isExpected(services, note, author)) || (await findObject(services, note.details.remote.uri))) return true;
+  return isRecent(services, note) && repliesToKnownPost(services, note);
+}
+
+async function repliesToKnownPost(services: FederatingServices, { audience, parentUri }: Note): Promise<boolean> {
+  return ['public', 'unlisted'].includes(audience) && parentUri !== undefined && (await findObject(services, parentUri)) !== undefined;
+}
+
+const isRecent = ({ clock }: FederatingServices, { details }: Note): boolean =>
+  clock.now() - details.remote.publishedAt! <= limits.federationRetryMs;
 
 /** Whether a Create may still be on its way for a post that has arrived in another way. Such a post is treated as delivered. */
 export async function isExpected(services: FederatingServices, note: Note, author: RemoteActor | undefined): Promise<boolean> {
+  if (!isRecent(services, note)) return false;
   // Most servers state whole seconds.
   const time = note.details.remote.publishedAt! + 1_000;
-  if (services.clock.now() - time > limits.federationRetryMs) return false;
   return (
     (author && note.audience !== 'direct' && (await hasLocalFollower(services.database, author.userId, time))) ||
     addressesUs(services, note)

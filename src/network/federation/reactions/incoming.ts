@@ -4,7 +4,7 @@ import { likeMessage, unlikeMessage } from '../../messaging/direct-messages/serv
 import type { Context } from '../../model/context.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { ActivityHandler } from '../inbox/incoming.ts';
-import { reversibleHandler, identify, perform } from '../ledger/reversible.ts';
+import { identify, perform } from '../ledger/reversible.ts';
 import type { Reversible, Performed } from '../ledger/reversible.ts';
 import { findObject } from '../objects/queries.ts';
 import { recordReach } from '../outbox/enqueue.ts';

@@ -2,7 +2,6 @@ import type { EventLog } from '../../../events/event-log.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { userStreamOf } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { extractEntities } from '../../../text/entities.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { VersionRange } from './events.ts';
 import type { Viewer } from '../../visibility/accounts-policy.ts';

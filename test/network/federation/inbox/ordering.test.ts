@@ -109,6 +109,15 @@ describe('threads', () => {
     });
   });
 
+  test("an edit of a stranger's reply can overtake its Create", async () => {
+    const parent = await publish(author.note('Known'));
+    const reply = stranger.note('First version', { inReplyTo: parent['id'] });
+    await stranger.send(system, 'Update', { ...reply, content: 'Second version', updated: at(1) });
+    await stranger.send(system, 'Create', reply);
+    await system.settled();
+    expect(await repliesTo(ben, (await idOf(parent))!)).toMatchObject([{ text: 'Second version' }]);
+  });
+
   test('posts that reply to each other can be read', async () => {
     const first = author.note('First');
     first['inReplyTo'] = author.note('Second', { inReplyTo: first['id'] })['id'];

@@ -4,7 +4,6 @@ import { limits } from '../../../../config/limits.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { CommandResult } from '../../../../gateway/context.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
-import { extractEntities } from '../../../../text/entities.ts';
 import { claimAttachments } from '../../../instance/media/service/claim.ts';
 import type { MediaInput } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';

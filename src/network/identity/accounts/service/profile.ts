@@ -4,7 +4,7 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import { claimImage } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
-import { parseHandleInput, parseAccountInput } from '../../../model/lookups.ts';
+import { parseAccountInput } from '../../../model/lookups.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult } from '../../../model/result.ts';

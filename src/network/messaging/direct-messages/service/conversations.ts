@@ -9,7 +9,7 @@ import { badUserInput } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import type { Page, PageRange } from '../../../../projections/pages.ts';
 import type { Context } from '../../../model/context.ts';
-import { findUserId, findOrFetchUserId } from '../../../model/lookups.ts';
+import { findOrFetchUserId } from '../../../model/lookups.ts';
 import { waitForAtLeast, waitForLogTail } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
 import type { UserRow } from '../../../model/user-row.ts';
