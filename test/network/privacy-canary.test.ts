@@ -166,7 +166,7 @@ test('no subscription delivers a secret to an outsider, live or on resume', asyn
     await Promise.all(streams.map(({ subscription }) => subscription.connected));
     await ada.post(`${word} moth #moth`, { visibility: 'PUBLIC', inReplyTo: reply.id });
     for (const { field, subscription } of streams)
-      if (/^(user|public|hashtag)Timeline.*since.* text/.test(field))
+      if (/^(user|public|hashtag)Timeline.*since.* text/.test(field) && !field.includes('REMOTE'))
         await eventually(() => JSON.stringify(subscription.entries).includes(word), field);
   }
   await system.caughtUp();

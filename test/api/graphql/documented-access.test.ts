@@ -79,8 +79,8 @@ const needsLogin = [
   'unlinkProvider',
 ];
 const deniedOperations: Partial<Record<Role, readonly string[]>> = {
-  'user token': [...needsLogin, 'deleteAccount'],
-  'acting server': needsLogin,
+  'user token': [...needsLogin, 'deleteAccount', 'moveAccount'],
+  'acting server': [...needsLogin, 'moveAccount'],
 };
 
 /** The remaining account mutations. `addPasskey` and `linkProvider` only finish what the same session began with a denied operation. */

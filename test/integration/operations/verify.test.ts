@@ -231,7 +231,7 @@ describe('read models', () => {
     [`update network5.posts set text = text || '!' where author_id = (select id from network5.users where handle = $9)`, { posts: 2 }],
     ['update network5.posts set created_at = 7 where author_id = (select id from network5.users where handle = $9)', { posts: 2 }],
     [
-      `insert into network5.posts select gen_random_uuid(), id, 7, 7, null, null, '', null, false, null, false, false, false, false, null, null, null, null, null, null, null, null, 0, 0, 0, 0 from network5.users where handle = $9`,
+      `insert into network5.posts select gen_random_uuid(), id, 7, 7, null, null, '', null, false, null, false, false, false, false, null, null, null, null, null, null, null, null, null, null, 0, 0, 0, 0 from network5.users where handle = $9`,
       { posts: 1, entriesForeign: 1 },
     ],
     [
@@ -258,7 +258,7 @@ describe('read models', () => {
     ['delete from search1.post_words where post_id in (select post_id from search1.post_words limit 1)', { rows: 1, search: 3 }],
     [`update network5.user_words set name_words = '{other}'`, { rows: 10, search: 2 }],
     [
-      `insert into network5.posts select '00000000-0000-0000-0000-000000000000', id, 7, 7, null, null, '', null, false, null, false, false, false, false, null, null, null, null, null, null, null, null, 0, 0, 0, 0 from network5.users where handle = $9`,
+      `insert into network5.posts select '00000000-0000-0000-0000-000000000000', id, 7, 7, null, null, '', null, false, null, false, false, false, false, null, null, null, null, null, null, null, null, null, null, 0, 0, 0, 0 from network5.users where handle = $9`,
       { posts: 1, entriesForeign: 1 },
     ],
   ];

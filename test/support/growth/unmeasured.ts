@@ -6,6 +6,7 @@ export const unmeasured: ReadonlyMap<string, string> = new Map([
   ...because('limits.editsMax', 'Post.edits', ...v1('statuses/:id/history')),
   ...because('limits.mediaPerPostMax', 'PostVersion.removedMediaCount'),
   ...because('limits.announcementsMax', ...v1('announcements')),
+  ...because('limits.listImportAccountsMax', ...['pending', 'imported', 'failed'].map((state) => `AccountListImport.${state}Count`)),
   ...because('limits.pinsMax', 'User.pinnedPosts'),
   ...because(
     'limits.conversationPeopleMax',
