@@ -54,6 +54,7 @@ export const rewindRules: Readonly<Record<string, Rule>> = {
   'starling.federation_ledger': createdBy('received_at'),
   // Other servers keep their copies, whatever this one forgets.
   'starling.federation_reach': keep,
+  'starling.federation_quote_approvals': keep,
   'starling.push_keys': keep,
   'starling.push_subscriptions': keep,
   // The other columns get their defaults, which ends the lease and starts a new epoch.

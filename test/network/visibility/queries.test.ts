@@ -5,10 +5,13 @@ import { expect, test } from 'vitest';
 const exemptions = {
   'content/edits/queries.ts': 'returns ids; the posts are then loaded for each viewer',
   'content/link-previews/queue.ts': 'finds the link to fetch, and shows nothing to a viewer',
+  'content/polls/reported-totals.ts': 'deletes the totals of posts that are gone',
   'content/posts/account-summary-queries.ts': 'the time of the last post that is not followers-only',
   'content/posts/export.ts': 'the user’s own posts',
   'content/posts/position-queries.ts': 'converts between ids, positions and times, and returns no content',
   'content/threads/export.ts': 'the URLs of replies that the user has hidden',
+  'federation/expiry/queries.ts': 'finds posts to delete, and shows nothing to a viewer',
+  'federation/objects/queries.ts': 'converts URIs to ids, which the use cases then check',
   'feeds/directory/queries.ts': 'sorts members by their last post that is not followers-only',
   'feeds/notifications/new-posts.ts': 'the recipient follows the author',
   'feeds/search/queries.ts': 'only public posts are indexed',

@@ -59,7 +59,7 @@ const loggedInRoutes: Routes = {
   '/messages': lazy(async () => (await import('../messaging/direct-messages/page.tsx')).MessagesPage),
   '/moderation': ModerationPage,
   '/moderation/case': ModerationPage,
-  '/moderation/federation': lazy(async () => (await import('../moderation/federation/page.tsx')).FederationPage),
+  '/moderation/federation': lazy(async () => (await import('../federation/domains/page.tsx')).FederationPage),
   '/moderation/people': ModerationPage,
   '/moderation/record': ModerationPage,
   '/bookmarks': () => <Saved name="bookmarked" title={t('posts.bookmarks')} />,

@@ -6,7 +6,7 @@ import { PageHeader } from '../../components/page-header.tsx';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
 import { PeerList } from './peers.tsx';
 import { RuleList } from './rules.tsx';
-import '../evidence/moderation.css';
+import '../../moderation/evidence/moderation.css';
 import './federation.css';
 
 const typingPauseMs = 250;
