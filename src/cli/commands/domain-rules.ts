@@ -84,7 +84,7 @@ const remove: CommandModule = {
 const allowList: CommandModule = {
   spec: {
     ...systemSettings,
-    name: 'federation allow-list',
+    name: 'federation allowlist',
     summary: 'Set whether the site federates only with allowed domains.',
     positionals: [{ name: 'STATE', description: 'on or off' }],
     options: changeOptions,
@@ -131,7 +131,7 @@ const exportList: CommandModule = {
   },
 };
 
-export const domainRuleActions = { rules, set, remove, 'allow-list': allowList, import: importList, export: exportList };
+export const domainRuleActions = { rules, set, remove, allowlist: allowList, import: importList, export: exportList };
 
 function parseSeverity(input: string | undefined): Severity | undefined {
   const severity = severities.find((each) => each === input);

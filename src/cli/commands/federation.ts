@@ -94,7 +94,7 @@ const replaceKey: CommandModule = {
   spec: {
     ...systemSettings,
     environment: [...systemSettings.environment, 'siteKey'],
-    name: 'federation replace-key',
+    name: 'federation rekey',
     summary: 'Create a new signing key after the site key was lost or stolen.',
     options: { yes: { description: 'confirm the replacement' }, ...jsonOption },
     notes: [keyWarning],
@@ -109,5 +109,5 @@ const replaceKey: CommandModule = {
 export const group: CommandGroup = {
   name: 'federation',
   summary: 'Check federation, and block or allow other servers.',
-  actions: { check, peers, retry, ...domainRuleActions, 'replace-key': replaceKey },
+  actions: { check, peers, retry, ...domainRuleActions, rekey: replaceKey },
 };

@@ -44,7 +44,7 @@ export const removeDomainRuleJob = defineJob(
   },
 );
 
-export const allowListJob = defineJob('allow-list', { allowList: booleanArg, dryRun: booleanArg }, (node, input, context) =>
+export const allowListJob = defineJob('allowlist', { allowList: booleanArg, dryRun: booleanArg }, (node, input, context) =>
   change(node, context, input),
 );
 

@@ -27,7 +27,7 @@ const jobs: Readonly<Record<JobName, () => Promise<Job<unknown>>>> = {
   'domain-policy': async () => (await import('../admin/domain-rules.ts')).domainPolicyJob,
   'set-domain-rule': async () => (await import('../admin/domain-rules.ts')).setDomainRuleJob,
   'remove-domain-rule': async () => (await import('../admin/domain-rules.ts')).removeDomainRuleJob,
-  'allow-list': async () => (await import('../admin/domain-rules.ts')).allowListJob,
+  allowlist: async () => (await import('../admin/domain-rules.ts')).allowListJob,
   'import-domain-rules': async () => (await import('../admin/domain-rules.ts')).importDomainRulesJob,
   'check-federation': async () => (await import('../federation/jobs.ts')).checkFederationJob,
   'list-peers': async () => (await import('../federation/jobs.ts')).listPeersJob,

@@ -28,7 +28,7 @@ export const jobNames = [
   'domain-policy',
   'set-domain-rule',
   'remove-domain-rule',
-  'allow-list',
+  'allowlist',
   'import-domain-rules',
   'check-federation',
   'list-peers',

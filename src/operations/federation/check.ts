@@ -29,7 +29,7 @@ export async function checkFederation(node: Node, address: string | undefined, s
       failed(
         'Signing key',
         'the site key cannot decrypt it',
-        'Restore site.key or STARLING_SITE_KEY. If it is lost, run "starling federation replace-key".',
+        'Restore site.key or STARLING_SITE_KEY. If it is lost, run "starling federation rekey".',
       ),
     ];
   const site = { origin: event.origin, privateKey, clock: node.clock, signal };

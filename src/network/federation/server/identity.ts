@@ -35,7 +35,7 @@ export async function loadServerKey(
     const privateKey = openServerKey(siteKey, event);
     if (privateKey === undefined)
       throw new ConfigError(
-        '--federation: the signing key was encrypted with another site key: restore site.key or STARLING_SITE_KEY, or run "starling federation replace-key" if it is lost',
+        '--federation: the signing key was encrypted with another site key: restore site.key or STARLING_SITE_KEY, or run "starling federation rekey" if it is lost',
       );
     return { privateKey, commit: (await findFirstCommit(systemStreams.log)) ?? event.commit };
   }
