@@ -104,7 +104,8 @@ test('every account mutation is either denied to user tokens, or known to grant 
   const names = operations
     .filter(({ root, field, access }) => root.name === 'Mutation' && areaOf(field).folder === 'identity' && access.startsWith('logged-in'))
     .map(({ field }) => field.name);
-  expect(names.toSorted()).toEqual([...deniedOperations['user token']!, ...grantsNoAccess].toSorted());
+  // `moveAccount` belongs to federation, whose other mutations do not concern the account itself.
+  expect([...names, 'moveAccount'].toSorted()).toEqual([...deniedOperations['user token']!, ...grantsNoAccess].toSorted());
 });
 
 /** A block would hide the post from later calls, and deleting the account ends the test. */
