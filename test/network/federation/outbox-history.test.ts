@@ -118,6 +118,19 @@ test.for([
   expect(await takeDeliveries()).toEqual(['Delete']);
 });
 
+test('a follow request that was accepted while federation was off is answered afterward', async () => {
+  const [[ben], cy] = [await signUp(origin, 'ben'), peer.user('cy')];
+  await ben.ask('mutation { lockAccount { position } }');
+  await system.settled();
+  await cy.send(system, 'Follow', `${origin}/users/ben`);
+  expect(await takeDeliveries()).toEqual([]);
+  await restart('false');
+  expect(await ben.act('acceptFollower', `handle: "${cy.handle}"`)).toBeUndefined();
+  await restart();
+  await system.settled();
+  expect(await takeDeliveries()).toEqual(['Accept']);
+});
+
 test('a site that has lost its database sends nothing again, and still reaches its followers', async () => {
   await system.stop();
   await startWithEmptyDatabase();

@@ -55,7 +55,7 @@ export function startCollector(
   async function step(from: Position, to: Position, commits: readonly RecordedCommit[], quietUntil: number): Promise<boolean> {
     const events = commits.flatMap(toLogged);
     const queued = (await collect(events)).filter(
-      ({ place, isRetraction }) => isRetraction || place >= packEventPosition(quietUntil + 1, 0),
+      ({ place, isRetraction, isAwaited }) => isRetraction || isAwaited || place >= packEventPosition(quietUntil + 1, 0),
     );
     const deleted = events.flatMap(({ event, user }) => (event.type === 'AccountDeleted' ? user : []));
     const hasMoved = await services.database.transaction({}, async (db) => {

@@ -33,6 +33,8 @@ export interface Outgoing<Job> {
   readonly broadcast?: 'followers' | 'everyone';
   /** It takes something back, so it is sent even for a user who is suspended, deleted or local-only, and after federation was off. */
   readonly isRetraction?: boolean;
+  /** Another server is waiting for it, so it is sent even if its event happened while federation was off. */
+  readonly isAwaited?: boolean;
 }
 
 export interface Writing {

@@ -42,7 +42,7 @@ interface AnswerJob {
 }
 
 function answer(followee: UserId, followerId: UserId, followUri?: string): Outgoing<AnswerJob> {
-  return { sender: followee, job: { followerId, followUri }, to: [followerId] };
+  return { sender: followee, job: { followerId, followUri }, to: [followerId], isAwaited: true };
 }
 
 /** Sends Accept or Reject, according to the state of the follow at that moment. A pending request gets neither. */
