@@ -25,11 +25,14 @@ async function findObjectId(services: FederatingServices, uri: string): Promise<
   return (await findObject(services, uri))?.id;
 }
 
-/** An emoji reaction counts as a like. */
+/**
+ * An emoji reaction counts as a like. As on Mastodon, likes of remote posts are ignored: counting them would depend on whether the post has
+ * arrived yet.
+ */
 export const like: Reversible = {
   kind: 'Like',
   types: ['Like', 'EmojiReact'],
-  findTarget: findObjectId,
+  findTarget: async (services, uri) => (isLocalUri(services.federation.origin, uri) ? findObjectId(services, uri) : undefined),
   async set(context, id, isOn) {
     const result = await (isOn ? likePost : unlikePost)(context, { id });
     await (result.ok ? noteCopy(context, result.postId) : (isOn ? likeMessage : unlikeMessage)(context, { id }));

@@ -118,6 +118,15 @@ describe('threads', () => {
     expect(await repliesTo(ben, (await idOf(parent))!)).toMatchObject([{ text: 'Second version' }]);
   });
 
+  test("a like of another server's post is ignored, whether it arrives before or after the post", async () => {
+    const note = author.note('Liked elsewhere');
+    await stranger.send(system, 'Like', note['id']);
+    await publish(note);
+    await stranger.send(system, 'Like', note['id']);
+    await system.caughtUp();
+    expect(await readPost(ben, (await idOf(note))!, 'likeCount')).toEqual({ likeCount: 0 });
+  });
+
   test('posts that reply to each other can be read', async () => {
     const first = author.note('First');
     first['inReplyTo'] = author.note('Second', { inReplyTo: first['id'] })['id'];
