@@ -8,6 +8,7 @@ import type { FederatedSystem } from '../../support/federation/system.ts';
 import { signUp } from '../../support/user-client.ts';
 import type { UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
+import { makeDue } from '../../../src/network/federation/peers/queries.ts';
 
 let system: FederatedSystem;
 let healthy: ScriptedPeer, flaky: ScriptedPeer;
@@ -94,6 +95,26 @@ test('an activity that a server rejects is not repeated, and holds up nothing', 
   await ada.post('Accepted');
   await deliveredTo(flaky).toEqual(['Create Accepted']);
 });
+
+test.for([
+  { lastSuccess: '1 minute', expected: ['Create Later'] },
+  { lastSuccess: '1 day', expected: ['Create Stuck', 'Create Later'] },
+])(
+  'an activity that keeps getting 503 is dropped only if the server works (last success $lastSuccess ago)',
+  async ({ lastSuccess, expected }) => {
+    failWith(429, { 'retry-after': '3600' });
+    await ada.post('Stuck');
+    await system.settled();
+    await sql('update starling.federation_deliveries set attempts = 8 where host = $1');
+    await sql(`update starling.federation_peers set delivered_at = now() - interval '${lastSuccess}' where host = $1`);
+    failWith(503);
+    await makeDue(system.services.database, flaky.host);
+    await forgetDeliveries();
+    await ada.post('Later');
+    await makeDue(system.services.database, flaky.host);
+    await deliveredTo(flaky).toEqual(expected);
+  },
+);
 
 test('nothing is queued for a server that has failed for a week, until it makes contact', async () => {
   failWith(503, { 'retry-after': '3600' });

@@ -5,7 +5,7 @@ import { FetchFailed } from '../protocol/fetch-failed.ts';
 import type { SignatureScheme } from '../protocol/signatures/sign.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { cleanLine } from '../vocabulary/text.ts';
-import type { Pending } from './queue.ts';
+import type { Pending, LeasedHost, Turn } from './queue.ts';
 import type { Prepared } from './writer.ts';
 
 export type Outcome =
@@ -46,10 +46,14 @@ export async function attemptDelivery(
   }
 }
 
-/** Status 503 can also concern a single activity. That is likely if the host has just accepted another, or was up when this one last failed. */
-export function narrowFailure(outcome: Outcome, { attempts }: Pending, hasDelivered: boolean): Outcome {
-  const isIsolated = outcome.type === 'unavailable' && outcome.status !== undefined && (hasDelivered || attempts > 0);
-  return isIsolated ? { ...outcome, type: 'retry' } : outcome;
+/**
+ * Status 503 can also concern a single activity. That is likely if the host has just accepted another, or was up when this one last failed. Such
+ * an activity is given up only while the host accepts others, so that an outage loses nothing.
+ */
+export function narrowFailure(outcome: Outcome, { attempts }: Pending, host: LeasedHost, turn: Turn): Outcome {
+  if (outcome.type !== 'unavailable' || outcome.status === undefined) return outcome;
+  if (attempts >= attemptsMax && host.isWorking) return { ...outcome, type: 'rejected' };
+  return attempts > 0 || (host.failures > 0 && turn.hasDelivered) ? { ...outcome, type: 'retry' } : outcome;
 }
 
 function classify(status: number, attempts: number): 'rejected' | 'retry' | 'unavailable' {

@@ -27,6 +27,8 @@ export interface Pending {
 export interface LeasedHost {
   readonly host: string;
   readonly failures: number;
+  /** It has accepted an activity in the last two hours, and has not been unavailable since. */
+  readonly isWorking: boolean;
 }
 
 /** The outcome of one turn with a host. */
@@ -61,7 +63,8 @@ export class OutboxQueue {
       where coalesce(leased_until, due_at) <= now() and ${condition} and host <> all($4::text[])
       order by coalesce(leased_until, due_at) limit ${max} for update skip locked)`;
     const text = `update ${peers} set lease = $1, leased_until = ${leaseEnd}, due_at = null
-      where host = any(${due('failures = 0', '$2')} || ${due('failures > 0', '$3')}) returning host, failures`;
+      where host = any(${due('failures = 0', '$2')} || ${due('failures > 0', '$3')})
+      returning host, failures, (failures = 0 and delivered_at > now() - interval '2 hours') is true as "isWorking"`;
     return this.#database.query({ name: 'lease-hosts', text, values: [this.#lease, healthyMax, failingMax, textArray(busy)] });
   }
 

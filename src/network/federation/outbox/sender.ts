@@ -86,17 +86,17 @@ export class OutboxSender {
     this.#woken.abort();
   }
 
-  async #sendInOrder(lane: readonly Pending[], { failures }: LeasedHost, turn: Turn): Promise<void> {
+  async #sendInOrder(lane: readonly Pending[], host: LeasedHost, turn: Turn): Promise<void> {
     const { signal } = this.#stopping;
     for (const pending of lane) {
       if (turn.pauseMs !== undefined || signal.aborted) return;
-      const outcome = narrowFailure(await this.#send(pending), pending, failures > 0 && turn.hasDelivered);
+      const outcome = narrowFailure(await this.#send(pending), pending, host, turn);
       if (signal.aborted && outcome.type === 'unavailable') return;
       this.#services.metrics.federationDeliveries.inc({ outcome: outcome.type });
       turn.hasDelivered ||= outcome.type === 'delivered';
       if ('reason' in outcome) turn.error = outcome.reason;
       if (outcome.type === 'retry') return this.#queue.postpone(pending, retryDelayMs(pending.attempts, outcome.retryAfterMs));
-      if (outcome.type === 'unavailable') turn.pauseMs = retryDelayMs(turn.hasDelivered ? 0 : failures, outcome.retryAfterMs);
+      if (outcome.type === 'unavailable') turn.pauseMs = retryDelayMs(turn.hasDelivered ? 0 : host.failures, outcome.retryAfterMs);
       else if (!(await this.#queue.remove(pending))) return;
     }
   }
