@@ -40,9 +40,10 @@ export async function findRecipients(db: Queryable, id: MessageId): Promise<User
   return (await db.query<{ user_id: UserId }>({ name: 'federated-recipients', text, values: [id] })).map((row) => row.user_id);
 }
 
-/** Other servers show a conversation as a thread, so each message replies to the one before it. */
+/** Other servers show a conversation as a thread, so each message replies to the one before it. Changes of a group are not sent. */
 async function findPrevious(db: Queryable, { sender, conversationId, position }: MessageRow): Promise<MessageId | undefined> {
-  const text = `select message_id from ${live}.deliveries where user_id = $1 and conversation = $2 and place < $3 order by place desc limit 1`;
+  const text = `select message_id from ${live}.deliveries where user_id = $1 and conversation = $2 and place < $3
+    and exists (select from ${live}.messages where id = message_id and change is null offset 0) order by place desc limit 1`;
   return (await db.query<{ message_id: MessageId }>({ text, values: [sender.id, conversationId, positionParameter(position)] }))[0]
     ?.message_id;
 }

@@ -21,6 +21,11 @@ export async function resolveConversationId(database: Queryable, members: readon
   return latest.hasChanged ? successorIdOf(latest.id) : latest.id;
 }
 
+export async function findFormerMembers(database: Queryable, id: ConversationId): Promise<UserId[]> {
+  const text = `select user_id from ${live}.group_members where conversation = $1 and not is_member`;
+  return (await database.query<{ user_id: UserId }>({ text, values: [id] })).map((row) => row.user_id);
+}
+
 export interface AdditionFacts {
   /** The other members who take up a seat. Suspended accounts do, because they can return. */
   readonly seatedIds: readonly UserId[];

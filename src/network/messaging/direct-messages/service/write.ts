@@ -26,6 +26,7 @@ import { getConversation } from './conversations.ts';
 import { claimAttachments } from '../../../instance/media/service/claim.ts';
 import { all } from '../../../../platform/maybe-promise.ts';
 import { checkReach } from '../../../identity/privacy/reach.ts';
+import { findContinuedGroup } from './continued-group.ts';
 
 /** Needs either `to` or `conversationId`. */
 export interface SendMessageInput extends IdempotentInput {
@@ -81,7 +82,7 @@ export async function sendMessage(context: Context, input: SendMessageInput): Pr
 
 /** Like `sendMessage`, for a remote user's message that federation has already converted and shortened. */
 export async function receiveMessage(context: Context, to: readonly string[], message: Omit<MessageSent, 'type' | 'to'>): Promise<Result> {
-  const conversation = await findDestination(context, { to });
+  const conversation = (await findContinuedGroup(context, to, message.inReplyTo)) ?? (await findDestination(context, { to }));
   if (conversation === undefined) return fail('user-not-found', 'to');
   const addressees = findAddressees(context, conversation, { shownMembers: to });
   const command: SendMessage = {
