@@ -5,7 +5,7 @@ import type { TextPart } from './text-parts.ts';
 // A remote user's handle is their address, `name@host`. Like a local handle it never passes to anyone else, so a second account with the same
 // address gets the handle `name~2@host`.
 
-const inputLengthMax = 400;
+export const addressLengthMax = 400;
 const address = /^(?:acct:|@)?([\p{L}\p{N}_][\p{L}\p{M}\p{N}_.-]{0,99}(?:~\d{1,2})?)@([^@]+)$/u;
 
 export const isRemoteHandle = (handle: string): boolean => handle.includes('@');
@@ -22,7 +22,7 @@ export const fullAddress = (handle: string, ownHost: string): string =>
 
 /** Converts a typed or pasted address, with or without a leading "@", to a handle. */
 export function normalizeAddress(input: string): string | undefined {
-  if (input.length > inputLengthMax) return undefined;
+  if (input.length > addressLengthMax) return undefined;
   const plain = input.normalize('NFKC').replaceAll(/\p{Default_Ignorable_Code_Point}/gu, '');
   const [, name, typedHost = ''] = address.exec(plain.trim().toLowerCase()) ?? [];
   const host = normalizeHost(typedHost);

@@ -86,6 +86,17 @@ describe.skipIf((await findBrowser()) === undefined)('federation on a phone (ski
     expect(await window.evaluate('window.isSamePage')).toBe(true);
   });
 
+  test('a user looks up a long URL, and reloads the page of an author with a long address', async () => {
+    const author = peer.user('鳥'.repeat(100), { id: `${peer.origin}/users/long`, name: 'Bird' });
+    const { id } = author.note('A long way', { id: `${peer.origin}/${encodeURI('鳥'.repeat(50))}` });
+    const window = await open(await join(), '/search');
+    await window.getByRole('searchbox').fill(id);
+    await window.keyboard.press('Enter');
+    await window.getByText('A long way').waitFor();
+    expect((await window.goto(`${origin}/@${author.handle}`))!.status()).toBe(200);
+    await window.getByText('A long way').waitFor();
+  });
+
   test.for(['en', 'ar'])('in %s, remote markup stays text, the domain stays visible, and no other host is contacted', async (locale) => {
     const ann = await join();
     await ann.act('lockAccount');

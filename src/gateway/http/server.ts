@@ -19,6 +19,7 @@ import type { AddressInfo } from 'node:net';
 import type { FastifyInstance, RouteShorthandOptions, onRequestHookHandler } from 'fastify';
 import { traceRequests } from './trace-requests.ts';
 import type { IsBuilt } from '../../projections/runner/initial-build.ts';
+import { addressLengthMax } from '../../text/addresses.ts';
 
 /** How often idle connections are closed during shutdown. */
 const drainPollMs = 20;
@@ -82,6 +83,8 @@ export async function createGateway(services: GatewayServices, options: GatewayO
   const app = fastify({
     logger: false,
     bodyLimit: limits.bodyBytesMax,
+    // A path can contain a remote user's address.
+    routerOptions: { maxParamLength: addressLengthMax },
     requestTimeout: limits.ownImportUploadMs,
     connectionTimeout: limits.connectionSilentMs,
     keepAliveTimeout: options.keepAliveMs ?? limits.keepAliveTimeoutMs,

@@ -29,6 +29,8 @@ type Kind = keyof typeof kinds;
 
 const count = new Intl.NumberFormat(locale, { notation: 'compact' });
 const debounceMs = 250;
+const queryLengthMax = 200;
+const urlLengthMax = 2_000;
 
 /** What the user typed without pressing Enter. Any other query counts as submitted, such as one in a link from another server. */
 const unsubmitted = signal('');
@@ -70,7 +72,7 @@ export function Search() {
         </>
       ) : canResolve(text) ? (
         <Lookup key={text} text={text} isSubmitted={text !== unsubmitted.value}>
-          {results}
+          {text.length <= queryLengthMax && results}
         </Lookup>
       ) : (
         results
@@ -108,7 +110,7 @@ function SearchField({ text, onSearch }: { readonly text: string; readonly onSea
         type="search"
         aria-label={t('search.title')}
         placeholder={t('search.title')}
-        maxLength={200}
+        maxLength={site.federates ? urlLengthMax : queryLengthMax}
         dir="auto"
         defaultValue={text}
         autofocus
