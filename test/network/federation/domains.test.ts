@@ -13,6 +13,8 @@ import { startFederatedSystem } from '../../support/federation/system.ts';
 import type { FederatedSystem } from '../../support/federation/system.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import type { UserClient } from '../../support/user-client.ts';
+import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
+import { quietJob } from '../../support/moderated-site.ts';
 
 let system: FederatedSystem;
 let peer: ScriptedPeer;
@@ -105,6 +107,7 @@ test("a limit also applies to new accounts, and removing it keeps a moderator's 
 
 test('allow-list mode admits only allowed domains', async () => {
   await change({ allowList: true });
+  expect(await (await fetch(`${system.origin}/api/v2/instance`)).json()).toMatchObject({ configuration: { limited_federation: true } });
   expect(await follow(bob)).toBe(403);
   await becomes(bob, 'suspended');
   await change({ set: [{ domain: peer.host, severity: 'ALLOW' }] });
@@ -129,4 +132,14 @@ test('an import takes several commits, never weakens a rule, and can be repeated
   expect(await runJob('import-domain-rules', input)).toMatchObject({ changes: 0 });
   const { domainPolicy } = await root.ask('{ domainPolicy { rules(search: "Sub.bad.example") { domain severity } csv(allowed: true) } }');
   expect(domainPolicy).toEqual({ rules: [{ domain: 'bad.example', severity: 'SUSPEND' }], csv: '#domain\ngood.example\n' });
+});
+
+test('verify finds no fault after the rules have changed', async () => {
+  await system.settled();
+  const { faults } = await verifySystem(
+    { log: system.node.log, database: system.services.database },
+    { sample: { users: 10, seed: 1 } },
+    quietJob,
+  );
+  expect(faults.filter(({ count }) => count > 0)).toEqual([]);
 });

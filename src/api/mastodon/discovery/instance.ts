@@ -71,7 +71,7 @@ function instanceV1(site: SiteInfo, contact: Account | null) {
     uri: new URL(root).host,
     short_description: about.description,
     urls: { streaming_api: common.configuration.urls.streaming },
-    stats: { user_count: counts.users, status_count: counts.posts, domain_count: 1 },
+    stats: { user_count: counts.users, status_count: counts.posts, domain_count: Math.max(1, counts.domains) },
     thumbnail: site.logoUrl ?? `${root}/preview.png`,
     registrations: isOpen,
     approval_required: needsApproval,
@@ -81,7 +81,7 @@ function instanceV1(site: SiteInfo, contact: Account | null) {
   };
 }
 
-function commonFields({ about, root, version, isMembersOnly, pushKey, uploadLimits }: SiteInfo) {
+function commonFields({ about, root, version, isMembersOnly, hasAllowList, pushKey, uploadLimits }: SiteInfo) {
   const pages = { about: `${root}/about`, privacy_policy: `${root}/privacy`, status: null, terms_of_service: null };
   return {
     title: about.name,
@@ -94,6 +94,7 @@ function commonFields({ about, root, version, isMembersOnly, pushKey, uploadLimi
       vapid: { public_key: pushKey },
       timelines_access: timelinesAccess(isMembersOnly ? 'authenticated' : 'public'),
       media_attachments: toMediaLimits(uploadLimits),
+      limited_federation: hasAllowList,
       ...capabilities,
     },
   };
@@ -126,7 +127,6 @@ const capabilities = {
     max_expiration: pollSecondsMax,
   },
   translation: { enabled: false },
-  limited_federation: false,
 };
 
 function toMediaLimits({ image, video, audio }: SiteInfo['uploadLimits']) {

@@ -30,6 +30,7 @@ export async function readSiteInfo(context: Context) {
     version,
     root: clientInfo.publicUrl,
     isMembersOnly: services.membersOnly.isOn,
+    hasAllowList: services.federation?.domains.isAllowList ?? false,
     ...registration,
   };
 }
