@@ -13,6 +13,7 @@ import type { FederatingServices } from '../../network/federation/server/service
 import type { MaybePromise } from '../../platform/maybe-promise.ts';
 import { sendRefusal, toPeerRequest, toRefusal } from './peer-request.ts';
 import { getQuoteAuthorization } from '../../network/federation/quotes/documents.ts';
+import { getReplies } from '../../network/federation/documents/replies.ts';
 
 type Params = Readonly<Record<string, string>>;
 type Serve = (services: FederatingServices, params: Params, reader: UserId | null) => MaybePromise<Served>;
@@ -36,6 +37,7 @@ const ownRoutes: Readonly<Record<string, Serve>> = {
     totalItems: 0,
     orderedItems: [],
   }),
+  '/objects/:id/replies': (services, { id }, reader) => getReplies(services, id!, reader),
   async '/objects/:id/activity'(services, { id }, reader) {
     const served = await getObject(services, id!, reader);
     return typeof served === 'object' ? wrap('Create', served) : served;

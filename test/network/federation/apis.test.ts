@@ -305,6 +305,18 @@ test('opening a remote thread fetches its replies', async () => {
   expect(await read()).toMatchObject([{ uri: reply['id'] }]);
 });
 
+test('opening a remote thread applies the edits and deletions of the posts that were fetched for it', async () => {
+  const stranger = peer.user('stranger');
+  const deleted = stranger.note('Regretted');
+  const edited = stranger.note('First version', { inReplyTo: deleted['id'] });
+  const { number } = await receive('Reply', { inReplyTo: edited['id'] });
+  await system.settled();
+  peer.documents.set(deleted['id'], 404);
+  Object.assign(edited, { content: 'Second version', updated: new Date().toISOString() });
+  const read = async () => (await masto.v1.statuses.$select(number).context.fetch()).ancestors;
+  await expect.poll(read).toMatchObject([{ content: '<p>Second version</p>' }]);
+});
+
 test('a direct status reaches exactly the remote users whom it mentions', async () => {
   const [finn, gus] = [peer.user('finn'), peer.user('gus')];
   const send = (status: string, inReplyToId: string | null = null) =>

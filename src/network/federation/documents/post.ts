@@ -13,7 +13,7 @@ import type { UserRow } from '../../model/user-row.ts';
 import { canViewPost } from '../../visibility/sql.ts';
 import { findObjectUri } from '../objects/queries.ts';
 import type { Document } from '../protocol/document.ts';
-import { objectUri } from '../protocol/local-uris.ts';
+import { objectUri, repliesUri } from '../protocol/local-uris.ts';
 import { contextFor } from '../server/services.ts';
 import type { FederatingServices } from '../server/services.ts';
 import type { Audience } from '../vocabulary/audience.ts';
@@ -47,6 +47,7 @@ export async function writePost(services: FederatingServices, post: PostRow): Pr
     published: toIsoTime(writtenAt(post)),
     updated: post.edited && toIsoTime(post.edited.at),
     inReplyTo,
+    ...(audience !== 'followers' && { replies: repliesUri(origin, post.id) }),
     ...(post.language && { contentMap: { [post.language]: content } }),
     ...(post.poll && tally && toQuestion(post.poll, tally)),
   };

@@ -14,6 +14,8 @@ import { enqueueTasks, ignoreFetchFailure } from '../tasks/task.ts';
 import type { Task } from '../tasks/task.ts';
 import { createBudget, fetchPost, storeFetched } from './fetch-post.ts';
 import { syncPosts } from './tasks.ts';
+import type { Queryable } from '../../../projections/postgres/database.ts';
+import { live } from '../../model/live-schema.ts';
 
 const pagesMax = 4;
 
@@ -35,10 +37,22 @@ async function syncUnknown(services: FederatingServices, uris: readonly string[]
   for (const uri of uris) if ((await findRemoteObjects(services.database, uri)).length === 0) await syncPosts(services, [uri]);
 }
 
-/** Updates a post, and fetches the replies that its server lists. */
+/** Nobody delivers the edits and deletions of a post that was only fetched, unless a local user follows its author. */
+async function findUnwatchedInThread(db: Queryable, id: PostId): Promise<string[]> {
+  const text = `with thread as (select coalesce((select thread_id from ${live}.thread_links where post_id = $1), $1) as id)
+    select uri from (table thread union all select post_id from ${live}.thread_links where thread_id = (table thread)) members
+    join ${live}.posts using (id) join ${live}.remote_objects using (id)
+    where history and not exists (select from ${live}.follows where followee = posts.author_id)
+    order by id = $1 desc, random() limit ${limits.remoteBackfillMax}`;
+  return (await db.query<{ uri: string }>({ text, values: [id] })).map(({ uri }) => uri);
+}
+
+/** Updates a post and its thread, and fetches the replies that its server lists. */
 export const fetchRepliesTask: Task<string> = {
   name: 'fetch replies',
-  async run(services, uri) {
+  async run(services, uri, attempt) {
+    const [known] = await findRemoteObjects(services.database, uri);
+    if (known && attempt === 1) await syncPosts(services, await findUnwatchedInThread(services.database, known.id));
     const document = await services.federation.client.fetchDocument(uri);
     await storeFetched(services, document, createBudget(true));
     await syncUnknown(services, urisOf(await readCollection(services, document['replies'], uri)));

@@ -13,6 +13,8 @@ export const keyUri = (actor: string): string => `${actor}#main-key`;
 /** The URI of a post or a direct message. */
 export const objectUri = (origin: string, id: string): string => `${origin}/objects/${id}`;
 
+export const repliesUri = (origin: string, id: string): string => `${objectUri(origin, id)}/replies`;
+
 export const isLocalUri = (origin: string, uri: string): boolean => new URL(uri).origin === origin;
 
 export function parseActorUri(origin: string, uri: string): Handle | undefined {
