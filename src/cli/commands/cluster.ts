@@ -24,6 +24,7 @@ import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import { aborted } from '../terminal/interrupts.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
+import { describeFederation } from '../output/federation.ts';
 
 const settings: readonly SettingName[] = [
   'data',
@@ -142,6 +143,7 @@ export async function run(args: Arguments, { terminal, clock, interrupts }: Comm
         `  Site       ${address}/  (balancer)`,
         `  Dashboard  ${address}/machine-room`,
         `  GraphQL    ${address}/graphql  (GraphiQL at ${address}/graphiql)`,
+        ...describeFederation(config, directory.inside('gateway-1')),
         `  Gateways   ${gatewayPorts.map((port) => `http://127.0.0.1:${port}`).join('  ')}`,
         `  NATS_URL=${servers.natsUrl}`,
         `  DATABASE_URL='${servers.databaseUrl}'`,

@@ -64,9 +64,13 @@ const peers: CommandModule = {
 
 const toDate = (time: number | null): string | null => (time === null ? null : new Date(time).toISOString());
 
-function describePeer({ host, accounts, backlog, failing, suspended, lastError, lastErrorAt }: Peer): string {
-  const error = lastErrorAt === null ? '' : `\n  last error at ${formatMinute(lastErrorAt)} UTC: ${sanitizeLine(lastError ?? '')}`;
-  return `${host}  ${counted(accounts, 'account')}, ${backlog} waiting${suspended ? ', suspended' : failing ? ', FAILING' : ''}${error}`;
+function describePeer({ host, accounts, backlog, failing, suspended, lastError, lastErrorAt, deliveredAt }: Peer): string {
+  const error =
+    lastErrorAt === null
+      ? ''
+      : `\n  ${failing ? 'last' : 'resolved'} error at ${formatMinute(lastErrorAt)} UTC: ${sanitizeLine(lastError ?? '')}`;
+  const delivery = deliveredAt === null ? '' : `\n  last delivery at ${formatMinute(deliveredAt)} UTC`;
+  return `${host}  ${counted(accounts, 'account')}, ${backlog} waiting${suspended ? ', suspended' : failing ? ', FAILING' : ''}${delivery}${error}`;
 }
 
 const retry: CommandModule = {

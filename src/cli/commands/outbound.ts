@@ -14,6 +14,7 @@ const allow: CommandModule = {
     notes: [
       'A system from "starling recover" sends nothing until you run this command. Stop the original system first. The command needs no restart, and cannot be undone.',
       'Emails and Web Push notifications from before this command are discarded. The webhook receives all events since the recovery, unless you first run "starling webhook seek now".',
+      'Federation resumes too, and other servers receive what has been posted on the copy.',
     ],
   },
   async run(args, context) {

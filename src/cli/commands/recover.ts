@@ -34,7 +34,7 @@ export const spec: CommandSpec = {
   },
   notes: [
     'The source is only read. Everything after the point is undone in the new system, including deletions, suspensions, blocks and password changes. Erased content does not come back.',
-    'The new system sends no email, Web Push notifications or webhooks until you run "starling outbound allow". Its event log has a new id, as after a restore.',
+    'The new system sends no email, Web Push notifications or webhooks, and does not federate, until you run "starling outbound allow". Its event log has a new id, as after a restore.',
     'If the command is interrupted, run it again. To recover into a cluster, recover into a directory, and then use "starling move".',
   ],
 };

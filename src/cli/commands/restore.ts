@@ -15,7 +15,7 @@ export const spec: CommandSpec = {
   environment: ['media'],
   settingDescriptions: { media: 'the media store to restore the images to (default: media in the data directory)' },
   notes: [
-    'The restored system sends email, Web Push notifications and webhooks as soon as it starts. To test a backup, or to restore it only up to a certain time, use "starling recover".',
+    'The restored system sends email, Web Push notifications and webhooks as soon as it starts, and federates if you start it with --federation. To test a backup, or to restore it only up to a certain time, use "starling recover".',
     'If a restore is interrupted, run it again. The next start loads the snapshot of the read models, or rebuilds them from the event log if it is missing, damaged or from another version. /readyz returns 503 until they have caught up.',
     "The restored event log gets a new id. Starling rejects positions and cursors from before the restore, because they could refer to events that were lost. It also rejects a DATABASE_URL that contains the old log's read models: use a different database, or drop the schemas that the error message lists.",
   ],

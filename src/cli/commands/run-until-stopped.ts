@@ -15,6 +15,7 @@ import { aborted } from '../terminal/interrupts.ts';
 import { duration } from '../terminal/progress.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { requireClusterSettings } from '../../config/cluster-settings.ts';
+import { describeFederation } from '../output/federation.ts';
 
 /** Runs a node until the process is interrupted or crashes. Returns the exit code. */
 export async function runUntilStopped(
@@ -73,7 +74,13 @@ export async function runUntilStopped(
   return crash.exitCode();
 }
 
-function printBanner(terminal: Terminal, { id, roles, url }: Node, config: Config, seconds: number, extraLines: readonly string[]): void {
+function printBanner(
+  terminal: Terminal,
+  { id, roles, url, directory }: Node,
+  config: Config,
+  seconds: number,
+  extraLines: readonly string[],
+): void {
   const role = roles.length === allRoles.length ? '' : `: node ${id}, ${roles.join(' + ')}`;
   const ready = `${terminal.bold('Starling is ready')} ${terminal.dim(`(${duration(seconds)})`)}${role}`;
   if (url === undefined) return terminal.print(ready);
@@ -86,7 +93,7 @@ function printBanner(terminal: Terminal, { id, roles, url }: Node, config: Confi
     config.backendOnly ? `  Moderation ${site}/moderation` : `  Site       ${site}/`,
     `  GraphiQL   ${url}/graphiql`,
     `  GraphQL    ${url}/graphql  (HTTP and WebSocket)`,
-    ...(config.federation ? [`  Federation @name@${new URL(config.publicUrl!).host}  (test it with: npx starling federation check)`] : []),
+    ...describeFederation(config, directory.path),
     `  Health     ${url}/healthz  and ${url}/readyz`,
     `  Metrics    ${url}/metrics`,
     `  Memory     up to ${config.timelineMemoryMb} MB for timelines, including ${Math.min(config.postsMemoryMb, config.timelineMemoryMb)} MB for posts  (--timeline-memory)`,

@@ -31,7 +31,7 @@ export async function describeSetup(config: Config, runJob: (request: ControlReq
 }
 
 /** In a checkout, or in a project that depends on Starling, `starling` is not on the PATH. */
-function programName(): string {
+export function programName(): string {
   const program = process.argv[1]!;
   return ['bin/starling.js', 'node_modules/.bin/starling'].some((path) => resolve(path) === program) ? 'npx starling' : shellWord(program);
 }
