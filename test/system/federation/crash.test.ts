@@ -10,14 +10,15 @@ import { endOrphans, startStarling } from '../../support/starling-process.ts';
 import { signUp } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
 
-test('kill -9 loses no delivery and no acknowledged activity', async () => {
+test('kill -9 loses no delivery, acknowledged activity or imported follow', async () => {
   const [peer, origin, dataDirectory] = [await startScriptedPeer(), (await freeOrigins(1))[0]!, await freshData('crash')];
-  const start = () => startStarling({ dataDirectory, args: federationArgs(origin, [peer.origin]) });
+  const listed = await startScriptedPeer();
+  const start = () => startStarling({ dataDirectory, args: federationArgs(origin, [peer.origin, listed.origin]) });
   let server = await start();
   onTestFinished(async () => {
     await server.stop();
     await endOrphans(dataDirectory);
-    peer.stop();
+    for (const each of [peer, listed]) each.stop();
   });
   const [[ada], bob] = [await signUp(origin, 'ada'), peer.user('bob')];
   await bob.send({ origin }, 'Follow', `${origin}/users/ada`);
@@ -29,15 +30,19 @@ test('kill -9 loses no delivery and no acknowledged activity', async () => {
   await ada.post('Queued');
   const { id, object } = (await eventually(() => interrupted, 'a delivery is in progress')) as Json;
   const reply = bob.note('Acknowledged', { inReplyTo: object.id, ...mentioning(`${origin}/users/ada`) });
+  const accounts = ['cy', 'dee', 'eve'].map((name) => `{ address: "${listed.user(name).handle}" }`);
+  listed.intercept = () => true;
+  await ada.act('importAccountList', `kind: FOLLOWS, accounts: [${accounts.join()}]`);
   await Promise.all([bob.send({ origin }, 'Create', reply), ada.post('Only in the log')]);
   await server.kill();
   await endOrphans(dataDirectory);
 
-  peer.intercept = undefined;
+  peer.intercept = listed.intercept = undefined;
   server = await start();
   await expect
     .poll(() => peer.received.map(summarize), { timeout: 60_000 })
     .toEqual(['Create Being sent', 'Create Queued', 'Create Only in the log']);
   expect(peer.received[0]!['id'], 'the receiver can recognize a repeated delivery').toBe(id);
   expect(await repliesTo(ada, first.id)).toMatchObject([{ text: 'Acknowledged' }]);
+  await expect.poll(() => listed.received.map(summarize), { timeout: 90_000 }).toEqual(['Follow', 'Follow', 'Follow']);
 });

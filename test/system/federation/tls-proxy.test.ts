@@ -11,7 +11,7 @@ import { startFedify } from '../../support/federation/fedify.ts';
 import { arrivesAtHome } from '../../support/federation/reads.ts';
 import { isNginxMissing, launchNginx, nginxSkipNote } from '../../support/nginx.ts';
 import { readPage } from '../../support/page-links.ts';
-import { startStarling } from '../../support/starling-process.ts';
+import { startStarling, runStarling } from '../../support/starling-process.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { signUp } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -37,8 +37,9 @@ async function startBehindProxy() {
   const { ca, server } = await createCertificates(folder);
   const [ownPort, peerPort, fedifyPort] = await freePorts(3);
   const [origin, peerOrigin] = [`https://localhost:${ownPort}`, `https://localhost:${peerPort}`];
+  const dataDirectory = await tempDir('data');
   const starling = await startStarling({
-    dataDirectory: await tempDir('data'),
+    dataDirectory,
     args: ['--federation', '--public-url', origin, '--federation-origins', peerOrigin],
     env: { NODE_EXTRA_CA_CERTS: ca, STARLING_TRUST_PROXY: '127.0.0.1' },
   });
@@ -58,15 +59,19 @@ async function startBehindProxy() {
   );
   trustInFetch(await readFile(ca));
   await eventually(() => fetch(`${origin}/actor`).catch(() => false), 'nginx listens');
-  return { origin, fedify, directUrl: starling.url };
+  return { origin, fedify, dataDirectory, directUrl: starling.url };
 }
 
 test('through a TLS proxy, ada talks with a server that requires signed GETs', async ({ skip }) => {
   skip(isNginxMissing, nginxSkipNote);
-  const { origin, fedify, directUrl } = await startBehindProxy();
+  const { origin, fedify, dataDirectory, directUrl } = await startBehindProxy();
   const [[ada], adaUri] = [await signUp(directUrl, 'ada'), `${origin}/users/ada`];
   const unsigned = async (url: URL | string) => (await fetch(url, { headers: { accept: 'application/activity+json' } })).status;
   expect(await unsigned(fedify.uri)).toBe(401);
+  expect(await runStarling(['federation', 'check', fedify.handle, '--data', dataDirectory])).toMatchObject({
+    exitCode: 0,
+    output: expect.stringContaining('has a valid certificate'),
+  });
 
   const { resolve } = await ada.ask(`{ resolve(text: "${fedify.handle}") { user { name } } }`);
   expect(resolve.user).toEqual({ name: 'Fay' });

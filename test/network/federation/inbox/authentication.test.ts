@@ -9,6 +9,7 @@ import { homePosts, readPost, relatedHandles, repliesTo } from '../../../support
 import { generateKeys, mentioning } from '../../../support/federation/scripted-peer.ts';
 import type { ScriptedPeer, ScriptedUser } from '../../../support/federation/scripted-peer.ts';
 import { useScriptedSite } from '../../../support/federation/scripted-site.ts';
+import { Authenticator } from '../../../../src/network/federation/inbox/authenticator.ts';
 
 const { system, peer, other, ada, ben, uriOf, follow, requestFollow, lastCommit } = await useScriptedSite();
 const { services } = system;
@@ -221,6 +222,30 @@ describe('bad input', () => {
     expect([(await post(body)).status, (await post('{')).status]).toEqual([401, 400]);
     const { status, headers } = await post(body);
     expect([status, headers.get('retry-after')]).toEqual([429, '60']);
+  });
+
+  test("is throttled for one server only, once it exceeds that server's limit", async () => {
+    const authenticator = new Authenticator(services.federation.client, { ...services.clock, monotonicMs: () => 0 });
+    const authenticatorFor = ({ sign, uri }: ScriptedUser) => {
+      const request = { method: 'GET', origin: system.origin, target: '/inbox', headers: sign(`${system.origin}/inbox`), subnet: '' };
+      return () => authenticator.authenticate(services, request, uri);
+    };
+    const [flood, calm] = [authenticatorFor(peer.user('flood')), authenticatorFor(other.user('calm'))];
+    await flood();
+    await Promise.all(Array.from({ length: limits.inboxPerMinuteMax - 1 }, flood));
+    await expect(flood()).rejects.toMatchObject({ status: 429 });
+    await expect(calm()).resolves.toMatchObject({ uri: `${other.origin}/users/calm` });
+  });
+
+  test('cannot create accounts without a limit', async () => {
+    const { newAccounts } = services.federation;
+    Object.assign(services.federation, { newAccounts: new MinuteCounter(services.clock, 1) });
+    onTestFinished(() => void Object.assign(services.federation, { newAccounts }));
+    const statuses: number[] = [];
+    for (const user of [peer.user('first'), peer.user('second'), peer.user('first'), other.user('third')])
+      statuses.push(await postSigned(user, JSON.stringify(user.activity('Follow', uriOf(ada)))));
+    expect(statuses).toEqual([202, 503, 202, 202]);
+    await system.settled();
   });
 
   test('cannot keep more than a few key fetches open', async () => {
