@@ -2,8 +2,11 @@ import { limits } from '../config/limits.ts';
 import { type FollowsFile, readFollows } from './follows-file.ts';
 import { ImportFileError } from './text/import-file-error.ts';
 import type { FileUser } from './users.ts';
+import type { RemoteAccounts } from './personal/remote-accounts.ts';
 
 export interface CheckContext {
+  /** If present, an address means the account on its own server, and never a local user with the same name. */
+  readonly remoteAccounts?: RemoteAccounts | undefined;
   readonly signal: AbortSignal;
   /** Called with the number of rows in each batch. */
   count(rows: number): void;

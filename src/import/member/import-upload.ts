@@ -16,6 +16,7 @@ import { identifyUpload } from './identify.ts';
 import type { GatewayCalls, ImageResult, ReaderJob } from './protocol.ts';
 import { restrictPosts } from './restrict-posts.ts';
 import { skipReasonOf } from './skip-reasons.ts';
+import { RemoteAccounts } from '../personal/remote-accounts.ts';
 
 /** Commands per message. The gateway handles each message in one turn of its event loop. */
 const inFlight = 16;
@@ -53,8 +54,11 @@ export async function importUpload(
 
   onProgress({ phase: 'reading', done: 0, total: 0 });
   const request = { ...(await identifyUpload(job, signal)), author: job.handle, passwordHash: noPassword, seed: 1, inFlight };
-  const files = await checkFiles(request, { signal, count: () => undefined });
+  const remoteAccounts = job.federates && job.server === undefined ? new RemoteAccounts(job.host) : undefined;
+  const files = await checkFiles(request, { signal, count: () => undefined, remoteAccounts });
   const skipped: ImportReport['skipped'] = {};
+  for (const list of remoteAccounts?.batches() ?? [])
+    if (!(await gateway.importAccountList(list))) addCount(skipped, 'accounts', list.accounts.length);
   const posts =
     files.posts?.format === 'archive'
       ? await restrictPosts(files.posts, job, await context.readModels(), systemClock.now(), skipped)

@@ -11,6 +11,8 @@ import { type ImageUploader, openUploader } from '../images/intake.ts';
 import { MemberCommands, requireActive } from './commands.ts';
 import type { GatewayCalls, ImageResult } from './protocol.ts';
 import { runReader } from './reader.ts';
+import { importAccountList } from '../../network/federation/list-import/service.ts';
+import { isSiteFederating } from '../../network/model/fediverse.ts';
 
 type Ports = Parameters<typeof watchThrottle>[0] & Parameters<typeof openUploader>[0];
 
@@ -26,6 +28,7 @@ export async function importAsMember(task: ImportTask, ports: Ports, config: Pic
   const site = {
     host: new URL(context.clientInfo.publicUrl).host,
     namespace: ports.log.namespace,
+    federates: isSiteFederating(context.services),
     hasMediaStore: config.media !== undefined,
   };
   const throttle = await watchThrottle(ports);
@@ -63,6 +66,7 @@ function createCalls(task: ImportTask, throttle: Throttle, uploader: ImageUpload
     query: (statement) => database.transaction({ readOnly: true }, (db) => db.query(statement)),
     waitForReadModels: () => waitForReadModels(task),
     findExistingPosts: (ids) => uploader!.findExistingPosts(ids),
+    importAccountList: async (list) => (await importAccountList(context, list)).ok,
     checkImage: (path) => decode(() => uploader!.check(path)),
     async uploadImage(path, caption, purpose) {
       // A video counts as the number of the largest images that it would take to match its size.

@@ -6,6 +6,7 @@ import type { ImportOptions, ImportReport } from '../../network/reporting/import
 import type { Handle } from '../../platform/handle.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import type { ImageUploader } from '../images/intake.ts';
+import type { AccountListInput } from '../../network/federation/list-import/service.ts';
 
 // The messages between a gateway and the process that reads a member's archive. That process has no connections of its own.
 
@@ -17,6 +18,7 @@ export interface ReaderJob extends ImportOptions {
   /** The host of this site. */
   readonly host: string;
   readonly namespace: string;
+  readonly federates: boolean;
   readonly hasMediaStore: boolean;
 }
 
@@ -25,6 +27,8 @@ export type ImageResult<Value> = { readonly value: Value } | { readonly rejected
 /** What the reader asks the gateway to do. If one of these throws, the import ends. */
 export interface GatewayCalls extends Pick<CommandClient, 'sendAll'>, Pick<Queryable, 'query'>, Pick<ImageUploader, 'findExistingPosts'> {
   waitForReadModels(): Promise<void>;
+  /** Returns false if the list was refused. */
+  importAccountList(list: AccountListInput): Promise<boolean>;
   checkImage(path: string): Promise<ImageResult<void>>;
   uploadImage(path: string, caption: Caption, purpose: Purpose | undefined): Promise<ImageResult<Image>>;
 }

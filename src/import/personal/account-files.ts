@@ -14,6 +14,7 @@ import { quote } from '../users.ts';
 import { toLocalHandle, skippedAddress, readAddresses } from './addresses-file.ts';
 import type { AccountData, Profile } from './archived-account.ts';
 import { readLists, requireListTitle } from './lists-file.ts';
+import type { AddressListKind } from './remote-accounts.ts';
 
 /**
  * Reads the files next to an `outbox.json`.
@@ -46,12 +47,12 @@ export async function readAccount(
   const leftOut: Skipped[] = [];
   for (const { title, address } of listsFile ? await readLists(listsFile, originalTitles, reading) : []) {
     if (!lists.has(title)) lists.set(title, new Set());
-    const member = toLocalHandle(server, address);
+    const member = toLocalHandle(server, address, reading);
     if (member !== undefined) lists.get(title)!.add(member);
     else leftOut.push(skippedAddress('list members', server, address));
   }
 
-  const read = (name: string, kind: string) => readAddresses(folder.file(name), kind, server, reading);
+  const read = (name: string, kind: AddressListKind) => readAddresses(folder.file(name), kind, server, reading);
   const following = await read('following_accounts.csv', 'followed accounts');
   const followers = await read('followers.csv', 'followers');
   const blocked = await read('blocked_accounts.csv', 'blocked accounts');

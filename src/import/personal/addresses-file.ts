@@ -9,6 +9,7 @@ import { readBeginning } from '../text/lines.ts';
 import { readCells } from '../text/rows.ts';
 import { quote } from '../users.ts';
 import type { FollowOptions } from '../../network/graph/follow-options/events.ts';
+import type { AddressListKind } from './remote-accounts.ts';
 
 // Mastodon and Starling export follows, blocks and mutes with one address in each row, such as `ada@example.org`. Blocks have no header.
 
@@ -19,8 +20,9 @@ const addressColumn = 'account address';
 export type FollowOptionsByHandle = ReadonlyMap<Handle, Partial<FollowOptions>>;
 
 /** Returns undefined for an account on another server, because its handle may belong to someone else here. */
-export function toLocalHandle(server: string | undefined, address: string): Handle | undefined {
+export function toLocalHandle(server: string | undefined, address: string, { remoteAccounts }: ReadContext): Handle | undefined {
   const [, name = '', host = ''] = addressPattern.exec(address) ?? [];
+  if (remoteAccounts) return host.toLowerCase() === remoteAccounts.ownHost ? parseHandleInput(name) : undefined;
   // A Mastodon server at social.example.org may use addresses at example.org.
   return server !== undefined && `.${server}`.endsWith(`.${host.toLowerCase()}`) ? parseHandleInput(name) : undefined;
 }
@@ -39,7 +41,7 @@ export async function findAddressHeader(file: InputFile): Promise<Layout | undef
 /** @throws {ImportFileError} */
 export async function readAddresses(
   file: InputFile | undefined,
-  kind: string,
+  kind: AddressListKind,
   server: string | undefined,
   reading: ReadContext,
 ): Promise<{ handles: Handle[]; followOptions: FollowOptionsByHandle; leftOut: Skipped[] }> {
@@ -54,13 +56,15 @@ export async function readAddresses(
     for (const [index, row] of rows.entries()) {
       if (rowsToSkip-- > 0 || isCommentOrBlank(row)) continue;
       const address = reading.retain(file, row[header.indexOf(addressColumn)]?.trim() ?? '');
-      const handle = toLocalHandle(server, address);
+      const handle = toLocalHandle(server, address, reading);
       if (handle !== undefined) {
         handles.add(handle);
         const options = parseFollowOptions(header, row);
         if (Object.keys(options).length > 0) followOptions.set(handle, options);
-      } else if (addressPattern.test(address)) leftOut.push(skippedAddress(kind, server, address));
-      else {
+      } else if (addressPattern.test(address)) {
+        if (reading.remoteAccounts) reading.remoteAccounts.add(kind, address, parseFollowOptions(header, row));
+        else leftOut.push(skippedAddress(kind, server, address));
+      } else {
         // Concatenated files repeat their header.
         header = row.map(columnName);
         if (!header.includes(addressColumn))

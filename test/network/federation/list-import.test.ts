@@ -8,6 +8,8 @@ import type { FederatedSystem } from '../../support/federation/system.ts';
 import { signUp } from '../../support/user-client.ts';
 import type { UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
+import { outbox, zipped } from '../../support/archives.ts';
+import { importClient } from '../../support/import-client.ts';
 
 let system: FederatedSystem;
 let peer: ScriptedPeer;
@@ -70,6 +72,28 @@ test('a follow list reaches remote and local accounts but no namesake, and repor
   expect(await runUntil(ada)).toMatchObject({ importedCount: 3 });
   await system.settled();
   expect(peer.received.map(({ type, object }) => `${type} ${object}`)).toEqual([`Follow ${bob.uri}`, `Follow ${down.uri}`]);
+});
+
+test("an archive's follows and blocks reach the accounts on their own servers, and no namesake", async () => {
+  const [mover] = await signUp(system.origin, 'mover', 'friend', 'rival', 'neighbor');
+  const [friend, rival] = [peer.user('friend'), peer.user('rival')];
+  const archive = await zipped({
+    'actor.json': JSON.stringify(peer.user('mover').document),
+    'outbox.json': outbox('mover', { content: 'Old post' }),
+    'following_accounts.csv': `Account address,Show boosts\n${friend.handle},false\nneighbor@${system.host},true\n`,
+    'blocked_accounts.csv': `${rival.handle}\n`,
+  });
+  const { imported, skipped } = await importClient(system.origin, mover.token).run(archive);
+  expect([imported.follows, skipped.accounts]).toEqual([1, undefined]);
+  expect(await runUntil(mover)).toMatchObject({ importedCount: 2, failures: [] });
+  expect(await relatedHandles(mover, 'following')).toEqual(['neighbor']);
+  const relationTo = async (handle: string) =>
+    (await mover.ask(`{ user(handle: "${handle}") { viewerBlocks viewerFollowOptions { hideReposts } } }`)).user;
+  expect(await Promise.all([friend.handle, rival.handle, 'rival'].map(relationTo))).toMatchObject([
+    { viewerFollowOptions: { hideReposts: true } },
+    { viewerBlocks: true },
+    { viewerBlocks: false },
+  ]);
 });
 
 test('follows wait for the rate limit, while blocks and mutes continue', async () => {

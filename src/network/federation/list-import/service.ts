@@ -10,7 +10,7 @@ import { addEntries, deleteEntries, findListImport } from './queries.ts';
 import type { ListImport, ListKind } from './queries.ts';
 import { continueImport } from './task.ts';
 
-interface AccountListInput {
+export interface AccountListInput {
   readonly kind: ListKind;
   readonly accounts: readonly { readonly address: string; readonly hideReposts?: boolean | null; readonly notify?: boolean | null }[];
 }

@@ -38,7 +38,8 @@ export function ImportData() {
       <p>{t('import.intro')}</p>
       {isRunning && <ImportProgress progress={latest?.progress} />}
       <div aria-live="polite">{!isRunning && latest && <ImportSummary latest={latest} />}</div>
-      {site.federates && <ListImportReport />}
+      {/* An archive can start a list import, so the report is loaded again when the archive is done. */}
+      {site.federates && <ListImportReport key={isRunning} />}
       {problem && <p role="alert">{problem}</p>}
       {/* The form stays mounted, so that it keeps the file and shows the error if the upload fails. */}
       <div hidden={isRunning}>{status.value ? <ImportForm bytesMax={status.value.bytesMax} /> : !problem && <Spinner />}</div>
