@@ -10,6 +10,7 @@ import type { Member } from '../support/moderated-site.ts';
 import { eventually } from '../support/wait-for.ts';
 import { openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
+import { outbox, zipped } from '../support/archives.ts';
 
 const peer = await startScriptedPeer();
 afterAll(() => peer.stop());
@@ -161,6 +162,22 @@ describe.skipIf((await findBrowser()) === undefined)('federation on a phone (ski
     await window.locator('.chat textarea').fill('Lunch?');
     await click(window, 'Send');
     expect((await delivered('Create', 'Lunch?'))['object'].to).toEqual([cat.uri]);
+    await window.follow(`${origin}/messages`);
+    await inspect(window, 'remote-inbox', '.inbox-names .remote-handle');
+    expect(await window.locator('.inbox-names b').evaluate((name) => name.scrollWidth - name.clientWidth)).toBe(0);
+  });
+
+  test('an archive import shows the progress of its remote follows', async () => {
+    const [window, friend] = [await open(await join(), '/settings/data'), peer.user('friend')];
+    const buffer = await zipped({
+      'outbox.json': outbox('ann', { content: 'Old post' }),
+      'following_accounts.csv': `Account address\n${friend.handle}\nmissing@${peer.host}\n`,
+    });
+    await window.locator('.import-file input').setInputFiles({ name: 'archive.zip', mimeType: 'application/zip', buffer });
+    await window.locator('input[value=original]').check();
+    await click(window, 'Start import');
+    await inspect(window, 'remote-archive', `.import-failures >> text=missing@${peer.host}`);
+    expect(await delivered('Follow', friend.uri)).toMatchObject({ object: friend.uri });
   });
 
   test('keeping an account local ends remote follows and removes its address', async () => {

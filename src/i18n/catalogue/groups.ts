@@ -155,4 +155,12 @@ export const groupsTexts = {
     ja: '{name}さんがグループを退出しました',
     ar: 'غادر {name} المجموعة',
   },
+  'groups.remoteHint': {
+    en: 'Members on other servers will not see this change.',
+    de: 'Mitglieder auf anderen Servern sehen diese Änderung nicht.',
+    es: 'Los miembros de otros servidores no verán este cambio.',
+    fr: 'Les membres des autres serveurs ne verront pas ce changement.',
+    ja: '他のサーバーのメンバーにはこの変更は表示されません。',
+    ar: 'لن يرى الأعضاء على الخوادم الأخرى هذا التغيير.',
+  },
 } as const satisfies Texts;

@@ -58,6 +58,15 @@ test('a reply does not bring back a member who has left', async () => {
   expect(await messageTexts(ben, 'ada', remote.handle)).toEqual([]);
 });
 
+test('replies reach nobody after all local members have left, even if their parent is unknown', async () => {
+  const { id, remote, reply } = await startGroup('gus');
+  for (const member of [ada, ben]) await member.act('leaveGroup', `id: "${id}"`);
+  await reply('Hello?', ada, ben);
+  await remote.send(system, 'Create', remote.note('Anyone?', { inReplyTo: `${peer.origin}/unknown`, to: [ada, ben].map(uriOf), cc: [] }));
+  await reply('Only for Ada', ada);
+  expect([await messageTexts(ada, 'ben', remote.handle), await messageTexts(ada, remote.handle)]).toEqual([[], ['Only for Ada']]);
+});
+
 test('a reply that addresses someone new reaches them in a separate conversation', async () => {
   const { remote, reply, lastMessage } = await startGroup('fay');
   await reply('Ask Cyd', ada, ben, cyd);

@@ -47,6 +47,7 @@ async function deliver(services: FederatingServices, context: Context, note: Not
       ...details,
       messageId: parseMessageId(idOf(copy))!,
       text: note.text,
+      isReply: note.parentUri !== undefined && copy === '',
       ...(parent && { inReplyTo: parent.id }),
     });
   // A duplicate must take the same path as the original, even if a block has begun or ended since.

@@ -21,6 +21,13 @@ export async function resolveConversationId(database: Queryable, members: readon
   return latest.hasChanged ? successorIdOf(latest.id) : latest.id;
 }
 
+const newestGroupsMax = 10;
+
+export async function findNewestGroups(database: Queryable, member: UserId): Promise<ConversationId[]> {
+  const text = `select id from ${live}.conversations own join ${live}.conversation_groups using (id) where user_id = $1 order by own.place desc limit $2`;
+  return (await database.query<{ id: ConversationId }>({ text, values: [member, newestGroupsMax] })).map(({ id }) => id);
+}
+
 export async function findFormerMembers(database: Queryable, id: ConversationId): Promise<UserId[]> {
   const text = `select user_id from ${live}.group_members where conversation = $1 and not is_member`;
   return (await database.query<{ user_id: UserId }>({ text, values: [id] })).map((row) => row.user_id);

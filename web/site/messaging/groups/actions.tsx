@@ -38,6 +38,7 @@ interface GroupDialogProps {
 
 export function GroupDialog({ action, details, onChanged, onClose }: GroupDialogProps) {
   const { id, group } = details;
+  const remoteHint = details.others.some(({ remote }) => remote) && <p>{t('groups.remoteHint')}</p>;
   const finish = () => {
     onChanged();
     onClose();
@@ -58,6 +59,7 @@ export function GroupDialog({ action, details, onChanged, onClose }: GroupDialog
       <Dialog title={t('groups.leave')} onClose={onClose}>
         <Form submit={t('groups.leave')} kind="danger" onSubmit={() => mutate(leaveGroupMutation, { id }).then(finish)}>
           <p>{t('groups.leaveHint')}</p>
+          {remoteHint}
         </Form>
       </Dialog>
     );
@@ -74,6 +76,7 @@ export function GroupDialog({ action, details, onChanged, onClose }: GroupDialog
           <input class="input" name="name" dir="auto" autocomplete="off" defaultValue={current} />
           <small>{t('groups.nameHint')}</small>
         </label>
+        {remoteHint}
       </Form>
     </Dialog>
   );

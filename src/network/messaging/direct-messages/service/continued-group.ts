@@ -2,24 +2,37 @@ import { userIdOf } from '../../../../events/ids.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { parseAccountInput } from '../../../model/lookups.ts';
-import { findFormerMembers } from '../../groups/queries.ts';
-import { parseMessageId } from '../events.ts';
+import { findFormerMembers, findNewestGroups } from '../../groups/queries.ts';
 import type { ConversationRow } from '../queries/conversations.ts';
 import { findMessage } from '../queries/messages.ts';
 import { getConversation } from './conversations.ts';
+import type { ConversationId, MessageId } from '../events.ts';
 
 /**
  * Other servers know a conversation only by its recipients, which no longer identify a group after someone has joined or left. A reply
- * therefore continues its parent's group if it addresses all current members, and otherwise only former ones.
+ * therefore continues its parent's group if it addresses all current members, and otherwise only former ones. If the parent is deleted or has
+ * not arrived, the sender's newest groups are tried.
  */
-export async function findContinuedGroup(context: Context, to: readonly string[], inReplyTo = ''): Promise<ConversationRow | undefined> {
-  const { services } = context;
-  const parentId = parseMessageId(inReplyTo);
-  const parent = parentId && (await findMessage(services, viewerOf(context), parentId));
-  const conversation = parent && (await getConversation(context, { id: parent.conversationId }));
-  if (!conversation?.group) return undefined;
-  const addressed = to.flatMap((handle) => parseAccountInput(handle) ?? []).map((handle) => userIdOf(handle, services.namespace));
-  const members = new Set([...conversation.otherIds, ...(await findFormerMembers(services.database, conversation.id))]);
-  const isMatch = conversation.reachable.every((user) => addressed.includes(user)) && addressed.every((user) => members.has(user));
-  return isMatch ? conversation : undefined;
+export async function findContinuedGroup(
+  context: Context,
+  to: readonly string[],
+  inReplyTo: string | undefined,
+): Promise<ConversationRow | undefined> {
+  const { database, namespace } = context.services;
+  const addressed = to.flatMap((handle) => parseAccountInput(handle) ?? []).map((handle) => userIdOf(handle, namespace));
+  for (const id of await findCandidates(context, inReplyTo)) {
+    const conversation = await getConversation(context, { id });
+    if (!conversation?.group || !conversation.reachable.every((user) => addressed.includes(user))) continue;
+    const members = new Set([...conversation.otherIds, ...(await findFormerMembers(database, id))]);
+    // A reply to one former member alone is meant for them.
+    const isToGroup = addressed.length > 1 || conversation.otherIds.includes(addressed[0]!);
+    if (isToGroup && addressed.every((user) => members.has(user))) return conversation;
+  }
+  return undefined;
+}
+
+async function findCandidates(context: Context, inReplyTo: string | undefined): Promise<ConversationId[]> {
+  if (inReplyTo === undefined) return findNewestGroups(context.services.database, viewerOf(context));
+  const parent = await findMessage(context.services, viewerOf(context), inReplyTo as MessageId);
+  return parent ? [parent.conversationId] : [];
 }

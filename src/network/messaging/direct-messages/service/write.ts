@@ -81,8 +81,15 @@ export async function sendMessage(context: Context, input: SendMessageInput): Pr
 }
 
 /** Like `sendMessage`, for a remote user's message that federation has already converted and shortened. */
-export async function receiveMessage(context: Context, to: readonly string[], message: Omit<MessageSent, 'type' | 'to'>): Promise<Result> {
-  const conversation = (await findContinuedGroup(context, to, message.inReplyTo)) ?? (await findDestination(context, { to }));
+export async function receiveMessage(
+  context: Context,
+  to: readonly string[],
+  { isReply, ...message }: Omit<MessageSent, 'type' | 'to'> & { readonly isReply: boolean },
+): Promise<Result> {
+  const group = isReply ? await findContinuedGroup(context, to, message.inReplyTo) : undefined;
+  // The sender cannot know that everyone else has left.
+  if (group && !canWrite(group)) return { ok: true };
+  const conversation = group ?? (await findDestination(context, { to }));
   if (conversation === undefined) return fail('user-not-found', 'to');
   const addressees = findAddressees(context, conversation, { shownMembers: to });
   const command: SendMessage = {
