@@ -37,12 +37,17 @@ async function syncUnknown(services: FederatingServices, uris: readonly string[]
   for (const uri of uris) if ((await findRemoteObjects(services.database, uri)).length === 0) await syncPosts(services, [uri]);
 }
 
-/** Nobody delivers the edits and deletions of a post that was only fetched, unless a local user follows its author. */
+/**
+ * The posts whose edits and deletions nobody would deliver. Those that address a local user are left out, because a server that hides them behind
+ * status 404 would make them look deleted.
+ */
 async function findUnwatchedInThread(db: Queryable, id: PostId): Promise<string[]> {
   const text = `with thread as (select coalesce((select thread_id from ${live}.thread_links where post_id = $1), $1) as id)
     select uri from (table thread union all select post_id from ${live}.thread_links where thread_id = (table thread)) members
     join ${live}.posts using (id) join ${live}.remote_objects using (id)
-    where history and not exists (select from ${live}.follows where followee = posts.author_id)
+    where not exists (select from ${live}.follows where followee = posts.author_id)
+      and not exists (select from ${live}.mentions where post_id = posts.id and strpos(handle, '@') = 0)
+      and not exists (select from ${live}.users where users.id = parent_author_id and host is null)
     order by id = $1 desc, random() limit ${limits.remoteBackfillMax}`;
   return (await db.query<{ uri: string }>({ text, values: [id] })).map(({ uri }) => uri);
 }
