@@ -53,7 +53,7 @@ describe.skipIf((await findBrowser()) === undefined)("the operator's federation 
     await click('Block or allow');
     await window.getByLabel('Reason').fill('Spam');
     await click('Save');
-    await window.getByText('Their follows of your members1').waitFor();
+    await window.getByText('Follows from them to your members1').waitFor();
     expect(await window.getByLabel('Reason').inputValue()).toBe('Spam');
     expect((await root.ask('{ domainPolicy { rules { domain } } }')).domainPolicy.rules).toEqual([]);
     await click('Confirm');

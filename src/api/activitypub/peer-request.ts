@@ -32,7 +32,13 @@ export function toRefusal({ maskError }: NetworkServices, error: unknown): Refus
       message: 'An actor or an object of the activity could not be fetched or is invalid.',
     };
   const { message, extensions: { code, retryAfterMs } = {} } = maskError(error);
-  return { status: statuses[String(code)] ?? 503, message, ...(typeof retryAfterMs === 'number' && { retryAfterMs }) };
+  const status = statuses[String(code)];
+  // The messages of outages address a user, but this one is read by another server's operator.
+  return {
+    status: status ?? 503,
+    message: status ? message : `This server is temporarily unavailable (${String(code)}).`,
+    ...(typeof retryAfterMs === 'number' && { retryAfterMs }),
+  };
 }
 
 export function sendRefusal(reply: FastifyReply, { status, message, retryAfterMs = status === 429 ? 60_000 : 0 }: Refusal): FastifyReply {

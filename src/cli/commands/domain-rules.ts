@@ -149,10 +149,12 @@ async function change<Outcome extends RuleChangeOutcome>(
   const dryRun = args.switches.has('dry-run');
   const outcome = await context.doJob(job, { ...input, dryRun }, await adminJobTarget(args));
   const { accounts, incomingFollows, outgoingFollows } = outcome.impact;
-  const lines = [`${dryRun ? 'Would make' : 'Made'} ${counted(outcome.changes, 'change')}.`];
+  const lines = [`${dryRun ? 'Would make' : 'Made'} ${counted(outcome.changes, 'change')} to the domain rules.`];
   if (dryRun || accounts > 0)
     lines.push(
-      `This restricts ${counted(accounts, 'known account')}, with ${counted(incomingFollows, 'follow')} of your members and ${counted(outgoingFollows, 'follow')} by your members.`,
+      `This restricts ${counted(accounts, 'known account')}.`,
+      `  Follows from them to your members: ${incomingFollows}`,
+      `  Follows from your members to them: ${outgoingFollows}`,
     );
   return printResult(args, context, outcome, [...lines, ...describeMore(outcome)].join('\n'));
 }

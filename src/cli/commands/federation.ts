@@ -64,13 +64,15 @@ const peers: CommandModule = {
 
 const toDate = (time: number | null): string | null => (time === null ? null : new Date(time).toISOString());
 
-function describePeer({ host, accounts, backlog, failing, suspended, lastError, lastErrorAt, deliveredAt }: Peer): string {
-  const error =
-    lastErrorAt === null
-      ? ''
-      : `\n  ${failing ? 'last' : 'resolved'} error at ${formatMinute(lastErrorAt)} UTC: ${sanitizeLine(lastError ?? '')}`;
-  const delivery = deliveredAt === null ? '' : `\n  last delivery at ${formatMinute(deliveredAt)} UTC`;
-  return `${host}  ${counted(accounts, 'account')}, ${backlog} waiting${suspended ? ', suspended' : failing ? ', FAILING' : ''}${delivery}${error}`;
+function describePeer({ host, accounts, backlog, failing, suspended, lastError, lastErrorAt, deliveredAt, nextAttemptAt }: Peer): string {
+  const line = (name: string, time: number | null, detail = ''): string[] =>
+    time === null ? [] : [`  ${name} at ${formatMinute(time)} UTC${detail}`];
+  return [
+    `${host}  ${counted(accounts, 'account')}, ${backlog} waiting${suspended ? ', suspended' : failing ? ', FAILING' : ''}`,
+    ...line('last delivery', deliveredAt),
+    ...line('next attempt', nextAttemptAt),
+    ...line(failing ? 'last error' : 'resolved error', lastErrorAt, `: ${sanitizeLine(lastError ?? '')}`),
+  ].join('\n');
 }
 
 const retry: CommandModule = {

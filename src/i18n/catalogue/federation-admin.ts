@@ -306,7 +306,7 @@ export const federationAdminTexts = {
     ar: 'الحسابات التي ستُقيَّد',
   },
   'domains.incomingFollows': {
-    en: 'Their follows of your members',
+    en: 'Follows from them to your members',
     de: 'Sie folgen deinen Mitgliedern',
     es: 'Seguimientos a tus miembros',
     fr: 'Leurs abonnements à tes membres',
@@ -314,7 +314,7 @@ export const federationAdminTexts = {
     ar: 'متابعاتها لأعضائك',
   },
   'domains.outgoingFollows': {
-    en: 'Your members’ follows of them',
+    en: 'Follows from your members to them',
     de: 'Deine Mitglieder folgen ihnen',
     es: 'Seguimientos de tus miembros',
     fr: 'Abonnements de tes membres',
@@ -408,5 +408,13 @@ export const federationAdminTexts = {
     fr: 'Tout serveur peut se connecter, sauf si tu le suspends.',
     ja: '停止していないサーバーはすべて接続できます。',
     ar: 'يمكن لأي خادم الاتصال ما لم تعلّقه.',
+  },
+  'peers.resolvedError': {
+    en: 'Resolved error',
+    de: 'Behobener Fehler',
+    es: 'Error resuelto',
+    fr: 'Erreur résolue',
+    ja: '解消済みのエラー',
+    ar: 'خطأ تم حله',
   },
 } as const satisfies Texts;

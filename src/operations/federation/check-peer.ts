@@ -7,6 +7,7 @@ import { ignoreFetchFailure } from '../../network/federation/tasks/task.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { hostOfHandle } from '../../text/addresses.ts';
 import { counted } from '../../text/counted.ts';
+import { FetchFailed } from '../../network/federation/protocol/fetch-failed.ts';
 
 /** Some servers tolerate only five minutes. */
 const skewWarningMs = 60_000;
@@ -21,7 +22,9 @@ export async function checkPeer(client: FederationClient, clock: Clock, address:
       failed(
         'Lookup',
         `${address}: ${reasonOf(error)}`,
-        'Check the address, and that this machine can make outgoing HTTPS requests. A server on a private network must be in --federation-origins.',
+        error instanceof FetchFailed && error.kind === 'missing'
+          ? 'The server does not know this account. Check the address.'
+          : 'Check the address, and that this machine can make outgoing HTTPS requests. A server on a private network must be in --federation-origins.',
       ),
     ];
   }
@@ -40,10 +43,11 @@ export async function checkPeer(client: FederationClient, clock: Clock, address:
 async function checkClock(client: FederationClient, clock: Clock, address: string): Promise<Finding[]> {
   const host = hostOfHandle(address)!;
   const response = await client.get(webFingerUrl(client, address), {}).catch(ignoreFetchFailure);
+  const unknown = [warned('Clock', `${host} did not send its current time`, 'To compare clocks, name an account on a different server.')];
   // A cache may keep the date of the original response.
-  if (response === undefined || response.headers.age !== undefined) return [];
+  if (response === undefined || response.headers.age !== undefined) return unknown;
   const skewMs = Math.abs(Date.parse(response.headers.date ?? '') - clock.now());
-  if (Number.isNaN(skewMs)) return [];
+  if (Number.isNaN(skewMs)) return unknown;
   if (skewMs < skewWarningMs) return [passed('Clock', `agrees with ${host}`)];
   return [
     warned(

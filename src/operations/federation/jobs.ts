@@ -9,6 +9,7 @@ import { normalizeAddress } from '../../text/addresses.ts';
 import { asOperator, toJobError } from '../admin/as-operator.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { checkFederation } from './check.ts';
+import { parseDomain } from '../../text/domain-rule.ts';
 
 export const checkFederationJob = defineJob('check-federation', { address: optional(textArg) }, async (node, input, { signal }) => {
   const address = normalizeAddress(input.address ?? '');
@@ -25,6 +26,8 @@ export const listPeersJob = defineJob('list-peers', { search: optional(textArg) 
 export const retryDeliveriesJob = defineJob('retry-deliveries', { host: optional(textArg) }, async (node, { host }, context) => {
   const result = await retryDeliveries(asOperator(node, context), host ?? null);
   if (!result.ok) throw toJobError(result);
+  if (host && result.servers === 0 && !(await listPeers(asOperator(node, context), host)).some((peer) => peer.host === parseDomain(host)))
+    throw new JobFailed('NOT_FOUND', `${JSON.stringify(host)} is not a known server: see "starling federation peers"`);
   return { servers: result.servers };
 });
 

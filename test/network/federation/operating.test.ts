@@ -72,6 +72,11 @@ test.for([503, 429])('shows the backlog and the error after status %i, and retri
   expect(JSON.stringify(peer.received)).toContain(`Delayed by ${status}`);
 });
 
+test('retrying an unknown server is an error, but retrying an idle one is not', async () => {
+  await expect(runJob('retry-deliveries', { host: 'typo.example' })).rejects.toMatchObject({ code: 'NOT_FOUND' });
+  await expect(runJob('retry-deliveries', { host: peer.host })).resolves.toHaveProperty('servers');
+});
+
 test('the status warns when most servers reject deliveries, and the metrics count them', async () => {
   await system.services.database.query({
     text: `insert into starling.federation_peers (host, last_error, last_error_at) select n || '.invalid', 'status 401', now() from generate_series(1, 3) n`,

@@ -1,10 +1,9 @@
-import { t } from '../../../base/texts.ts';
+import { t, locale } from '../../../base/texts.ts';
 import { execute } from '../../../base/api.ts';
 import type { DomainRule, Peer } from './operations.generated.ts';
 import { findDomainRulesQuery, retryDeliveriesMutation } from './operations.generated.ts';
 import { useEffect, useState } from 'preact/hooks';
 import { Form } from '../../../ui/form.tsx';
-import { fullTime } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { Empty } from '../../components/empty.tsx';
 import type { Reload } from '../../components/query.tsx';
@@ -13,6 +12,8 @@ import { Fact } from './fact.tsx';
 import { RuleDialog, newRule } from './rule-dialog.tsx';
 
 const refreshMs = 5_000;
+const timeFormat = new Intl.DateTimeFormat(locale, { month: 'short', day: 'numeric', hour: 'numeric', minute: 'numeric' });
+const shortTime = (time: string): string => timeFormat.format(new Date(time));
 
 export function PeerList({ peers, reload }: { readonly peers: readonly Peer[]; readonly reload: Reload }) {
   // The dialog is not inside a card, because a refresh can reorder the cards.
@@ -68,9 +69,9 @@ function PeerState({ host, accounts, backlog, failing, suspended, lastError, las
       <dl class="federation-facts">
         <Fact name={t('peers.accounts')} value={accounts} />
         <Fact name={t('peers.backlog')} value={backlog} />
-        {deliveredAt && <Fact name={t('peers.delivered')} value={fullTime(deliveredAt)} />}
-        {nextAttemptAt && <Fact name={t('peers.nextAttempt')} value={fullTime(nextAttemptAt)} />}
-        {lastErrorAt && <Fact name={t('peers.lastError')} value={fullTime(lastErrorAt)} />}
+        {deliveredAt && <Fact name={t('peers.delivered')} value={shortTime(deliveredAt)} />}
+        {nextAttemptAt && <Fact name={t('peers.nextAttempt')} value={shortTime(nextAttemptAt)} />}
+        {lastErrorAt && <Fact name={failing ? t('peers.lastError') : t('peers.resolvedError')} value={shortTime(lastErrorAt)} />}
       </dl>
       {lastError && (
         <p class="mod-quote" dir="ltr">
