@@ -42,7 +42,7 @@ export const federationErrorTexts = {
     ar: 'هذا الموقع غير متصل بخوادم أخرى.',
   },
   'error.localOnly': {
-    en: 'To reach other servers, turn off “Keep my account local” in your privacy settings.',
+    en: 'You chose to keep your account local. To reach other servers, change that in your privacy settings.',
     de: 'Dein Konto bleibt auf dieser Website. Ändere das in den Privatsphäre-Einstellungen, um andere Server zu erreichen.',
     es: 'Tu cuenta se limita a este sitio. Cámbialo en los ajustes de privacidad para llegar a otros servidores.',
     fr: 'Ton compte est limité à ce site. Modifie tes paramètres de confidentialité pour joindre d’autres serveurs.',
