@@ -11,6 +11,7 @@ const exemptions = {
   'content/posts/position-queries.ts': 'converts between ids, positions and times, and returns no content',
   'content/threads/export.ts': 'the URLs of replies that the user has hidden',
   'federation/expiry/queries.ts': 'finds posts to delete, and shows nothing to a viewer',
+  'federation/fetches/backfill.ts': 'finds posts to fetch again from their own servers, and shows nothing to a viewer',
   'federation/objects/queries.ts': 'converts URIs to ids, which the use cases then check',
   'feeds/directory/queries.ts': 'sorts members by their last post that is not followers-only',
   'feeds/notifications/new-posts.ts': 'the recipient follows the author',
