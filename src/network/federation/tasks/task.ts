@@ -5,7 +5,7 @@ import { shortHash } from '../actors/commands.ts';
 import { FetchFailed } from '../protocol/fetch-failed.ts';
 import type { FederatingServices } from '../server/services.ts';
 
-/** Durable background work, usually a fetch. A task runs at least once, and is retried if it throws. */
+/** Durable background work, usually a fetch. A task runs at least once, possibly on two gateways at the same time, and is retried if it throws. */
 export interface Task<Input> {
   /** Stored in the queue. */
   readonly name: string;
@@ -14,7 +14,7 @@ export interface Task<Input> {
 
 export interface TaskRequest<Input> {
   readonly input: Input;
-  /** One task runs at a time for each host, so that a slow server delays no other. */
+  /** A gateway runs one task at a time for each host, so that a slow server delays no other. */
   readonly host: string;
   /** The user whose deletion cancels the task. */
   readonly userId?: UserId;
@@ -40,7 +40,7 @@ export async function enqueueTasks<Input>(
     input: JSON.stringify(input),
     id: shortHash(JSON.stringify([task.name, input])),
   }));
-  // A task that has started may have read the old state already, so a second one waits behind it.
+  // A task that has started may have read the old state already, so a second one is queued.
   const started = 'select from starling.federation_tasks task where task.id = wanted.id and attempts > 0';
   const full = await database.query({
     name: 'enqueue-federation-tasks',
