@@ -22,7 +22,9 @@ const reported = { version: '4.5.0', api: 7 };
 
 export const instanceRoutes = [
   route('GET /api/v2/instance', null, async ({ context }) => instanceV2(await readSiteInfo(context), await loadContactAccount(context))),
-  route('GET instance', null, async ({ context }) => instanceV1(await readSiteInfo(context), await loadContactAccount(context))),
+  route('GET instance', null, async ({ context }) =>
+    instanceV1(await readSiteInfo(context), await loadContactAccount(context), await listKnownServers(context)),
+  ),
   route('GET instance/rules', null, async ({ context }) => toRules(await context.services.about.read())),
   route(
     'GET instance/extended_description',
@@ -63,7 +65,7 @@ function instanceV2(site: SiteInfo, contact: Account | null) {
   };
 }
 
-function instanceV1(site: SiteInfo, contact: Account | null) {
+function instanceV1(site: SiteInfo, contact: Account | null, servers: readonly string[]) {
   const { root, about, counts, isOpen, needsApproval } = site;
   const common = commonFields(site);
   return {
@@ -71,7 +73,7 @@ function instanceV1(site: SiteInfo, contact: Account | null) {
     uri: new URL(root).host,
     short_description: about.description,
     urls: { streaming_api: common.configuration.urls.streaming },
-    stats: { user_count: counts.users, status_count: counts.posts, domain_count: Math.max(1, counts.domains) },
+    stats: { user_count: counts.users, status_count: counts.posts, domain_count: Math.max(1, servers.length) },
     thumbnail: site.logoUrl ?? `${root}/preview.png`,
     registrations: isOpen,
     approval_required: needsApproval,

@@ -6,7 +6,7 @@ import { live } from '../../model/live-schema.ts';
 const cacheTtlMs = 60_000;
 const monthMs = 30 * 24 * 3_600_000;
 
-type Counts = Record<'users' | 'posts' | 'activeUsers' | 'domains', number>;
+type Counts = Record<'users' | 'posts' | 'activeUsers', number>;
 const cache = new WeakMap<NetworkServices, { readonly at: number; readonly counts: Promise<Counts> }>();
 
 export function getSiteCounts(services: NetworkServices): Promise<Counts> {
@@ -21,8 +21,7 @@ export function getSiteCounts(services: NetworkServices): Promise<Counts> {
 async function queryCounts({ database, clock }: NetworkServices): Promise<Counts> {
   const [counts] = await database.query<Counts>({
     text: `select count(*)::float8 as users, coalesce(sum(post_count), 0)::float8 as posts,
-        (select count(distinct user_id)::float8 from starling.sessions where coalesce(last_used_at, created_at) > $1) as "activeUsers",
-        (select count(distinct host)::float8 from ${live}.users where host is not null) as domains
+        (select count(distinct user_id)::float8 from starling.sessions where coalesce(last_used_at, created_at) > $1) as "activeUsers"
       from ${live}.users where host is null and not ${isInactive('users.id')}`,
     values: [clock.now() - monthMs],
   });
