@@ -18,6 +18,7 @@ import { profilePage } from '../../../src/api/pages/profile.ts';
 import { contextFor } from '../../../src/network/federation/server/services.ts';
 import type { JobName } from '../../../src/operations/control/protocol.ts';
 import { eventually } from '../../support/wait-for.ts';
+import { readPost } from '../../support/federation/reads.ts';
 
 const published = '2020-02-03T00:00:00.000Z';
 
@@ -315,6 +316,19 @@ test('opening a remote thread applies the edits and deletions of the posts that 
   Object.assign(edited, { content: 'Second version', updated: new Date().toISOString() });
   const read = async () => (await masto.v1.statuses.$select(number).context.fetch()).ancestors;
   await expect.poll(read).toMatchObject([{ content: '<p>Second version</p>' }]);
+});
+
+test('opening a fetched post requests it once, and removes it if it was deleted', async () => {
+  const author = peer.user('passerby');
+  const [kept, deleted] = [author.note('Kept'), author.note('Regretted')];
+  const ids: string[] = [];
+  for (const { id } of [kept, deleted]) ids.push((await ada.ask(`{ resolve(text: "${id}") { post { id } } }`)).resolve.post.id);
+  peer.documents.set(deleted['id'], 410);
+  peer.requests.length = 0;
+  for (const id of ids) await readPost(ada, id, 'thread { id }');
+  await system.settled();
+  expect(peer.requests.filter((each) => each === `GET ${new URL(kept['id']).pathname}`)).toHaveLength(1);
+  await expect.poll(() => Promise.all(ids.map((id) => readPost(ada, id, 'text')))).toEqual([{ text: 'Kept' }, null]);
 });
 
 test('a direct status reaches exactly the remote users whom it mentions', async () => {

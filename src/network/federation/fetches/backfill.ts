@@ -57,8 +57,16 @@ export const fetchRepliesTask: Task<string> = {
   name: 'fetch replies',
   async run(services, uri, attempt) {
     const [known] = await findRemoteObjects(services.database, uri);
-    if (known && attempt === 1) await syncPosts(services, await findUnwatchedInThread(services.database, known.id));
-    const document = await services.federation.client.fetchDocument(uri);
+    const unwatched = known && attempt === 1 ? await findUnwatchedInThread(services.database, known.id) : [];
+    await syncPosts(
+      services,
+      unwatched.filter((each) => each !== uri),
+    );
+    const document = await services.federation.client.fetchDocument(uri).catch(async (error: unknown) => {
+      // That task decides whether the failure means a deletion.
+      if (unwatched.includes(uri)) await syncPosts(services, [uri]);
+      throw error;
+    });
     await storeFetched(services, document, createBudget(true));
     await syncUnknown(services, urisOf(await readCollection(services, document['replies'], uri)));
   },
