@@ -67,6 +67,14 @@ test('replies reach nobody after all local members have left, even if their pare
   expect([await messageTexts(ada, 'ben', remote.handle), await messageTexts(ada, remote.handle)]).toEqual([[], ['Only for Ada']]);
 });
 
+test('a private reply to an unknown post stays out of a group that has only its two users left', async () => {
+  const { id, remote } = await startGroup('hal');
+  await ben.act('leaveGroup', `id: "${id}"`);
+  await remote.send(system, 'Create', remote.note('Unrelated', { inReplyTo: `${peer.origin}/unknown`, to: [uriOf(ada)], cc: [] }));
+  await system.caughtUp();
+  expect(await messageTexts(ada, remote.handle)).toEqual(['Unrelated']);
+});
+
 test('a reply that addresses someone new reaches them in a separate conversation', async () => {
   const { remote, reply, lastMessage } = await startGroup('fay');
   await reply('Ask Cyd', ada, ben, cyd);

@@ -18,6 +18,8 @@ export async function findContinuedGroup(
   to: readonly string[],
   inReplyTo: string | undefined,
 ): Promise<ConversationRow | undefined> {
+  // Without a parent, nothing ties a reply to one person to a group.
+  if (inReplyTo === undefined && to.length === 1) return undefined;
   const { database, namespace } = context.services;
   const addressed = to.flatMap((handle) => parseAccountInput(handle) ?? []).map((handle) => userIdOf(handle, namespace));
   for (const id of await findCandidates(context, inReplyTo)) {
