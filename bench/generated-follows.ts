@@ -1,3 +1,4 @@
+import { live } from '../src/network/model/live-schema.ts';
 import type { Database, Queryable, Statement } from '../src/projections/postgres/database.ts';
 import { followeeExponent } from './population.ts';
 
@@ -16,7 +17,7 @@ const goldenRatio = 0.618_033_988_75;
 export function createGeneratedFollows({ users, followsPerUser }: FollowsSize): Database {
   let rows: Iterator<object[]> | undefined;
   const query = ({ text }: Statement): object[] => {
-    if (text.startsWith('declare')) rows = text.includes('from network5.follows') ? generate(users, followsPerUser) : undefined;
+    if (text.startsWith('declare')) rows = text.includes(`from ${live}.follows`) ? generate(users, followsPerUser) : undefined;
     const next = text.startsWith('fetch') ? rows?.next() : undefined;
     return next?.done === false ? next.value : [];
   };

@@ -1,3 +1,4 @@
+import { live } from '../src/network/model/live-schema.ts';
 import type { CommandRequest } from '../src/actors/command-attempt.ts';
 import type { Command } from '../src/actors/decider.ts';
 import type { NonEmpty } from '../src/events/event-log.ts';
@@ -21,9 +22,9 @@ export async function addReactions(node: Node, { likes, reposts, replies }: Soci
   const { newPostId } = await built('dist/network/model/post-id.js');
   const random = seededRandom(1);
   const { database } = node.readSide!;
-  const users = await database.query<{ id: UserId }>({ text: 'select id from network5.users order by place' });
+  const users = await database.query<{ id: UserId }>({ text: `select id from ${live}.users order by place` });
   const posts = await database.query<{ id: PostId; author: UserId }>({
-    text: 'select id, author_id as author from network5.posts order by place',
+    text: `select id, author_id as author from ${live}.posts order by place`,
   });
   const byUser = new Map<UserId, CommandRequest[]>();
   const add = (count: number, commandOf: (target: { postId: PostId; authorId: UserId }) => Command) => {

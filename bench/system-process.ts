@@ -1,3 +1,4 @@
+import { live } from '../src/network/model/live-schema.ts';
 import type { LocalNode } from '../src/operations/run-node.ts';
 import type { Page } from '../src/projections/pages.ts';
 import type { PostRow } from '../src/network/model/post-row.ts';
@@ -167,7 +168,7 @@ const handlers = {
     const { node } = running();
     // Sample evenly, because the earliest users are not typical.
     const users = await node.readSide!.database.query<{ id: UserId; handle: string }>({
-      text: `select id, handle from (select id, handle, row_number() over (order by place) as place, count(*) over () as users from network5.users
+      text: `select id, handle from (select id, handle, row_number() over (order by place) as place, count(*) over () as users from ${live}.users
                where not ${isInactive('users.id')} and ($2::text[] is null or handle in (select unnest($2)))) as ranked
              where $1::int is null or place % greatest(1, users / $1::int) = 0 order by place limit $1::int`,
       values: [usersMax ?? null, handles ?? null],
@@ -188,9 +189,9 @@ const handlers = {
   /** Returns the handles of the most followed user and their followers. */
   async mostFollowed(): Promise<{ author: string; followers: string[] }> {
     const rows = await running().node.readSide!.database.query<{ author: string; follower: string }>({
-      text: `with author as (select id, handle from network5.users order by follower_count desc, place limit 1)
+      text: `with author as (select id, handle from ${live}.users order by follower_count desc, place limit 1)
              select author.handle as author, users.handle as follower
-             from author join network5.follows on followee = author.id join network5.users on users.id = follower`,
+             from author join ${live}.follows on followee = author.id join ${live}.users on users.id = follower`,
     });
     return { author: rows[0]!.author, followers: rows.map(({ follower }) => follower) };
   },
@@ -202,7 +203,7 @@ const handlers = {
     const { database } = running().node.readSide!;
     const { createTimelineReads } = await built('dist/network/feeds/timelines/reads.js');
     const readModel = createTimelineReads(database, running().node.log.id);
-    const users = await database.query<{ id: UserId }>({ text: 'select id from network5.users order by id limit 500' });
+    const users = await database.query<{ id: UserId }>({ text: `select id from ${live}.users order by id limit 500` });
     const pages: Page<PostRow>[] = [];
     for (const { id } of users) pages.push(await readModel.homeTimeline(id, { take: 'first', count: 20 }));
     const mean = Math.round(pages.reduce((sum, page) => sum + page.rows.length, 0) / pages.length);

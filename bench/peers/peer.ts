@@ -1,5 +1,6 @@
 import { Client } from 'pg';
 import type { ClientConfig } from 'pg';
+import { live } from '../../src/network/model/live-schema.ts';
 import type { UserSession } from '../testbed.ts';
 
 /** A conventional implementation of home timelines, for comparison. Each peer is served by `gateway.ts`. */
@@ -44,12 +45,12 @@ export async function readNetwork(connection: ClientConfig, sessions: readonly U
   await client.connect();
   try {
     const rows = async <Row extends object>(text: string) => (await client.query<Row>(text)).rows;
-    const users = await rows<User>('select id, handle, name from network5.users order by place');
+    const users = await rows<User>(`select id, handle, name from ${live}.users order by place`);
     const idOf = new Map(users.map(({ id, handle }) => [handle, id]));
     return {
       users,
-      follows: await rows('select follower, followee from network5.follows order by place'),
-      posts: await rows('select id, author_id as author, text, created_at::float8 as "createdAt" from network5.posts order by place'),
+      follows: await rows(`select follower, followee from ${live}.follows order by place`),
+      posts: await rows(`select id, author_id as author, text, created_at::float8 as "createdAt" from ${live}.posts order by place`),
       sessions: sessions.map(({ handle, token }) => ({ token, user: idOf.get(handle)! })),
     };
   } finally {

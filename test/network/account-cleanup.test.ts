@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { live } from '../../src/network/model/live-schema.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import type { DomainEvent } from '../../src/events/event-types.ts';
 import { userStreamOf } from '../../src/events/ids.ts';
@@ -18,7 +19,7 @@ import { searchProjection } from '../../src/network/feeds/search/projection.ts';
 
 const postgres = usePostgres();
 
-const isClean = async ({ database }: Projected) => !(await networkProjection.cleanUp!.isNeeded(database, 'network5'));
+const isClean = async ({ database }: Projected) => !(await networkProjection.cleanUp!.isNeeded(database, live));
 
 async function expectConsistent({ log }: Writer, projected: Projected) {
   await eventually(() => isClean(projected), 'the rows of deleted accounts are gone', 60_000);
@@ -111,17 +112,17 @@ test('the reactions to a popular post are deleted in small batches', { timeout: 
   await reach(await writer.register(count + 1));
   // Bypass the projection runner, so that the test can run each cleanup step itself.
   await database.query({
-    text: `insert into network5.absences (user_id, place, state) values ($1, 1000000, 'leaving')`,
+    text: `insert into ${live}.absences (user_id, place, state) values ($1, 1000000, 'leaving')`,
     values: [writer.userId(famous)],
   });
   const rows = async () => {
-    const counts = ['posts', 'likes', 'reposts', 'bookmarks', 'notifications'].map((table) => `(select count(*) from network5.${table})`);
+    const counts = ['posts', 'likes', 'reposts', 'bookmarks', 'notifications'].map((table) => `(select count(*) from ${live}.${table})`);
     const [row] = await database.query<{ rows: string }>({ text: `select ${counts.join(' + ')} as rows` });
     return Number(row!.rows);
   };
   let before = await rows();
   expect(before).toBe(1 + 5 * count);
-  while (await database.transaction({}, (session) => networkProjection.cleanUp!.step(session, 'network5'))) {
+  while (await database.transaction({}, (session) => networkProjection.cleanUp!.step(session, live))) {
     const now = await rows();
     expect(before - now).toBeLessThanOrEqual(200);
     before = now;

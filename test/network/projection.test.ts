@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { live } from '../../src/network/model/live-schema.ts';
 import { unpackPosition } from '../../src/events/position.ts';
 import type { RecordedCommit } from '../../src/events/event-log.ts';
 import { userStreamOf } from '../../src/events/ids.ts';
@@ -85,7 +86,7 @@ describe('the network projection', () => {
     await reach(await writer.remove(2, 1));
 
     const numberOf = new Map([1, 2, 3, 4].map((user) => [writer.userId(user), user]));
-    const follows = await database.query<{ follower: UserId; followee: UserId }>({ text: 'select * from network5.follows order by place' });
+    const follows = await database.query<{ follower: UserId; followee: UserId }>({ text: `select * from ${live}.follows order by place` });
     expect(follows.map(({ follower, followee }) => [numberOf.get(follower), numberOf.get(followee)])).toEqual([
       [1, 3],
       [4, 2],
@@ -98,9 +99,9 @@ describe('the network projection', () => {
       { follows: false, followedBy: false, blocks: false, blockedBy: false, mutes: false },
       { follows: true, followedBy: false, blocks: false, blockedBy: false, mutes: false },
     ]);
-    const posts = await database.query<{ id: PostId }>({ text: 'select id from network5.posts order by place' });
+    const posts = await database.query<{ id: PostId }>({ text: `select id from ${live}.posts order by place` });
     expect(posts.map(({ id }) => id)).toEqual([postIdOf(2), postIdOf(3)]);
-    const counts = 'select follower_count, following_count, post_count from network5.users order by place';
+    const counts = `select follower_count, following_count, post_count from ${live}.users order by place`;
     expect((await database.query<Record<string, string>>({ text: counts })).map((row) => Object.values(row).map(Number))).toEqual([
       [0, 1, 0],
       [1, 0, 1],
@@ -184,15 +185,13 @@ describe('the network projection', () => {
     }
     aborting.abort();
     const database = await postgres.createDatabase();
-    await database.query({ text: 'create schema network5' });
-    await database.query({ text: inSchema(networkProjection.tables.map(tableSql).join(';'), 'network5') });
+    await database.query({ text: `create schema ${live}` });
+    await database.query({ text: inSchema(networkProjection.tables.map(tableSql).join(';'), live) });
     const rows = async () => {
-      const tables = networkProjection.tables.map((table) =>
-        database.query({ text: `select * from network5.${table.name} order by 1, 2` }),
-      );
+      const tables = networkProjection.tables.map((table) => database.query({ text: `select * from ${live}.${table.name} order by 1, 2` }));
       return Promise.all(tables);
     };
-    const apply = (some: RecordedCommit[]) => database.transaction({}, (session) => networkProjection.write(session, 'network5', some));
+    const apply = (some: RecordedCommit[]) => database.transaction({}, (session) => networkProjection.write(session, live, some));
     await apply(commits);
     const once = await rows();
     await apply(commits);

@@ -2,6 +2,7 @@ import { readFile, rename, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { live } from '../../src/network/model/live-schema.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { seededRandom } from '../../src/platform/random.ts';
@@ -248,7 +249,7 @@ describe('replay', () => {
       { host: join(dataDirectory, 'postgres', 'socket'), user: 'starling', database: 'postgres' },
       { logger: silentLogger },
     );
-    await database.query({ text: `update network5.users set name = 'somebody else' where handle = 'ben'` }).finally(() => database.close());
+    await database.query({ text: `update ${live}.users set name = 'somebody else' where handle = 'ben'` }).finally(() => database.close());
     const different = await replay('network');
     // The tables go to standard output and the rest to standard error, so their order is not defined.
     expect(different).toMatchObject({

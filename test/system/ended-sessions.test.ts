@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { live } from '../../src/network/model/live-schema.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { gql, gqlResponse, register } from '../support/graphql-client.ts';
 import { startTestPostgres } from '../support/postgres.ts';
@@ -28,7 +29,7 @@ test(
       await session.query({ text: 'select from starling.sessions for update' });
       const loggingOut = gqlResponse(first.url, 'mutation { logoutEverywhere { userErrors { code } } }', {}, token).catch(() => undefined);
       await eventually(
-        async () => (await database.query({ text: 'select from network5.users where sessions_from > place' })).length === 1,
+        async () => (await database.query({ text: `select from ${live}.users where sessions_from > place` })).length === 1,
         'the revocation is in the read model',
       );
       await first.kill();

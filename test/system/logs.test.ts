@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { live as liveSchema } from '../../src/network/model/live-schema.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { gql, gqlResponse, register } from '../support/graphql-client.ts';
@@ -46,8 +47,8 @@ test('logs contain no handle, name, text, password, token, command id or IP addr
   // Unexpected errors. PostgreSQL's error details include the whole rejected row.
   const address = { host: join(data, 'postgres', 'socket'), user: 'starling', database: 'postgres' };
   const database = await openDatabase(address, { logger: silentLogger });
-  await database.query({ text: `alter table network5.posts add constraint refused check (text not like '${marker}%') not valid` });
-  await database.query({ text: 'alter table network5.users rename column bio to biography' });
+  await database.query({ text: `alter table ${liveSchema}.posts add constraint refused check (text not like '${marker}%') not valid` });
+  await database.query({ text: `alter table ${liveSchema}.users rename column bio to biography` });
   await database.close();
   // Query Ben, because Ann has been cached since she posted.
   expect(await codes(`{ user(handle: "${marker}_ben") { bio } }`)).toEqual(['INTERNAL']);

@@ -3,6 +3,7 @@ import { readFile, readdir, writeFile } from 'node:fs/promises';
 import { getPriority } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { live } from '../../src/network/model/live-schema.ts';
 import { openDataDirectory } from '../../src/platform/disk/data-directory.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
@@ -74,7 +75,7 @@ test('verify passes on a consistent system, and detects tampering whether or not
     { host: join(data, 'postgres', 'socket'), user: 'starling', database: 'postgres' },
     { logger: silentLogger },
   );
-  const deleteOne = 'delete from network5.posts where place = (select min(place) from network5.posts)';
+  const deleteOne = `delete from ${live}.posts where place = (select min(place) from ${live}.posts)`;
   await database.query({ text: deleteOne }).finally(() => database.close());
   await node.stop();
   // Without a running node, verify starts PostgreSQL itself and stops it afterwards.
@@ -97,13 +98,15 @@ test('verify works with a replica or a read-only role, and leaves nothing behind
   await writeFile(follows, '1 2\n2 3\n');
   await runStarling(['import', '--data', data, '--follows', follows], { env: { DATABASE_URL: url('starling', primary) } });
   const database = await openDatabase({ url: url('starling', primary) }, { logger: silentLogger });
-  const text = `update network5.users set bio = 'other' where handle = 'u1';
+  const text = `update ${live}.users set bio = 'other' where handle = 'u1';
     create role reader login in role pg_read_all_data; revoke temporary on database postgres from public`;
   await database.query({ text }).finally(() => database.close());
   const scratches = async () => (await readdir(TMPDIR)).filter((name) => name.startsWith('starling-node-'));
 
   const { output } = await runStarling(['verify', '--data', data], { env: { TMPDIR, DATABASE_URL: url('starling', replica) } });
-  expect(output.match(/^ {2}network5\..*/gm), output).toEqual([expect.stringMatching(/users \(handle u1, .*differs from the log in bio/)]);
+  expect(output.match(new RegExp(`^ {2}${live}\\..*`, 'gm')), output).toEqual([
+    expect.stringMatching(/users \(handle u1, .*differs from the log in bio/),
+  ]);
   expect(await scratches()).toEqual([]);
 
   const { child } = launchStarling(['verify', '--data', data], { TMPDIR, DATABASE_URL: url('reader', primary) });

@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { live as liveSchema } from '../../../src/network/model/live-schema.ts';
 import type { JobContext } from '../../../src/operations/jobs/context.ts';
 import type { FaultKind, Report } from '../../../src/operations/verify/findings.ts';
 import { readCommandRecords, readPushRecords } from '../../../src/operations/verify/records.ts';
@@ -43,7 +44,7 @@ const emptySample = { users: 0, seed: 1 };
 
 const verify = (log: EventLog, database?: Database, options: object = {}) => verifySystem({ log, database }, { sample, ...options }, quiet);
 
-const needsCleanup = (database: Database) => networkProjection.cleanUp!.isNeeded(database, 'network5');
+const needsCleanup = (database: Database) => networkProjection.cleanUp!.isNeeded(database, liveSchema);
 const examplesOf = ({ faults }: Report) => faults.flatMap(({ examples }) => examples);
 
 /** Routes every statement inside a transaction through `query`. */
@@ -199,7 +200,7 @@ test('reads all tables of a read model from one snapshot', async () => {
   const { log, database } = await copyOfSmall();
   // Delete all posts in the middle of the verification.
   const meanwhile = intercepted(database, async (statement, session) => {
-    if (statement.text.includes('from network5.follows')) await database.query({ text: 'delete from network5.posts' });
+    if (statement.text.includes(`from ${liveSchema}.follows`)) await database.query({ text: `delete from ${liveSchema}.posts` });
     return session.query(statement);
   });
   expect(faultsOf(await verify(log, meanwhile))).toEqual({});
@@ -208,39 +209,51 @@ test('reads all tables of a read model from one snapshot', async () => {
 
 describe('read models', () => {
   const faults: readonly Corruption[] = [
-    ['delete from network5.users where handle = $9', { users: 1, lists: 1, entriesMissing: 2, notifications: 1 }],
-    [`update network5.users set handle = 'somebody' where handle = $9`, { users: 1 }],
-    [`update network5.users set name = 'somebody' where handle = $9`, { users: 1 }],
-    ['update network5.users set created_at = created_at + 1 where handle = $9', { users: 1 }],
-    ['update network5.users set post_count = 5, follower_count = 5 where handle = $9', { counts: 2 }],
+    [`delete from ${liveSchema}.users where handle = $9`, { users: 1, lists: 1, entriesMissing: 2, notifications: 1 }],
+    [`update ${liveSchema}.users set handle = 'somebody' where handle = $9`, { users: 1 }],
+    [`update ${liveSchema}.users set name = 'somebody' where handle = $9`, { users: 1 }],
+    [`update ${liveSchema}.users set created_at = created_at + 1 where handle = $9`, { users: 1 }],
+    [`update ${liveSchema}.users set post_count = 5, follower_count = 5 where handle = $9`, { counts: 2 }],
     [
-      `insert into network5.users select '00000000-0000-4000-8000-000000000001', 7, created_at, 0, 0, 0, 'nobody', 'Nobody', '', null, null, null, false, null, null, null, '', 0, null from network5.users where handle = $9`,
+      `insert into ${liveSchema}.users select '00000000-0000-4000-8000-000000000001', 7, created_at, 0, 0, 0, 'nobody', 'Nobody', '', null, null, null, false, null, null, null, '', 0, null from ${liveSchema}.users where handle = $9`,
       { users: 1 },
     ],
     [
-      'delete from network5.follows where follower = (select id from network5.users where handle = $9)',
+      `delete from ${liveSchema}.follows where follower = (select id from ${liveSchema}.users where handle = $9)`,
       { follows: 1, lists: 2, entriesMissing: 2 },
     ],
     [
-      'insert into network5.follows select a.id, b.id, 7, 7 from network5.users a, network5.users b where a.handle = $9 and b.handle = $8',
+      `insert into ${liveSchema}.follows select a.id, b.id, 7, 7 from ${liveSchema}.users a, ${liveSchema}.users b where a.handle = $9 and b.handle = $8`,
       { follows: 1, lists: 2, entriesForeign: 2 },
     ],
-    ['update network5.follows set followed_at = 7 where follower = (select id from network5.users where handle = $9)', { follows: 1 }],
-    // User 9 has no followers, so only one timeline is affected.
-    [`delete from network5.posts where author_id = (select id from network5.users where handle = $9)`, { posts: 2, entriesMissing: 2 }],
-    [`update network5.posts set text = text || '!' where author_id = (select id from network5.users where handle = $9)`, { posts: 2 }],
-    ['update network5.posts set created_at = 7 where author_id = (select id from network5.users where handle = $9)', { posts: 2 }],
     [
-      `insert into network5.posts select gen_random_uuid(), id, 7, 7, null, null, '', null, false, null, false, false, false, false, null, null, null, null, null, null, null, null, null, null, 0, 0, 0, 0 from network5.users where handle = $9`,
+      `update ${liveSchema}.follows set followed_at = 7 where follower = (select id from ${liveSchema}.users where handle = $9)`,
+      { follows: 1 },
+    ],
+    // User 9 has no followers, so only one timeline is affected.
+    [
+      `delete from ${liveSchema}.posts where author_id = (select id from ${liveSchema}.users where handle = $9)`,
+      { posts: 2, entriesMissing: 2 },
+    ],
+    [
+      `update ${liveSchema}.posts set text = text || '!' where author_id = (select id from ${liveSchema}.users where handle = $9)`,
+      { posts: 2 },
+    ],
+    [
+      `update ${liveSchema}.posts set created_at = 7 where author_id = (select id from ${liveSchema}.users where handle = $9)`,
+      { posts: 2 },
+    ],
+    [
+      `insert into ${liveSchema}.posts select gen_random_uuid(), id, 7, 7, null, null, '', null, false, null, false, false, false, false, null, null, null, null, null, null, null, null, null, null, 0, 0, 0, 0 from ${liveSchema}.users where handle = $9`,
       { posts: 1, entriesForeign: 1 },
     ],
     [
-      `update network5.posts set author_id = (select id from network5.users where handle = $8) where author_id = (select id from network5.users where handle = $9)`,
+      `update ${liveSchema}.posts set author_id = (select id from ${liveSchema}.users where handle = $8) where author_id = (select id from ${liveSchema}.users where handle = $9)`,
       { posts: 2, entriesMissing: 2, entriesForeign: 2 },
     ],
     [
-      `alter table network5.posts drop constraint posts_pkey; drop index network5.posts_by_place;
-       insert into network5.posts select * from network5.posts where author_id = (select id from network5.users where handle = $9)`,
+      `alter table ${liveSchema}.posts drop constraint posts_pkey; drop index ${liveSchema}.posts_by_place;
+       insert into ${liveSchema}.posts select * from ${liveSchema}.posts where author_id = (select id from ${liveSchema}.users where handle = $9)`,
       { posts: 2, entriesDoubled: 2 * 4 - 2 },
     ],
     [`update statistics2.types set amount = amount + 1 where type = 'PostCreated'`, { statistics: 1 }],
@@ -254,11 +267,11 @@ describe('read models', () => {
     ['update statistics2.runs set last_event_at = last_event_at + 1', { statistics: 1 }],
     [`update statistics2.runs set label = 'other'`, { statistics: 1 }],
     ['delete from statistics2.runs', { statistics: 1 }],
-    [`update network5.users set bio = 'other' where handle = $9`, { users: 1 }],
+    [`update ${liveSchema}.users set bio = 'other' where handle = $9`, { users: 1 }],
     ['delete from search1.post_words where post_id in (select post_id from search1.post_words limit 1)', { rows: 1, search: 3 }],
-    [`update network5.user_words set name_words = '{other}'`, { rows: 10, search: 2 }],
+    [`update ${liveSchema}.user_words set name_words = '{other}'`, { rows: 10, search: 2 }],
     [
-      `insert into network5.posts select '00000000-0000-0000-0000-000000000000', id, 7, 7, null, null, '', null, false, null, false, false, false, false, null, null, null, null, null, null, null, null, null, null, 0, 0, 0, 0 from network5.users where handle = $9`,
+      `insert into ${liveSchema}.posts select '00000000-0000-0000-0000-000000000000', id, 7, 7, null, null, '', null, false, null, false, false, false, false, null, null, null, null, null, null, null, null, null, null, 0, 0, 0, 0 from ${liveSchema}.users where handle = $9`,
       { posts: 1, entriesForeign: 1 },
     ],
   ];
@@ -268,9 +281,12 @@ describe('read models', () => {
   });
 
   const checkpoints: readonly Corruption[] = [
-    [`update starling.checkpoints set place = place + 1024 where projection = 'network5'`, { beyondLog: 1 }],
-    [`delete from starling.checkpoints where projection = 'network5'`, { noCheckpoint: 1 }],
-    [`delete from starling.checkpoints where projection = 'network5'; delete from statistics2.runs`, { noCheckpoint: 1, statistics: 1 }],
+    [`update starling.checkpoints set place = place + 1024 where projection = '${liveSchema}'`, { beyondLog: 1 }],
+    [`delete from starling.checkpoints where projection = '${liveSchema}'`, { noCheckpoint: 1 }],
+    [
+      `delete from starling.checkpoints where projection = '${liveSchema}'; delete from statistics2.runs`,
+      { noCheckpoint: 1, statistics: 1 },
+    ],
     ['delete from starling.checkpoints', { noCheckpoint: 3 }],
   ];
   test.each(checkpoints)('%s', async (sql, expected) => {
@@ -283,18 +299,18 @@ describe('read models', () => {
 
   const reactionCorruptions: readonly Corruption[] = [
     ['select', {}],
-    ['delete from network5.likes', { marks: 1, lists: 1 }],
-    ['delete from network5.reposts', { marks: 1, lists: 1, entriesMissing: 1 }],
-    ['update network5.bookmarks set place = 7', { marks: 1 }],
-    ['delete from network5.hashtags', { marks: 1 }],
-    [`insert into network5.hashtags select 'other', post_id, place from network5.hashtags`, { marks: 1 }],
-    ['delete from network5.mutes', { marks: 1, lists: 1, entriesForeign: 1 }],
-    ['insert into network5.blocks select muter, muted, place from network5.mutes', { marks: 1, lists: 3 }],
-    [`delete from network5.notifications where kind = 'LIKE'`, { rows: 1, notifications: 1 }],
-    ['update network5.notifications set undone = true', { rows: 3, notifications: 3 }],
-    ['delete from network5.mentions', { rows: 1, notifications: 1, entriesForeign: 1 }],
+    [`delete from ${liveSchema}.likes`, { marks: 1, lists: 1 }],
+    [`delete from ${liveSchema}.reposts`, { marks: 1, lists: 1, entriesMissing: 1 }],
+    [`update ${liveSchema}.bookmarks set place = 7`, { marks: 1 }],
+    [`delete from ${liveSchema}.hashtags`, { marks: 1 }],
+    [`insert into ${liveSchema}.hashtags select 'other', post_id, place from ${liveSchema}.hashtags`, { marks: 1 }],
+    [`delete from ${liveSchema}.mutes`, { marks: 1, lists: 1, entriesForeign: 1 }],
+    [`insert into ${liveSchema}.blocks select muter, muted, place from ${liveSchema}.mutes`, { marks: 1, lists: 3 }],
+    [`delete from ${liveSchema}.notifications where kind = 'LIKE'`, { rows: 1, notifications: 1 }],
+    [`update ${liveSchema}.notifications set undone = true`, { rows: 3, notifications: 3 }],
+    [`delete from ${liveSchema}.mentions`, { rows: 1, notifications: 1, entriesForeign: 1 }],
     // The timeline index looks up mentions only for texts with an at sign, so it now disagrees with the queries.
-    [`update network5.posts set text = 'with a #tag'`, { posts: 1, entriesInMemory: 2 }],
+    [`update ${liveSchema}.posts set text = 'with a #tag'`, { posts: 1, entriesInMemory: 2 }],
   ];
   const copyWithReactions = postgres.copiesOf(async () => {
     const writer = createWriter();
@@ -342,10 +358,12 @@ describe('read models', () => {
   test('reports the table, row and column of a difference in any table, without user content', async () => {
     const { log, database } = await projected();
     const post = postIdOf(50);
-    await database.query({ text: `delete from network5.hashtags; update network5.entries set ended = 1 where post_id = '${post}'` });
+    await database.query({
+      text: `delete from ${liveSchema}.hashtags; update ${liveSchema}.entries set ended = 1 where post_id = '${post}'`,
+    });
     expect(examplesOf(await verify(log, database, { sample: emptySample }))).toEqual([
-      `network5.hashtags (post_id ${post}, tag …): missing`,
-      expect.stringMatching(`^network5.entries \\(post_id ${post}, .*, place ${64 * 1024}\\): differs from the log in ended$`),
+      `${liveSchema}.hashtags (post_id ${post}, tag …): missing`,
+      expect.stringMatching(`^${liveSchema}.entries \\(post_id ${post}, .*, place ${64 * 1024}\\): differs from the log in ended$`),
     ]);
   });
 

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { live } from '../../../src/network/model/live-schema.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
@@ -66,7 +67,7 @@ it('does not claim a projection if the lease is lost during the claim', async ()
   const database = await postgres.createDatabase();
   const [projection] = allProjections;
   await ensureLive(database, projection, log.id);
-  await database.query({ text: `insert into starling.leases values ('network5', 'late', clock_timestamp() + interval '1 hour', true)` });
+  await database.query({ text: `insert into starling.leases values ('${live}', 'late', clock_timestamp() + interval '1 hour', true)` });
   const epoch = async () => (await database.query<{ epoch: string }>({ text: 'select epoch from starling.checkpoints' }))[0]?.epoch;
   const before = await epoch();
   let claimed: Promise<unknown> | undefined;
@@ -82,5 +83,5 @@ it('does not claim a projection if the lease is lost during the claim', async ()
   });
   expect(await claimed).toBeUndefined();
   expect(await epoch()).toBe(before);
-  expect(await claim(database, projection, log.id, 'next')).toMatchObject({ projection: 'network5' });
+  expect(await claim(database, projection, log.id, 'next')).toMatchObject({ projection: live });
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { live } from '../../../src/network/model/live-schema.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
@@ -82,7 +83,7 @@ describe('a replay after a failure', () => {
     ]);
     for (let post = 11; post <= 20; post += 1) await after.post(1, post);
     await expect(rollback(options)).rejects.toThrow('there are no rows from before a replay');
-    expect(await schemas(database)).toEqual(['network5', 'statistics2']);
+    expect(await schemas(database)).toEqual([live, 'statistics2']);
   });
 
   it('rebuilds a dropped schema, as a restart does', async () => {
@@ -92,9 +93,9 @@ describe('a replay after a failure', () => {
     const options = { projections: allProjections, log, database, clock: systemClock, logger: silentLogger };
     const outcomes = async () => (await replay(options)).projections.map(({ outcome, swapped }) => `${outcome} ${swapped}`);
     await outcomes();
-    await database.query({ text: 'drop schema network5 cascade' });
+    await database.query({ text: `drop schema ${live} cascade` });
     expect(await outcomes()).toEqual(['built true', 'equal true', 'equal true']);
-    await database.query({ text: 'drop schema network5 cascade' });
+    await database.query({ text: `drop schema ${live} cascade` });
     const { reach } = await postgres.project(log, allProjections, database);
     await reach(await writer.post(1, 1));
     expect(await outcomes()).toEqual(['equal true', 'equal true', 'equal true']);

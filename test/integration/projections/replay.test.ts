@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { live } from '../../../src/network/model/live-schema.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
@@ -103,8 +104,8 @@ describe('replay', () => {
     const writer = createWriter();
     const { database, reach, readModel } = await postgres.project(writer.log);
     await reach(await writeHistory(writer));
-    await database.query({ text: `update network5.users set bio = 'altered' where handle = 'user_3'` });
-    await database.query({ text: `delete from network5.posts where place = (select max(place) from network5.posts)` });
+    await database.query({ text: `update ${live}.users set bio = 'altered' where handle = 'user_3'` });
+    await database.query({ text: `delete from ${live}.posts where place = (select max(place) from ${live}.posts)` });
     const unforced = await rebuild(writer.log, database);
     expect(outcomes(unforced)).toEqual(['different false', 'equal false', 'equal false']);
     expect(largeTables(unforced)).toMatchObject([
@@ -114,11 +115,11 @@ describe('replay', () => {
     ]);
     const bio = async () => (await readModel.userByHandle('user_3' as never))!.bio;
     expect(await bio()).toBe('altered');
-    expect(await schemas(database)).toEqual(['network5', 'statistics2']);
+    expect(await schemas(database)).toEqual([live, 'statistics2']);
 
     expect(outcomes(await rebuild(writer.log, database, { force: true }))).toEqual(['different true', 'equal true', 'equal true']);
     expect(await bio()).toBe('');
-    expect(await schemas(database)).toEqual(['network5', 'network5_old', 'statistics2', 'statistics2_old']);
+    expect(await schemas(database)).toEqual([live, `${live}_old`, 'statistics2', 'statistics2_old']);
     const after = await writer.post(3, 5_000);
     await reach(after);
     const rollbackOptions = { projections: [networkProjection], log: writer.log, database, clock: systemClock, logger: silentLogger };
@@ -147,7 +148,7 @@ describe('replay', () => {
     const writer = createWriter();
     const { database, reach, running } = await postgres.project(writer.log);
     await reach(await writeHistory(writer));
-    await database.query({ text: 'drop schema starling, network5, statistics2, search1 cascade' });
+    await database.query({ text: `drop schema starling, ${live}, statistics2, search1 cascade` });
     await writer.post(1, 999_998);
     const stopped = async () => (await Promise.all(running.map((each) => each.status()))).every(({ stoppedBy }) => stoppedBy !== null);
     await eventually(stopped, 'the projections have stopped', 20_000);
@@ -238,14 +239,14 @@ describe('replay', () => {
     });
     await expect(cancelled).rejects.toThrow();
     await other;
-    expect(await schemas(database)).toEqual(['network5', 'statistics2']);
+    expect(await schemas(database)).toEqual([live, 'statistics2']);
     // A replay that is killed while loading leaves its shadow schema, but no lock.
     await database.query({
-      text: `create schema network5_shadow; create table network5_shadow.users (x int);
-             insert into starling.checkpoints (projection, log_id, version, epoch) values ('network5_shadow', '${writer.log.id}', 1, 0)`,
+      text: `create schema ${live}_shadow; create table ${live}_shadow.users (x int);
+             insert into starling.checkpoints (projection, log_id, version, epoch) values ('${live}_shadow', '${writer.log.id}', 1, 0)`,
     });
     expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true', 'equal true']);
-    expect(await schemas(database)).toEqual(['network5', 'network5_old', 'statistics2', 'statistics2_old']);
+    expect(await schemas(database)).toEqual([live, `${live}_old`, 'statistics2', 'statistics2_old']);
   });
 
   it('reports a commit that cannot be applied, and removes its partial work', async () => {

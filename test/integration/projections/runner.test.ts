@@ -1,3 +1,4 @@
+import { live } from '../../../src/network/model/live-schema.ts';
 import { newNodeId } from '../../support/node-id.ts';
 import { describe, expect, it } from 'vitest';
 import { systemClock } from '../../../src/platform/clock.ts';
@@ -173,17 +174,17 @@ describe('a projection', () => {
     const running = await startProjection({ ...common, projection: networkProjection });
     postgres.cleanUp(() => running.stop());
     const stoppedBy = async () => (await running.status()).stoppedBy;
-    await database.query({ text: 'alter table network5.users add constraint damage check (false)' });
+    await database.query({ text: `alter table ${live}.users add constraint damage check (false)` });
     await writer.register(1);
     await eventually(async () => /^commit 1 of .*"damage"$/.test((await stoppedBy()) ?? ''), 'the error names the event');
-    await database.query({ text: 'alter table network5.users drop constraint damage' });
+    await database.query({ text: `alter table ${live}.users drop constraint damage` });
     await eventually(async () => (await running.status()).position?.commit === 1, 'the projection resumes');
     expect(await stoppedBy()).toBeNull();
-    await database.query({ text: 'alter table network5.posts rename to elsewhere' });
+    await database.query({ text: `alter table ${live}.posts rename to elsewhere` });
     await writer.post(1, 1);
-    const reason = 'relation "network5.posts" does not exist: run "npx starling replay network"';
+    const reason = `relation "${live}.posts" does not exist: run "npx starling replay network"`;
     await eventually(async () => (await stoppedBy()) === reason, 'the error names the table');
-    await database.query({ text: 'alter table network5.elsewhere rename to posts' });
+    await database.query({ text: `alter table ${live}.elsewhere rename to posts` });
     await eventually(async () => (await running.status()).position?.commit === 2, 'the projection resumes again');
   });
 
@@ -230,7 +231,7 @@ describe('a projection', () => {
   it('does not touch a schema that is not its own', async () => {
     const writer = createWriter();
     const database = await postgres.createDatabase();
-    await database.query({ text: 'create schema network5' });
+    await database.query({ text: `create schema ${live}` });
     await expect(start(networkProjection, writer.log, database)).rejects.toThrow('rename or drop it');
   });
 

@@ -72,7 +72,7 @@ it('declarative tables produce the same rows for any batching, for repeated even
   const rows = () =>
     Promise.all(
       projection.tables.map(({ name }) =>
-        database.query<Record<string, string | null>>({ text: `select * from network5.${name} order by place, 1` }),
+        database.query<Record<string, string | null>>({ text: `select * from ${live}.${name} order by place, 1` }),
       ),
     );
   const once = await rows();
@@ -90,7 +90,7 @@ it('declarative tables produce the same rows for any batching, for repeated even
     commits.push(...batch);
     if (commits.at(-1)!.commit === last.commit) break;
   }
-  const apply = (some: RecordedCommit[]) => database.transaction({}, (session) => projection.write(session, 'network5', some));
+  const apply = (some: RecordedCommit[]) => database.transaction({}, (session) => projection.write(session, live, some));
   await apply(commits);
   expect(await rows()).toEqual(once);
   for (const commit of commits) await apply([commit]);

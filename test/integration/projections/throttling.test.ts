@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { live } from '../../../src/network/model/live-schema.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
@@ -52,10 +53,10 @@ test('a throttled replay pauses, builds one index at a time, and holds no snapsh
 
 test('a swap that waits for a vacuum does not block the projection, and invalidates caches only if rows differ', async () => {
   const { writer, log, database, reach } = await startWithPosts(1);
-  const generation = async () => (await findCheckpoint(database, 'network5'))!.generation;
+  const generation = async () => (await findCheckpoint(database, live))!.generation;
   const before = await generation();
   const { replaying } = await database.transaction({}, async (vacuum) => {
-    await vacuum.query({ text: 'set local idle_in_transaction_session_timeout = 0; lock network5.follows in share update exclusive mode' });
+    await vacuum.query({ text: `set local idle_in_transaction_session_timeout = 0; lock ${live}.follows in share update exclusive mode` });
     const started = replay({ ...ports, log, database });
     const waits = async () => (await database.query({ text: `select from ${locksHere} and not granted` })).length > 0;
     await eventually(waits, 'the swap waits', 20_000);
@@ -66,7 +67,7 @@ test('a swap that waits for a vacuum does not block the projection, and invalida
   await reach(await writer.post(1, 3));
   expect(await generation()).toBe(before);
 
-  expect(await database.query({ text: 'delete from network5.posts returning 1' })).toHaveLength(3);
+  expect(await database.query({ text: `delete from ${live}.posts returning 1` })).toHaveLength(3);
   await replay({ ...ports, log, database, force: true });
   expect(await generation()).not.toBe(before);
 });
@@ -105,7 +106,7 @@ test('applies new events while the cleanup of a deleted account is paused', asyn
   await eventually(async () => (await running.status()).position?.commit === commit, 'the post can be read');
   expect(steps()).toBe(2);
   await resume();
-  await eventually(async () => !(await networkProjection.cleanUp!.isNeeded(database, 'network5')), 'the rows are gone');
+  await eventually(async () => !(await networkProjection.cleanUp!.isNeeded(database, live)), 'the rows are gone');
 });
 
 describe('a replay while the rows of a deleted account are being removed', () => {
@@ -116,7 +117,7 @@ describe('a replay while the rows of a deleted account are being removed', () =>
 
   test('waits for the cleanup, and does not swap differing rows', async () => {
     const { log, database, resume } = await startWithPausedCleanup();
-    await database.query({ text: `update network5.users set name = 'not from the log'` });
+    await database.query({ text: `update ${live}.users set name = 'not from the log'` });
     const { projections } = await replay({ ...ports, log, database, onProgress: whenItWaits(resume) });
     expect(projections).toMatchObject([{ outcome: 'different', swapped: false }]);
   });
@@ -126,7 +127,7 @@ describe('a replay while the rows of a deleted account are being removed', () =>
     const cancelling = new AbortController();
     const onProgress = whenItWaits(() => cancelling.abort(new Error('cancelled')));
     await expect(replay({ ...ports, log, database, onProgress, signal: cancelling.signal })).rejects.toThrow('cancelled');
-    expect(await findCheckpoint(database, 'network5_shadow')).toBeUndefined();
+    expect(await findCheckpoint(database, `${live}_shadow`)).toBeUndefined();
   });
 
   test.each(['is forced', 'has no running projection to wait for'])('skips the comparison and reports why if it %s', async (reason) => {
@@ -142,15 +143,15 @@ test("following a popular user does not scan that user's notifications, even wit
   const { writer, log, database, running } = await startWithPosts(1);
   await running[0]!.stop();
   const follow = (await log.commitAt(await writer.follow(2, 1)))!;
-  const fill = (recipient: string, count: number) => `insert into network5.notifications
+  const fill = (recipient: string, count: number) => `insert into ${live}.notifications
     select ${recipient}, 'FOLLOW', id, id, -n, 0, false from generate_series(1, ${count}) n, lateral (select md5((n % 1000)::text)::uuid as id) actor`;
   await database.transaction({}, async (session) => {
     await session.query({
-      text: `${fill('gen_random_uuid()', 10_000)}; analyze network5.notifications; ${fill(`'${writer.userId(1)}'`, 1_000)}`,
+      text: `${fill('gen_random_uuid()', 10_000)}; analyze ${live}.notifications; ${fill(`'${writer.userId(1)}'`, 1_000)}`,
     });
     await session.query({ text: 'set local plan_cache_mode = force_generic_plan' });
-    await networkProjection.write(session, 'network5', [follow]);
-    const text = `select idx_tup_fetch::int as rows from pg_stat_xact_user_tables where relid = 'network5.notifications'::regclass`;
+    await networkProjection.write(session, live, [follow]);
+    const text = `select idx_tup_fetch::int as rows from pg_stat_xact_user_tables where relid = '${live}.notifications'::regclass`;
     expect((await session.query<{ rows: number }>({ text }))[0]!.rows).toBeLessThan(100);
   });
 });

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { live } from '../../../src/network/model/live-schema.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import type { Logger } from '../../../src/platform/logger.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
@@ -32,7 +33,7 @@ async function startAs(app: string) {
   const lastPost = async (post: number) => {
     if (post === 1) await writer.register(1);
     await projected.reach(await writer.post(1, post));
-    return (await own.query({ text: 'select from network5.posts' })).length;
+    return (await own.query({ text: `select from ${live}.posts` })).length;
   };
   const replayAs = (database: Database) =>
     replay({ projections: allProjections, log: writer.log, database, clock: systemClock, logger: silentLogger });
@@ -62,10 +63,10 @@ it('is not ready while it cannot read a table, and reports which one', async () 
   const ready = createReadiness({ log, logger, clock: systemClock, transport: { connected: () => true }, readSide, lossGuard: undefined });
   expect(await ready()).toMatchObject({ ready: true });
 
-  await admin.query({ text: 'alter schema network5 owner to starling; alter table network5.posts owner to starling' });
-  expect(await ready()).toMatchObject({ ready: false, details: { database: 'up', noRightToRead: expect.stringMatching(/^network5\./) } });
-  expect(logged).toEqual([{ table: expect.stringMatching(/^network5\./), owner: 'tenant', role: 'tenant' }]);
-  await expect(replayAs(own)).rejects.toThrow('the schema network5 belongs to the role "starling", and "tenant" may not replace it');
+  await admin.query({ text: `alter schema ${live} owner to starling; alter table ${live}.posts owner to starling` });
+  expect(await ready()).toMatchObject({ ready: false, details: { database: 'up', noRightToRead: expect.stringMatching(`^${live}\\.`) } });
+  expect(logged).toEqual([{ table: expect.stringMatching(`^${live}\\.`), owner: 'tenant', role: 'tenant' }]);
+  await expect(replayAs(own)).rejects.toThrow(`the schema ${live} belongs to the role "starling", and "tenant" may not replace it`);
 
   await replayAs(admin);
   expect(await ready()).toMatchObject({ ready: true });
@@ -77,8 +78,8 @@ it('can read tables created by a role that cannot transfer their ownership', asy
   await admin.query({ text: 'create role heir login' });
   await admin.query({ text: 'grant usage on schema starling to heir; grant all on all tables in schema starling to heir' });
   await admin.query({
-    text: `drop schema network5 cascade; do $$ begin execute format('grant create on database %I to heir', current_database()); end $$`,
+    text: `drop schema ${live} cascade; do $$ begin execute format('grant create on database %I to heir', current_database()); end $$`,
   });
   await ensureLive(await openAs('heir'), networkProjection, log.id);
-  expect(await own.query({ text: 'select from network5.posts' })).toEqual([]);
+  expect(await own.query({ text: `select from ${live}.posts` })).toEqual([]);
 });

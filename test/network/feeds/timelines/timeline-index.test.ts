@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
+import { live } from '../../../../src/network/model/live-schema.ts';
 import { sized } from '../../../support/soak.ts';
 import { systemClock } from '../../../../src/platform/clock.ts';
 import type { EventLog, RecordedCommit } from '../../../../src/events/event-log.ts';
@@ -193,7 +194,7 @@ it.each(sized([1], { soak: [1, 2, 3] }))('memory and SQL return the same pages a
   await compare();
   await append(3, { type: 'AccountDeleted' });
   await reach((await writer.log.tail())!.position);
-  const isGone = async () => (await database.query({ text: `select from network5.absences where state = 'gone'` })).length > 0;
+  const isGone = async () => (await database.query({ text: `select from ${live}.absences where state = 'gone'` })).length > 0;
   await eventually(isGone, 'the rows of the account are gone');
   await compare({ without: 3 });
 

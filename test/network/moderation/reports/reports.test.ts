@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { live } from '../../../../src/network/model/live-schema.ts';
 import type { JobContext } from '../../../../src/operations/jobs/context.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { systemClock } from '../../../../src/platform/clock.ts';
@@ -226,7 +227,7 @@ test('reports are the same after a replay, and `verify` compares them with the l
   };
   expect(await faults()).toBe(0);
   const { reports } = await listReportsJob.run(node, { count: 3 }, job);
-  await database.query({ text: `update network5.reports set reason = 'other' where id = $1`, values: [reports[0]!.id] });
-  await database.query({ text: 'delete from network5.reports where id = $1', values: [reports[1]!.id] });
+  await database.query({ text: `update ${live}.reports set reason = 'other' where id = $1`, values: [reports[0]!.id] });
+  await database.query({ text: `delete from ${live}.reports where id = $1`, values: [reports[1]!.id] });
   expect(await faults()).toBe(2);
 });
