@@ -1,12 +1,11 @@
 import { generateKeyPairSync, subtle, randomUUID } from 'node:crypto';
 import { createServer } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import { createFederation, MemoryKvStore, signRequest } from '@fedify/fedify';
-import { Accept, Activity, Endpoints, Follow, Note, Person } from '@fedify/vocab';
-import { preloadedContexts } from '@fedify/vocab-runtime';
 import { once } from 'node:events';
 import { vi } from 'vitest';
 import { eventually } from '../wait-for.ts';
+import { fedify, runtime, vocab } from './fedify-library.ts';
+import type { FedifyObject } from './fedify-library.ts';
 
 export type Fedify = Awaited<ReturnType<typeof startFedify>>;
 
@@ -31,10 +30,13 @@ async function createKeyPair() {
  * and posts only to signed requests.
  */
 export async function startFedify(origin: string, { peer, port = Number(new URL(origin).port) }: Options) {
+  const { createFederation, MemoryKvStore, signRequest } = fedify;
+  const { Accept, Activity, Endpoints, Follow, Note, Person } = vocab;
+  const { preloadedContexts } = runtime;
   // Fedify needs this global, which Node 20 lacks.
   if (!('navigator' in globalThis)) vi.stubGlobal('navigator', { userAgent: 'Node.js' });
   const [keys, uri] = [await createKeyPair(), new URL('/users/fay', origin)];
-  const [received, notes] = [[] as Activity[], new Map<string, Note>()];
+  const [received, notes] = [[] as FedifyObject[], new Map<string, FedifyObject>()];
 
   async function load(url: string) {
     if (url in preloadedContexts) return { contextUrl: null, documentUrl: url, document: preloadedContexts[url] };
@@ -45,7 +47,7 @@ export async function startFedify(origin: string, { peer, port = Number(new URL(
     return { contextUrl: null, documentUrl: url, document: await response.json() };
   }
 
-  const federation = createFederation<void>({
+  const federation = createFederation({
     kv: new MemoryKvStore(),
     documentLoaderFactory: () => load,
     contextLoaderFactory: () => load,
@@ -56,7 +58,7 @@ export async function startFedify(origin: string, { peer, port = Number(new URL(
   federation
     .setActorDispatcher(
       '/users/{identifier}',
-      async (context, name) =>
+      async (context: FedifyObject, name: string) =>
         new Person({
           id: uri,
           preferredUsername: name,
@@ -64,24 +66,24 @@ export async function startFedify(origin: string, { peer, port = Number(new URL(
           inbox: context.getInboxUri(name),
           followers: new URL(`${uri.href}/followers`),
           endpoints: new Endpoints({ sharedInbox: context.getInboxUri() }),
-          publicKey: (await context.getActorKeyPairs(name))[0]!.cryptographicKey,
+          publicKey: (await context.getActorKeyPairs(name))[0].cryptographicKey,
         }),
     )
     .setKeyPairsDispatcher(() => [keys])
-    .authorize(async (context) => (await context.getSignedKeyOwner()) !== null);
+    .authorize(async (context: FedifyObject) => (await context.getSignedKeyOwner()) !== null);
   federation
-    .setObjectDispatcher(Note, '/notes/{id}', (context) => notes.get(context.url.href) ?? null)
-    .authorize(async (context) => (await context.getSignedKeyOwner()) !== null);
-  federation.setInboxListeners('/users/{identifier}/inbox', '/inbox').on(Activity, async (_, activity) => {
+    .setObjectDispatcher(Note, '/notes/{id}', (context: FedifyObject) => notes.get(context.url.href) ?? null)
+    .authorize(async (context: FedifyObject) => (await context.getSignedKeyOwner()) !== null);
+  federation.setInboxListeners('/users/{identifier}/inbox', '/inbox').on(Activity, async (_: unknown, activity: FedifyObject) => {
     received.push(activity);
-    if (activity instanceof Follow) await send(activity.actorId!.href, new Accept({ ...own(), object: activity }));
+    if (activity instanceof Follow) await send(activity.actorId.href, new Accept({ ...own(), object: activity }));
   });
 
   const context = federation.createContext(new URL(origin), undefined);
   const own = () => ({ id: new URL(`/activities/${randomUUID()}`, origin), actor: uri });
   const lookUp = async (actor: string) => Person.fromJsonLd((await load(actor)).document, context);
 
-  async function send<Sent extends Activity>(to: string, activity: Sent): Promise<Sent> {
+  async function send(to: string, activity: FedifyObject): Promise<FedifyObject> {
     await context.sendActivity({ identifier: 'fay' }, await lookUp(to), activity);
     return activity;
   }
@@ -104,16 +106,16 @@ export async function startFedify(origin: string, { peer, port = Number(new URL(
     lookUp,
     send,
     /** Serves a post. */
-    serve<Served extends Note>(create: (own: { id: URL; attribution: URL }) => Served): Served {
+    serve(create: (own: { id: URL; attribution: URL }) => FedifyObject): FedifyObject {
       const note = create({ id: new URL(`/notes/${randomUUID()}`, origin), attribution: uri });
-      notes.set(note.id!.href, note);
+      notes.set(note.id.href, note);
       return note;
     },
     /** Waits for an activity that Fedify has verified and parsed, and removes it from the list. */
-    async take<Taken extends Activity>(type: new (...args: never[]) => Taken, objectId?: string): Promise<Taken> {
-      const matches = (each: Activity) => each instanceof type && (objectId === undefined || each.objectId?.href === objectId);
+    async take(type: FedifyObject, objectId?: string): Promise<FedifyObject> {
+      const matches = (each: FedifyObject) => each instanceof type && (objectId === undefined || each.objectId?.href === objectId);
       const found = await eventually(() => received.find(matches), `Fedify receives ${type.name}`, 20_000);
-      return received.splice(received.indexOf(found), 1)[0] as Taken;
+      return received.splice(received.indexOf(found), 1)[0];
     },
     stop(): void {
       server.close().closeAllConnections();

@@ -1,5 +1,6 @@
-import * as vocab from '@fedify/vocab';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { fedifySkipNote, isFedifyMissing, vocab } from '../../support/federation/fedify-library.ts';
+import type { FedifyObject } from '../../support/federation/fedify-library.ts';
 import { startFedify } from '../../support/federation/fedify.ts';
 import type { Fedify } from '../../support/federation/fedify.ts';
 import { relatedHandles, messageTexts, readPost, repliesTo, arrivesAtHome } from '../../support/federation/reads.ts';
@@ -17,15 +18,18 @@ let ben: UserClient;
 let adaUri: string;
 
 const uriOfPost = ({ id }: { readonly id: string }): string => `${system.origin}/objects/${id}`;
-const objectOf = async (activity: Promise<vocab.Activity>) => (await (await activity).getObject(fedify.context)) as vocab.Note;
+const objectOf = async (activity: Promise<FedifyObject>) => (await activity).getObject(fedify.context);
 
-async function create(values: ConstructorParameters<typeof vocab.Note>[0]): Promise<vocab.Note> {
+async function create(values: object): Promise<FedifyObject> {
   const object = fedify.serve((own) => new vocab.Note({ ...own, ...values }));
   await fedify.send(adaUri, new vocab.Create({ ...fedify.own(), object }));
   return object;
 }
 
+beforeEach(({ skip }) => skip(isFedifyMissing, fedifySkipNote));
+
 beforeAll(async () => {
+  if (isFedifyMissing) return;
   const [origin] = await freeOrigins(1);
   system = await startFederatedSystem([origin!]);
   fedify = await startFedify(origin!, { peer: system.origin });
@@ -34,8 +38,8 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  await system.stop();
-  fedify.stop();
+  await system?.stop();
+  fedify?.stop();
 });
 
 test('fay requests to follow ada, and then gets her posts, images, edits, reposts and deletions', async () => {
@@ -46,7 +50,7 @@ test('fay requests to follow ada, and then gets her posts, images, edits, repost
   await system.settled();
   expect(await relatedHandles(ada, 'followers')).toEqual([]);
   await ada.act('unlockAccount');
-  await fedify.take(vocab.Accept, request.id!.href);
+  await fedify.take(vocab.Accept, request.id.href);
 
   const image = await upload(system.origin, ada.token!);
   const post = await ada.post('A heron', { media: [{ id: image.id, description: 'On a roof' }] });
@@ -63,7 +67,7 @@ test('fay requests to follow ada, and then gets her posts, images, edits, repost
   await ada.act('repost', `id: "${other.id}"`);
   const announce = await fedify.take(vocab.Announce, uriOfPost(other));
   await ada.act('undoRepost', `id: "${other.id}"`);
-  await fedify.take(vocab.Undo, announce.id!.href);
+  await fedify.take(vocab.Undo, announce.id.href);
 });
 
 test('fay replies, likes, reposts, votes, writes privately and reports', async () => {
@@ -107,9 +111,9 @@ test('ada follows fay, gets the missing start of a thread, and writes back', asy
   expect(await readPost(ada, id, 'inReplyTo { text }')).toEqual({ inReplyTo: { text: 'Never delivered' } });
 
   await ada.act('like', `id: "${id}"`);
-  const liked = await fedify.take(vocab.Like, second.id!.href);
+  const liked = await fedify.take(vocab.Like, second.id.href);
   await ada.act('unlike', `id: "${id}"`);
-  await fedify.take(vocab.Undo, liked.id!.href);
+  await fedify.take(vocab.Undo, liked.id.href);
   await ada.act('sendMessage', `to: ["${fedify.handle}"], text: "Our secret"`);
   const message = await objectOf(fedify.take(vocab.Create));
   expect([message.content, message.toIds, message.ccIds]).toEqual(['<p>Our secret</p>', [fedify.uri], []]);
@@ -119,7 +123,7 @@ test('blocks work in both directions', async () => {
   await ben.act('block', `handle: "${fedify.handle}"`);
   const blocked = await fedify.take(vocab.Block, fedify.uri.href);
   await ben.act('unblock', `handle: "${fedify.handle}"`);
-  await fedify.take(vocab.Undo, blocked.id!.href);
+  await fedify.take(vocab.Undo, blocked.id.href);
 
   await fedify.send(adaUri, new vocab.Block({ ...fedify.own(), object: blocked.actorId }));
   await system.caughtUp();
@@ -156,27 +160,25 @@ test("fay's quotes follow ada's policy, and ada can revoke one", async () => {
       (own) =>
         new vocab.Note({ ...own, content: `<p>On ${post.id}</p><p>RE: ${object.href}</p>`, quote: object, to: vocab.PUBLIC_COLLECTION }),
     );
-    return (await fedify.send(adaUri, new vocab.QuoteRequest({ ...fedify.own(), object, instrument }))).id!.href;
+    return (await fedify.send(adaUri, new vocab.QuoteRequest({ ...fedify.own(), object, instrument }))).id.href;
   }
   const [open, closed] = [await ada.post('Quote me'), await ada.post('Do not quote me', { quotePolicy: 'NOBODY' })];
   await fedify.take(vocab.Reject, await requestQuote(closed));
   expect(await readPost(ada, (await arrivesAtHome(ada, `On ${closed.id}`))['id'], 'quote { state }')).toEqual({ quote: null });
 
-  const authorization = (await (
-    await fedify.take(vocab.Accept, await requestQuote(open))
-  ).getResult(fedify.context)) as vocab.QuoteAuthorization;
+  const authorization = await (await fedify.take(vocab.Accept, await requestQuote(open))).getResult(fedify.context);
   expect([authorization.attributionId?.href, authorization.interactionTargetId?.href]).toEqual([adaUri, uriOfPost(open)]);
   const { id } = await arrivesAtHome(ada, `On ${open.id}`);
   expect(await readPost(ada, id, 'text quote { state }')).toEqual({ text: `On ${open.id}`, quote: { state: 'SHOWN' } });
   await ada.act('revokeQuote', `id: "${id}"`);
-  await fedify.take(vocab.Delete, authorization.id!.href);
-  expect((await download(authorization.id!.href)).status).toBe(404);
+  await fedify.take(vocab.Delete, authorization.id.href);
+  expect((await download(authorization.id.href)).status).toBe(404);
 });
 
 test("ada's quote carries fay's authorization until fay deletes it", async () => {
   const quoted = await create({ content: 'Quotable', to: vocab.PUBLIC_COLLECTION });
   const post = await ada.post('Well said', { quote: (await arrivesAtHome(ada, 'Quotable'))['id'] });
-  const [request, result] = [await fedify.take(vocab.QuoteRequest, quoted.id!.href), new URL('/stamps/1', fedify.uri)];
+  const [request, result] = [await fedify.take(vocab.QuoteRequest, quoted.id.href), new URL('/stamps/1', fedify.uri)];
   await fedify.send(adaUri, new vocab.Accept({ ...fedify.own(), object: request.id, result }));
   const updated = await objectOf(fedify.take(vocab.Update, uriOfPost(post)));
   expect([updated.quoteId, updated.quoteAuthorizationId]).toEqual([quoted.id, result]);

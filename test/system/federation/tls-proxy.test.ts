@@ -3,10 +3,10 @@ import { readFile } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import { request as requestOverTls } from 'node:https';
 import { buffer } from 'node:stream/consumers';
-import * as vocab from '@fedify/vocab';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { freePorts } from '../../../src/operations/cluster/free-ports.ts';
 import { createCertificates } from '../../support/certificates.ts';
+import { fedifySkipNote, isFedifyMissing, vocab } from '../../support/federation/fedify-library.ts';
 import { startFedify } from '../../support/federation/fedify.ts';
 import { arrivesAtHome } from '../../support/federation/reads.ts';
 import { isNginxMissing, launchNginx, nginxSkipNote } from '../../support/nginx.ts';
@@ -64,6 +64,7 @@ async function startBehindProxy() {
 
 test('through a TLS proxy, ada talks with a server that requires signed GETs', async ({ skip }) => {
   skip(isNginxMissing, nginxSkipNote);
+  skip(isFedifyMissing, fedifySkipNote);
   const { origin, fedify, dataDirectory, directUrl } = await startBehindProxy();
   const [[ada], adaUri] = [await signUp(directUrl, 'ada'), `${origin}/users/ada`];
   const unsigned = async (url: URL | string) => (await fetch(url, { headers: { accept: 'application/activity+json' } })).status;
@@ -82,7 +83,7 @@ test('through a TLS proxy, ada talks with a server that requires signed GETs', a
 
   // The activity has only the id of its post, so Starling must fetch it.
   const note = fedify.serve((own) => new vocab.Note({ ...own, content: 'A kingfisher', to: vocab.PUBLIC_COLLECTION }));
-  expect(await unsigned(note.id!)).toBe(401);
+  expect(await unsigned(note.id)).toBe(401);
   await fedify.send(adaUri, new vocab.Announce({ ...fedify.own(), object: note.id, to: vocab.PUBLIC_COLLECTION }));
   await arrivesAtHome(ada, 'A kingfisher');
 

@@ -1,0 +1,34 @@
+// Installs Fedify, the ActivityPub library that the federation tests run against, into node_modules/.cache. It is not in package.json,
+// because it declares that it needs Node 22, and `npm ci` would warn everyone who uses Node 20. The tests work there nevertheless.
+
+import { execFileSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+const source = fileURLToPath(new URL('fedify', import.meta.url));
+const folder = fileURLToPath(new URL('../node_modules/.cache/fedify', import.meta.url));
+
+const isInstalled = (name: string): boolean =>
+  existsSync(join(folder, name)) && readFileSync(join(folder, name)).equals(readFileSync(join(source, name)));
+
+/** The folder appears only when it is complete, so an interrupted installation is repeated. */
+function install(): void {
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(dirname(folder), { recursive: true });
+  const work = mkdtempSync(`${folder}-`);
+  try {
+    cpSync(source, work, { recursive: true });
+    const flags = ['--prefer-offline', '--ignore-scripts', '--no-engine-strict', '--no-audit', '--no-fund', '--loglevel=error'];
+    execFileSync('npm', ['ci', '--prefix', work, ...flags], { cwd: work, timeout: 300_000, stdio: ['ignore', 'ignore', 'pipe'] });
+    renameSync(work, folder);
+  } finally {
+    rmSync(work, { recursive: true, force: true });
+  }
+}
+
+try {
+  if (!readdirSync(source).every(isInstalled)) install();
+} catch (error) {
+  console.error(`Fedify could not be installed, so its tests will be skipped: ${String(error)}`);
+}
