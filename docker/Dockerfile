@@ -21,6 +21,10 @@ FROM node:${NODE} AS packages
 WORKDIR /app
 COPY package.json package-lock.json .npmrc ./
 COPY client/package.json client/
+# Most dependencies are already inside the bundles, so only the others are installed.
+COPY --from=build /app/dist/packages.json dist/
+COPY scripts/omit-bundled.mjs scripts/
+RUN node scripts/omit-bundled.mjs
 RUN npm ci --omit=dev --ignore-scripts
 
 FROM node:${NODE}

@@ -3,13 +3,14 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, extname, join, resolve } from 'node:path';
+import { dirname, extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build as buildPages } from 'vite';
 import { commitOfSource, hashOfSource, isBuilt, recordBuild } from './built-from.mjs';
 import { bundleModules, bundleScript } from './bundle.mjs';
 import { compressPages } from './compress-pages.mjs';
-import { copyGraphiql, licensesOf, packagesOf } from './third-party.mjs';
+import { describePackages, packagesOfServer, watchPackagesOfSite } from './shipped-packages.mjs';
+import { copyGraphiql, licensesOf } from './third-party.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const dist = join(root, 'dist');
@@ -31,7 +32,8 @@ execFileSync(process.execPath, [tsc, '--noCheck', '-p', join(root, 'client')], {
 
 writeFileSync(join(dist, 'build.json'), JSON.stringify({ commit: commitOfSource() }));
 
-const pages = buildPages({ configFile: join(root, 'web', 'vite.config.js'), logLevel: 'warn' }).then(() =>
+const site = watchPackagesOfSite(root);
+const pages = buildPages({ configFile: join(root, 'web', 'vite.config.js'), logLevel: 'warn', plugins: [site.plugin] }).then(() =>
   compressPages(join(dist, 'web')),
 );
 
@@ -45,7 +47,7 @@ const programs = {
   decoder: join(dist, 'media', 'decoder-process.js'),
 };
 const [inputs] = await Promise.all([bundleModules(programs, bundle), bundleScript(main, bundle), pages]);
-const graphiqlPackages = copyGraphiql(join(root, 'node_modules'), join(dist, 'graphiql'));
-const bundled = packagesOf(inputs.map((path) => resolve(path)).filter((path) => !path.startsWith(dist)));
-writeFileSync(join(dist, 'licenses.md'), licensesOf([...bundled, ...graphiqlPackages]));
+const parts = [packagesOfServer(inputs, root), site.packages, copyGraphiql(join(root, 'node_modules'), join(dist, 'graphiql'))];
+writeFileSync(join(dist, 'licenses.md'), licensesOf(parts.flatMap(({ folders }) => folders)));
+writeFileSync(join(dist, 'packages.json'), describePackages(parts));
 recordBuild(source);

@@ -13,7 +13,7 @@ const common = {
   external: ['@eventstore/db-client', '@node-rs/argon2', 'esbuild', 'lmdb', 'sharp'],
 };
 
-/** Returns the paths of all bundled inputs. */
+/** Returns esbuild's description of the bundled files: for each path, what that file imports. */
 export async function bundleModules(entryPoints, outdir) {
   const { metafile } = await build({
     ...common,
@@ -29,7 +29,7 @@ export async function bundleModules(entryPoints, outdir) {
     },
     plugins: [preserveModuleUrls(outdir, 'import.meta.url')],
   });
-  return Object.keys(metafile.inputs);
+  return metafile.inputs;
 }
 
 /**

@@ -10,14 +10,14 @@ const graphiql = {
   'graphiql.css': 'graphiql/graphiql.min.css',
 };
 
-/** Copies GraphiQL's assets. Returns the folders of the packages that they contain. */
+/** Copies GraphiQL's assets. Returns the names of the packages that they come from, and the folders of all that they contain. */
 export function copyGraphiql(packages, folder) {
   mkdirSync(folder, { recursive: true });
   for (const [name, path] of Object.entries(graphiql)) copyFileSync(join(packages, path), join(folder, name));
   // GraphiQL's bundle includes all its dependencies.
-  const found = new Set();
-  for (const path of Object.values(graphiql)) addWithDependencies(join(packages, path.split('/')[0]), found);
-  return found;
+  const [names, found] = [Object.values(graphiql).map((path) => path.split('/')[0]), new Set()];
+  for (const name of names) addWithDependencies(join(packages, name), found);
+  return { names, folders: [...found] };
 }
 
 function addWithDependencies(folder, found) {
@@ -55,6 +55,6 @@ export function licensesOf(folders) {
   return `# Third-party code in this build\n\n${[...new Set(parts)].join('\n\n')}\n`;
 }
 
-function readPackage(folder) {
+export function readPackage(folder) {
   return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
 }
