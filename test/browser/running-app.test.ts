@@ -55,7 +55,7 @@ describe.skipIf(chromium === undefined)('the running app (skipped without Chromi
   beforeAll(async () => {
     [directory, windows] = await Promise.all([createTempDir('running-app'), openWindows()]);
     await cp(new URL('../../examples/running-app', import.meta.url), directory.path, { recursive: true });
-    await installPacked(directory.path, '.', './client');
+    await installPacked(directory.path, 'starling', 'starling-client');
     app = await startApp(directory.path);
     [ada, ben] = await Promise.all([windows.open(), windows.open({ viewport: { width: 390, height: 844 } })]);
     await Promise.all([ada.goto(app.url), ben.goto(`${app.url}?user=Ben`)]);

@@ -11,6 +11,7 @@ import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { linksOf, readPage } from '../support/page-links.ts';
 import { installPacked, typeErrors } from '../support/install-packed.ts';
+import { expectToServeSamples } from '../support/serve-samples.ts';
 
 const run = promisify(execFile);
 const post = 'mutation { createPost(input: { text: "installed" }) { post { text } } }';
@@ -24,7 +25,7 @@ beforeAll(async () => {
   folder = directory.path;
   installed = join(folder, 'node_modules', 'starling');
   await writeFile(join(folder, 'package.json'), '{ "private": true, "type": "module" }');
-  await installPacked(folder, '.');
+  await installPacked(folder, 'starling');
 }, 600_000);
 afterAll(() => directory?.remove());
 
@@ -37,6 +38,12 @@ test('the package contains no unbundled modules, and its manual links only to fi
   expect(pages).toContain('docs/building/embedding.md');
   const links = pages.flatMap((page) => linksOf(page, readPage(page)).map(({ target }) => ({ page, target })));
   expect(links.filter(({ target }) => !files.includes(target))).toEqual([]);
+});
+
+test('the installed manifest declares every dependency', async () => {
+  const manifests = [join(installed, 'package.json'), new URL('../../package.json', import.meta.url)];
+  const [packed, own] = await Promise.all(manifests.map(async (path) => JSON.parse(await readFile(path, 'utf8'))));
+  expect(packed.dependencies).toEqual(own.dependencies);
 });
 
 test('the types need no other package, and reject wrong options', async () => {
@@ -64,6 +71,7 @@ test('the installed program starts and accepts a post', { timeout: 120_000 }, as
       licenses.find((section) => section.startsWith(`${bundled} `)),
       bundled,
     ).toContain('Permission is hereby granted');
+  expect(licenses.find((section) => section.startsWith('@fontsource-variable/figtree '))).toContain('SIL Open Font License');
   expect(await readFile(join(installed, 'dist', 'web', 'licenses.md'), 'utf8')).toContain('## preact ');
 
   const node = await startStarling({ dataDirectory: join(folder, 'data'), program: join(installed, 'bin', 'starling.js') });
@@ -84,6 +92,10 @@ test('the installed program starts and accepts a post', { timeout: 120_000 }, as
     expect(await gql(ordinary.url, '{ publicTimeline { edges { cursor } } }')).toEqual({ publicTimeline: { edges: [] } });
     expect(await ordinary.stop()).toBe(0);
   }
+});
+
+test('the installed program imports the sample files and serves them', { timeout: 240_000 }, async () => {
+  await expectToServeSamples(installed, join(folder, 'samples'));
 });
 
 test.each([1, 4])('a program embeds Starling with cores: %i, and exits after stopping it', { timeout: 120_000 }, async (cores) => {

@@ -1,10 +1,11 @@
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { copyFile, readFile, writeFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
+import { packedTarballs } from '../../support/pack.ts';
 import { readPage } from '../../support/page-links.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
@@ -62,7 +63,8 @@ async function startScratchServer(home: string) {
 test('the tutorial sets up a site with TLS, email, an operator and a working backup', { timeout: 600_000 }, async ({ skip }) => {
   skip(spawnSync('sh', ['-c', prerequisites]).status !== 0, "needs root and Debian's caddy, curl, iproute2 and python3-aiosmtpd");
   const home = await tempDir('tutorial');
-  await exec('npm', ['pack', '--ignore-scripts', '--pack-destination', home], { cwd: pathOf('../../..') });
+  const { starling } = await packedTarballs();
+  await copyFile(starling, join(home, basename(starling)));
   const shell = await startScratchServer(home);
 
   const steps = readSteps();
