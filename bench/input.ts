@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { writePopulation } from './population.ts';
 
@@ -12,10 +11,9 @@ export interface Input {
   readonly label: string;
 }
 
-const defaultDataFolder = fileURLToPath(new URL('../../shared/data', import.meta.url));
 const seed = 2;
 
-/** Uses real data from `--data`, `STARLING_TEST_DATA` or `../shared/data`. Otherwise generates a population and labels it as such. */
+/** Uses real data from `--data` or `STARLING_TEST_DATA`. Otherwise generates a population and labels it as such. */
 export async function findInput(options: {
   data: string | undefined;
   generatedUsers: number;
@@ -23,11 +21,12 @@ export async function findInput(options: {
   generate: boolean;
 }): Promise<Input> {
   const named = options.data ?? process.env['STARLING_TEST_DATA'];
-  const data = resolve(named ?? defaultDataFolder);
-  const files = { follows: join(data, 'follows.tsv.gz'), posts: join(data, 'posts.txt.gz') };
-  const found = existsSync(files.follows) && existsSync(files.posts);
-  if (!found && named !== undefined) throw new Error(`${data} has no follows.tsv.gz and posts.txt.gz`);
-  if (found && !options.generate) return { ...files, label: 'real data' };
+  if (named) {
+    const data = resolve(named);
+    const files = { follows: join(data, 'follows.tsv.gz'), posts: join(data, 'posts.txt.gz') };
+    if (!existsSync(files.follows) || !existsSync(files.posts)) throw new Error(`${data} has no follows.tsv.gz and posts.txt.gz`);
+    if (!options.generate) return { ...files, label: 'real data' };
+  }
   const generated = await writePopulation(options.folder, options.generatedUsers, seed);
   return {
     ...generated,

@@ -25,7 +25,7 @@ export const usage = `npm run bench [-- [options] SCENARIO…]
 Measures Starling against its targets, relative to baselines from the same run. By default, runs all scenarios except the long ones.
 Scenarios: ${scenarioNames.join(', ')}
 
-  --data FOLDER   folder with follows.tsv.gz and posts.txt.gz (default STARLING_TEST_DATA, then ../shared/data, then generated data)
+  --data FOLDER   folder with follows.tsv.gz and posts.txt.gz (default STARLING_TEST_DATA, or else generated data)
   --quick         run a short smoke test, whose figures are not meaningful
   --out FOLDER    save each result here as it arrives (by default, a complete run updates bench/results at its end)
   --help          show this help

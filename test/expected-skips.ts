@@ -5,14 +5,6 @@ export const expectedSkips: readonly { readonly pattern: RegExp; readonly reason
     reason: 'These cases of the event log contract need a capability that the adapter does not declare.',
   },
   { pattern: /with EVENTSTOREDB_URL/, reason: 'Set EVENTSTOREDB_URL to test against a real EventStoreDB, which Debian does not package.' },
-  {
-    pattern: /mastodon-openapi/,
-    reason: "Mastodon's OpenAPI schema is not in the repository. Set STARLING_TEST_DATA to a folder with mastodon-openapi.json.gz.",
-  },
-  {
-    pattern: /the federation samples/,
-    reason: 'Requests and documents of other servers are not in the repository. Set STARLING_TEST_DATA to a folder with them.',
-  },
   { pattern: /with snac2/, reason: 'snac2 is not installed. "npx tsx scripts/snac.ts" downloads it on Debian.' },
   { pattern: /a kernel with Landlock/, reason: 'Landlock cannot be installed: the kernel must be built and started with it.' },
   { pattern: /PostgreSQL before 17/, reason: 'This limit exists only since PostgreSQL 17.' },

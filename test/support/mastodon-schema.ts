@@ -1,38 +1,46 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { gunzipSync } from 'node:zlib';
 import { Ajv2020 } from 'ajv/dist/2020.js';
+import type { ValidateFunction } from 'ajv/dist/2020.js';
 import formats from 'ajv-formats';
-
-// The OpenAPI description from abraham/mastodon-openapi. It is licensed under the GFDL, so it is part of the external test data, not the
-// repository.
-
-const folder = process.env['STARLING_TEST_DATA'] ?? fileURLToPath(new URL('../../../shared/data', import.meta.url));
-const file = join(folder, 'mastodon-openapi.json.gz');
-
-/** Without the schema, `schemaViolationsOf` checks only the shape of error responses. */
-export const hasMastodonSchema = existsSync(file);
-
-const api = hasMastodonSchema ? JSON.parse(gunzipSync(readFileSync(file)).toString()) : { paths: {} };
-// The description declares a single filter, but Mastodon returns an array.
-const filters = api.paths['/api/v1/filters']?.get.responses[200].content['application/json'];
-if (filters) filters.schema = { type: 'array', items: filters.schema };
-// Mastodon sends empty strings for the URLs that a card does not have.
-if (hasMastodonSchema)
-  for (const name of ['author_url', 'provider_url', 'embed_url']) delete api.components.schemas.PreviewCard.properties[name].format;
-// It also gives a push subscription a string id, where Mastodon sends a number.
-if (hasMastodonSchema) api.components.schemas.WebPushSubscription.properties.id = { type: 'integer' };
-// This is the only status id that Mastodon sends as a number. Starling sends a string, which loses no digits.
-if (hasMastodonSchema) api.components.schemas.ScheduledStatus.properties.params.properties.in_reply_to_id = { type: ['string', 'null'] };
+import { shared } from './mastodon-schema/entities.ts';
+import { toJsonSchema } from './mastodon-schema/notation.ts';
+import { readOpenApi } from './mastodon-schema/openapi.ts';
+import { responses } from './mastodon-schema/responses.ts';
 
 const ajv = formats.default(new Ajv2020({ strict: false, validateSchema: false, logger: false, code: { optimize: false } }));
 // Mastodon's own list also has three-letter codes and the regions of Chinese.
 ajv.addFormat('iso-639-1', /^(?:[a-z]{2,3}|zh-[A-Z]+)$/);
-// Apps are stricter than the description.
+// Apps accept only this form of a time.
 ajv.addFormat('date-time', /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/);
-// A quote without a status matches both quote schemas, so `oneOf` cannot be intended.
-ajv.addSchema(JSON.parse(JSON.stringify(api).replaceAll('"oneOf"', '"anyOf"')), 'api');
+for (const [name, type] of Object.entries(shared)) ajv.addSchema(toJsonSchema(type), name);
+
+const api = readOpenApi();
+if (api) ajv.addSchema(api, 'api');
+
+const lines = [...responses.keys()];
+const schemas = new Map([...responses.values()].map((type) => [type, toJsonSchema(type)]));
+
+/** Validates a response against our own schema, and also against Mastodon's OpenAPI description if STARLING_TEST_DATA has it. */
+export function schemaViolationsOf(method: string, path: string, status: number, body: unknown): string[] {
+  if (status >= 400) return typeof (body as { error?: unknown }).error === 'string' ? [] : [`${method} ${path}: "error" is not a string`];
+  return [ownValidator(method, path), api && openApiValidator(method, path, status)].flatMap((validate: ValidateFunction | undefined) =>
+    !validate || validate(body) ? [] : validate.errors!.map(({ instancePath, message }) => `${method} ${path}: ${instancePath} ${message}`),
+  );
+}
+
+export const hasSchema = (method: string, path: string): boolean => templateOf(`${method} ${path}`, lines) !== undefined;
+
+function ownValidator(method: string, path: string): ValidateFunction | undefined {
+  const line = templateOf(`${method} ${path}`, lines);
+  // Ajv compiles each schema object only once.
+  return line === undefined ? undefined : ajv.compile(schemas.get(responses.get(line)!)!);
+}
+
+function openApiValidator(method: string, path: string, status: number): ValidateFunction | undefined {
+  const template = templateOf(path, Object.keys(api.paths)) ?? '';
+  const steps = ['paths', template, method.toLowerCase(), 'responses', String(status), 'content', 'application/json', 'schema'];
+  if (steps.reduce((part, step) => part?.[step], api) === undefined) return undefined;
+  return ajv.getSchema(`api#/${steps.map((step) => encodeURIComponent(step.replaceAll('/', '~1'))).join('/')}`);
+}
 
 /** Returns the most specific path template (with `{id}` or `:id` parameters) that matches a path. */
 export function templateOf(path: string, templates: readonly string[]): string | undefined {
@@ -42,14 +50,4 @@ export function templateOf(path: string, templates: readonly string[]): string |
   return templates
     .filter((template) => matches(template.split('/')))
     .toSorted((a, b) => a.split(/[{:]/).length - b.split(/[{:]/).length)[0];
-}
-
-/** Validates a response. Returns no violations if the description has no schema for it. */
-export function schemaViolationsOf(method: string, path: string, status: number, body: unknown): string[] {
-  if (status >= 400) return typeof (body as { error?: unknown }).error === 'string' ? [] : [`${method} ${path}: "error" is not a string`];
-  const template = templateOf(path, Object.keys(api.paths)) ?? '';
-  const steps = ['paths', template, method.toLowerCase(), 'responses', String(status), 'content', 'application/json', 'schema'];
-  if (steps.reduce((part, step) => part?.[step], api) === undefined) return [];
-  const validate = ajv.getSchema(`api#/${steps.map((step) => encodeURIComponent(step.replaceAll('/', '~1'))).join('/')}`)!;
-  return validate(body) ? [] : validate.errors!.map(({ instancePath, message }) => `${method} ${path}: ${instancePath} ${message}`);
 }

@@ -10,7 +10,7 @@ import { password } from '../../support/lived-in/people.ts';
 import { appendAnnouncement } from '../../support/announcements.ts';
 import { appAt, requestLog } from '../../support/mastodon-app.ts';
 import type { App } from '../../support/mastodon-app.ts';
-import { schemaViolationsOf, hasMastodonSchema, templateOf } from '../../support/mastodon-schema.ts';
+import { schemaViolationsOf, hasSchema, templateOf } from '../../support/mastodon-schema.ts';
 import { download, formOf, sample } from '../../support/images.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
@@ -548,9 +548,16 @@ describe('API coverage', () => {
     expect(lines.filter((line) => !covered.has(line))).toEqual([]);
   });
 
-  it('validation against the OpenAPI description detects a single invalid field', async ({ skip }) => {
-    skip(!hasMastodonSchema, 'Mastodon responses were not validated: put mastodon-openapi.json.gz into STARLING_TEST_DATA');
+  it('every supported route has a schema', () => {
+    expect(
+      routes.filter(({ scope, method, path }) => scope && !hasSchema(method, path)).map(({ method, path }) => `${method} ${path}`),
+    ).toEqual([]);
+  });
+
+  it('validation detects a single invalid field', async () => {
     const [status] = await ada.get('timelines/home');
-    expect(schemaViolationsOf('GET', '/api/v1/timelines/home', 200, [{ ...status, mentions: null }])).toHaveLength(1);
+    const changes = [{ mentions: null }, { uri: undefined }, { id: 1 }, { visibility: 'secret' }, { created_at: '2026-01-01T00:00:00Z' }];
+    for (const change of [...changes, { account: { ...status.account, avatar: '' } }, { reblog: {} }])
+      expect(schemaViolationsOf('GET', '/api/v1/timelines/home', 200, [{ ...status, ...change }]), Object.keys(change)[0]).not.toEqual([]);
   });
 });

@@ -1,6 +1,5 @@
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { beforeEach, expect, test } from 'vitest';
+import { readFileSync, readdirSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
 import { decider } from '../../../src/network/commands.ts';
 import { isPostDetails } from '../../../src/network/content/posts/details.ts';
 import { documentOf, parseDocument } from '../../../src/network/federation/protocol/document.ts';
@@ -8,20 +7,26 @@ import type { Document } from '../../../src/network/federation/protocol/document
 import { readActor } from '../../../src/network/federation/vocabulary/actor.ts';
 import { readAuthor, readNote } from '../../../src/network/federation/vocabulary/note.ts';
 import { endlessPollTime } from '../../../src/network/model/poll.ts';
+import { outsideSamples } from '../../support/federation/outside-samples.ts';
+import type { SampleSet } from '../../support/federation/outside-samples.ts';
+import { readRecordings } from '../../support/federation/recordings.ts';
 
-// Anonymized documents of seven kinds of server. Their licenses keep them out of the repository.
+// test/samples/README.md says where the documents come from, and what is peculiar about them.
 
-const folder = join(process.env['STARLING_TEST_DATA'] ?? '../shared/data', 'activities');
 const now = Date.UTC(2026, 11, 1);
+const folder = new URL('../../samples/activities/', import.meta.url);
 
-beforeEach(({ skip }) => skip(!existsSync(folder), 'the federation samples are not in STARLING_TEST_DATA'));
+const texts = new Map(
+  readdirSync(folder).flatMap((file) =>
+    Object.entries(JSON.parse(readFileSync(new URL(file, folder), 'utf8')) as object).map(
+      ([name, document]) => [file.replace('.json', `/${name}`), JSON.stringify(document)] as const,
+    ),
+  ),
+);
 
-const listSamples = (): string[] =>
-  readdirSync(folder, { recursive: true, encoding: 'utf8' }).flatMap((file) => /^(.+)\.json$/.exec(file)?.[1] ?? []);
-
-/** Returns the innermost object of a sample. */
-function load(name: string): Document {
-  let document = parseDocument(readFileSync(join(folder, `${name}.json`)))!;
+/** Returns the innermost object of an activity. */
+function unwrap(text: string): Document {
+  let document = parseDocument(Buffer.from(text))!;
   while (documentOf(document['object'])) document = documentOf(document['object'])!;
   return document;
 }
@@ -29,86 +34,155 @@ function load(name: string): Document {
 const noteOf = (document: Document) =>
   readNote(document, { origin: 'https://starling.example', followersUri: `${readAuthor(document)}/followers`, now });
 
-const uri = expect.stringMatching(/^https?:\/\//);
-const image = { source: uri };
-const excerpt = expect.stringMatching(/^.+\n\n[^]{1,500}\n\nhttps?:\S+(\n\n#.+)?$/);
-const startsWithMention = expect.stringMatching(/^@\w+@\w+\.example /);
-const reply = { parentUri: uri, addressees: [uri] };
 const markup = /<\/?[a-z]+[ />]|&(amp|quot|#39);/;
 
-const actors: Record<string, object> = {
-  'lemmy/group': { profile: { avatar: image, header: image, bot: false } },
-  'lemmy/person': { actor: { followersUri: null } },
-  'mastodon/application': { address: 'host2.example@host2.example', profile: { name: 'host2.example', avatar: null, bot: true } },
-  'mastodon/person': { actor: { shown: { locked: false }, followersUri: uri, featuredUri: uri }, profile: { avatar: image, header: null } },
-  'mastodon/update-person': { profile: { fields: [{}, {}, {}, {}] } },
-  'misskey/person': { address: 'user22@host33.example', actor: { shown: { locked: true } } },
-  // PeerTube lists each image in several sizes.
-  'peertube/group': { profile: { avatar: { width: 120 }, header: { width: 1_920 } } },
-  'peertube/person': { profile: { avatar: { width: 120 } } },
-  'pleroma/person': { actor: { shown: { emojis: [{ image }, { image }, { image }] } } },
-  'wordpress/group': { address: 'host65.example@host65.example' },
-  'wordpress/person': { profile: { fields: [{}, {}] } },
+const [ines, oren] = ['https://mastodon.example/users/ines', 'https://pleroma.example/users/oren'];
+
+const actors: SampleSet['actors'] = {
+  'lemmy/group': {
+    address: 'boats@lemmy.example',
+    profile: {
+      name: 'Wooden boats',
+      avatar: { source: 'https://lemmy.example/pictrs/image/keel.webp' },
+      header: { source: 'https://lemmy.example/pictrs/image/slipway.jpg' },
+      bot: false,
+    },
+  },
+  'lemmy/person': { actor: { followersUri: null }, profile: { name: 'bram', bio: 'Mostly sanding.' } },
+  'mastodon/application': { address: 'mastodon.example@mastodon.example', profile: { name: 'mastodon.example', avatar: null, bot: true } },
+  'mastodon/update-person': {
+    actor: {
+      shown: { locked: false, url: 'https://mastodon.example/@ines' },
+      followersUri: `${ines}/followers`,
+      featuredUri: `${ines}/collections/featured`,
+    },
+    profile: {
+      name: 'Inês Calado',
+      bio: 'I count waders.\n\nMud & patience.',
+      header: null,
+      fields: [
+        { name: 'Patch', value: 'The north estuary' },
+        { name: 'Counts', value: 'https://counts.example/ines' },
+      ],
+    },
+  },
+  'misskey/person': {
+    address: 'kaede@misskey.example',
+    actor: { shown: { locked: true } },
+    profile: { name: 'kaede', bio: '干潟が好き', avatar: { source: 'https://misskey.example/files/webpublic-kaede' }, header: null },
+  },
+  'peertube/group': { profile: { avatar: { width: 600 }, header: { width: 1_280 } } },
+  'pleroma/person': {
+    actor: { shown: { emojis: [{ shortcode: 'anchor' }] } },
+    profile: { name: 'Oren :anchor:', bio: "Harbour pilot\n\nI don't swim" },
+  },
+  'wordpress/group': { address: 'wordpress.example@wordpress.example', profile: { fields: [{ name: 'Blog' }] } },
+  'wordpress/person': { address: 'hedda@wordpress.example', profile: { bio: 'Keeps the lamp.' } },
 };
 
-/** Public, unless stated. */
-const notes: Record<string, object> = {
-  'lemmy/announce-create-page': { text: expect.stringMatching(/^.+\n\nhttp:\S+$/) },
-  'lemmy/create-comment': { parentUri: uri },
-  'lemmy/update-page': { text: excerpt, details: { media: [image], remote: { updatedAt: expect.any(Number) } } },
+const notes: SampleSet['notes'] = {
+  'lemmy/announce-create-page': { text: 'Which oil for larch?\n\nhttps://lemmy.example/post/40' },
+  'lemmy/create-comment': { text: 'Raw linseed.', parentUri: 'https://lemmy.example/post/40' },
+  'lemmy/update-page': {
+    text: 'She floats\n\nAfter three winters.\n\nhttps://lemmy.example/post/41',
+    details: {
+      media: [{ source: 'https://lemmy.example/pictrs/image/launch.jpg' }],
+      remote: { updatedAt: Date.parse('2026-03-14T11:25:00.118Z') },
+    },
+  },
   'mastodon/announce-followers-only': { audience: 'followers' },
   'mastodon/create-content-map': {
-    text: startsWithMention,
-    details: { language: 'en', contentWarning: expect.any(String), sensitive: true },
+    text: '@oren@pleroma.example já está a recuperar.',
+    details: { language: 'pt', contentWarning: 'Uma ave ferida', sensitive: true },
   },
-  'mastodon/create-hashtag': { text: expect.stringMatching(/^@\S+ #\w+$/), addressees: [uri] },
-  'mastodon/create-picture': { details: { media: [{ ...image, width: 2_200, height: 1_384, description: expect.any(String) }] } },
-  'mastodon/create-question': { question: { votes: [0, 1, 0, 1], voters: 2 } },
-  'mastodon/create-reply': { ...reply, audience: 'unlisted', text: startsWithMention },
-  'mastodon/create-vote': { ...reply, audience: 'direct' },
-  'mastodon/note-direct': { ...reply, audience: 'direct' },
-  'mastodon/note-emoji': {
+  'mastodon/create-picture': {
+    text: "It's back on the sandbank. #Curlew",
+    details: {
+      media: [{ width: 1_800, height: 1_200, description: 'A curlew at low tide', blurhash: '00Hx$$', focus: { x: 0.25, y: -0.5 } }],
+    },
+  },
+  'mastodon/create-question': {
+    question: { poll: { options: ['Friday', 'Saturday', 'Sunday'] }, votes: [2, 0, 5], voters: 7, isClosed: false },
+  },
+  'mastodon/create-reply': {
     audience: 'unlisted',
-    addressees: [uri, uri],
-    details: { remote: { emojis: [{ shortcode: 'emoji7', image }] } },
+    text: '@oren@pleroma.example @tove@mastodon.example Bring boots :boot:',
+    parentUri: 'https://pleroma.example/objects/tides',
+    addressees: [oren, 'https://mastodon.example/users/tove'],
+    details: { remote: { emojis: [{ shortcode: 'boot' }] } },
   },
-  'misskey/note': { parentUri: undefined, quotedUri: undefined, quotePolicy: 'everybody' },
-  'misskey/note-quote': { quotedUri: uri },
-  'misskey/question-without-end': { question: { poll: { endsAt: endlessPollTime }, votes: [0, 1], isClosed: false } },
-  'peertube/comment': reply,
-  'peertube/video': { authorUri: expect.stringContaining('/accounts/'), text: excerpt },
-  'pixelfed/create-picture': { details: { media: [{ ...image, width: 1_620 }] } },
-  'pixelfed/create-reply': { ...reply, text: expect.stringMatching(/^[^@]+$/) },
-  'pleroma/chat-message': { audience: 'direct', addressees: [uri] },
-  'pleroma/create-reply': { ...reply, text: startsWithMention },
+  'mastodon/create-vote': { audience: 'direct', addressees: [oren], parentUri: 'https://pleroma.example/objects/poll' },
+  'mastodon/note-direct': { audience: 'direct', addressees: [oren] },
+  'misskey/note': { text: 'Fog again.\nNo ferry.', parentUri: undefined, quotedUri: undefined, quotePolicy: 'everybody' },
+  'misskey/note-quote': { quotedUri: `${ines}/statuses/101` },
+  'misskey/question-without-end': { question: { poll: { endsAt: endlessPollTime }, votes: [4, 9], isClosed: false } },
+  'peertube/comment': { text: '@oren@pleroma.example Left-handed is next.', addressees: [oren] },
+  'peertube/video': {
+    authorUri: 'https://peertube.example/accounts/sunniva',
+    text: 'Bowline & friends\n\nThree loops that hold.\n\nhttps://peertube.example/w/bowline\n\n#rope',
+  },
+  'pixelfed/create-picture': { text: 'Last light #pier', details: { media: [{ width: 1_080, height: 1_350 }] } },
+  'pixelfed/create-reply': {
+    text: 'Lovely colours!',
+    addressees: [ines],
+    details: { remote: { publishedAt: Date.parse('2026-03-14T13:10:00Z') } },
+  },
+  'pleroma/chat-message': { audience: 'direct', text: 'Running late.', addressees: [ines] },
+  'pleroma/create-reply': { text: '@ines@mastodon.example Mine leak.', addressees: [ines], parentUri: `${ines}/statuses/103` },
   'pleroma/note-followers-only': { audience: 'followers' },
-  'pleroma/question': { question: { poll: { endsAt: Date.parse('2019-09-19T00:32:36.785Z') }, votes: [4, 0], isClosed: true } },
-  'pleroma/question-more-votes': { question: { votes: [8, 3], voters: 11 } },
-  'wordpress/announce': { text: excerpt },
-  'wordpress/article': { text: excerpt, details: { media: [image, image, image, image] } },
-  'wordpress/comment': { parentUri: uri },
+  'pleroma/question': { question: { poll: { endsAt: Date.parse('2026-03-15T09:02:11.198Z') }, votes: [6, 1], voters: 7, isClosed: true } },
+  'pleroma/question-open': { question: { poll: { endsAt: Date.parse('2027-01-05T12:00:00Z'), multiple: true }, isClosed: false } },
+  'wordpress/announce-update': {
+    text: expect.stringMatching(/^Every step\n\nStep 1 [^]{400,500}\n\nhttps:\/\/wordpress\.example\/\?p=311$/),
+  },
+  'wordpress/article': {
+    text: 'Cleaning the lens\n\nIt takes two days …\n\nhttps://wordpress.example/cleaning-the-lens/\n\n#fresnel',
+    quotePolicy: 'everybody',
+    details: { media: [{ description: 'The lens' }, {}] },
+  },
+  'wordpress/comment': { text: 'Only vinegar.', parentUri: `${ines}/statuses/108` },
 };
 
-test.for(Object.keys(actors))('%s is an actor', (name) => {
-  const document = load(name);
-  const read = readActor(document, now);
-  expect(read).toMatchObject(actors[name]!);
-  expect(read!.actor).toMatchObject({ shown: { uri: document['id'] }, inbox: document['inbox'], sharedInbox: uri, keys: [{}] });
-  expect(JSON.stringify(read)).not.toMatch(markup);
+describe.each([{ origin: 'test/samples', texts, actors, notes }, ...outsideSamples()])('the documents in $origin', (set) => {
+  const load = (name: string): Document => unwrap(set.texts.get(name)!);
+
+  test.for(Object.keys(set.actors))('%s is an actor', (name) => {
+    const document = load(name);
+    const read = readActor(document, now);
+    expect(read).toMatchObject(set.actors[name]!);
+    expect(read!.actor).toMatchObject({
+      shown: { uri: document['id'] },
+      inbox: document['inbox'],
+      sharedInbox: expect.stringMatching(/inbox$/),
+      keys: [{}],
+    });
+    expect(JSON.stringify(read)).not.toMatch(markup);
+  });
+
+  test.for(Object.keys(set.notes))('%s is a post or a message', (name) => {
+    const document = load(name);
+    const read = noteOf(document);
+    expect(read).toMatchObject({ audience: 'public', ...set.notes[name] });
+    expect(read!.details.remote.uri).toBe(document['id']);
+    expect(read!.details.contentWarning !== undefined).toBe(document['type'] === 'Note' && Boolean(document['summary']));
+    expect(JSON.stringify(read)).not.toMatch(markup);
+  });
+
+  test('no other sample is mistaken for an actor or a post', () => {
+    expect(new Set([...set.texts.keys()].filter((name) => readActor(load(name), now)))).toEqual(new Set(Object.keys(set.actors)));
+    expect(new Set([...set.texts.keys()].filter((name) => noteOf(load(name))))).toEqual(new Set(Object.keys(set.notes)));
+  });
 });
 
-test.for(Object.keys(notes))('%s is a post or a message', (name) => {
-  const document = load(name);
-  const read = noteOf(document);
-  expect(read).toMatchObject({ audience: 'public', ...notes[name] });
-  expect(read!.details.remote.uri).toBe(document['id']);
-  expect(read!.details.contentWarning !== undefined).toBe(document['type'] === 'Note' && Boolean(document['summary']));
-  expect(JSON.stringify(read)).not.toMatch(markup);
-});
-
-test('no other sample is mistaken for an actor or a post', () => {
-  expect(new Set(listSamples().filter((name) => readActor(load(name), now)))).toEqual(new Set(Object.keys(actors)));
-  expect(new Set(listSamples().filter((name) => noteOf(load(name))))).toEqual(new Set(Object.keys(notes)));
+test('the posts and actors in the recorded requests are read', () => {
+  const documents = readRecordings().map(({ body }) => unwrap(body));
+  const ofType = (...types: string[]) => documents.filter(({ type }) => types.includes(type as string));
+  const [posts, people] = [ofType('Note', 'Article', 'Question').map(noteOf), ofType('Person').map((each) => readActor(each, now))];
+  expect([posts.length, people.length]).not.toContain(0);
+  expect([...posts, ...people]).not.toContain(undefined);
+  // The author typed these characters, so they are text and not markup.
+  expect(posts.map((post) => post!.text)).toContainEqual(expect.stringMatching(/^Hello <b> & "you"/));
+  expect(JSON.stringify([posts, people]).match(/<\/?(p|a|span|br)\b/g)).toBeNull();
 });
 
 const oddValues = [null, true, -1.5, '', '\u0000\ud800', '&#0;&#xd800;', [], [null], [[]], {}, { type: {}, id: 1, url: [{}] }];
@@ -128,10 +202,10 @@ test('a damaged document is refused, or read as something that can be stored', (
     'mastodon/update-person',
     'mastodon/create-picture',
     'mastodon/create-question',
-    'mastodon/note-emoji',
+    'mastodon/create-reply',
     'lemmy/update-page',
   ];
-  for (const document of names.flatMap((name) => [...damage(load(name))] as Document[])) {
+  for (const document of names.flatMap((name) => [...damage(unwrap(texts.get(name)!))] as Document[])) {
     const [actor, note] = [readActor(document, now), noteOf(document)];
     const json = JSON.stringify([actor, note]);
     expect(json).not.toMatch(/\\u0000|\\ud800/);

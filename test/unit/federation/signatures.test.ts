@@ -1,12 +1,11 @@
 import { generateKeyPairSync } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { cavage, createSigner, createVerifier, httpbis } from 'http-message-signatures';
 import { describe, expect, test } from 'vitest';
 import { importKey } from '../../../src/network/federation/protocol/keys.ts';
 import { signatureHeaders } from '../../../src/network/federation/protocol/signatures/sign.ts';
 import type { SignedRequest } from '../../../src/network/federation/protocol/signatures/signature.ts';
 import { isSignedWith, readSignature } from '../../../src/network/federation/protocol/signatures/verify.ts';
+import { readRecordings } from '../../support/federation/recordings.ts';
 
 const { privateKey, publicKey } = generateKeyPairSync('rsa', { modulusLength: 2_048 });
 const keyId = 'https://sender.example/ada#main-key';
@@ -67,13 +66,10 @@ test('a short RSA key is refused', () => {
   expect(importKey(weak.export({ type: 'spki', format: 'pem' }).toString())).toBeUndefined();
 });
 
-const recordings = join(process.env['STARLING_TEST_DATA'] ?? '../shared/data', 'federation-requests.jsonl');
-
-test('recorded requests of GoToSocial, snac2 and Fedify verify', ({ skip }) => {
-  skip(!existsSync(recordings), 'the federation samples are not in STARLING_TEST_DATA');
-  type Recorded = Record<'method' | 'url' | 'body' | 'publicKeyPem', string> & { headers: Record<string, string> };
-  for (const line of readFileSync(recordings, 'utf8').trim().split('\n')) {
-    const { method, url: target, headers, publicKeyPem, body: text } = JSON.parse(line) as Recorded;
+test.for(['GoToSocial', 'snac2', 'Fedify', 'NodeBB'])('recorded requests of %s verify', (name) => {
+  const recordings = readRecordings().filter(({ software }) => software.startsWith(name));
+  expect(recordings).not.toEqual([]);
+  for (const { method, url: target, headers, publicKeyPem, body: text } of recordings) {
     const request = { method, origin: `https://${headers['host']}`, target, headers, body: Buffer.from(text) };
     const [time, key] = [Date.parse(headers['date']!), importKey(publicKeyPem)!];
     expect([isValid(request, time, key), isValid({ ...request, target: '/other' }, time, key)]).toEqual([true, false]);
