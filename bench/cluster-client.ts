@@ -78,6 +78,7 @@ const handlers = {
     const { startMembership } = await built('dist/actors/cluster/membership.js');
     const { createCommandClient } = await built('dist/actors/command-client.js');
     const { decider } = await built('dist/network/commands.js');
+    const { newestGeneration } = await built('dist/events/codec.js');
     const { newestFormat } = await built('dist/actors/messages.js');
     const ports = { clock, random, logger, space };
     const log = await openJetStreamLog({ eventTypes, ...ports, servers, replicas, name: 'bench log' });
@@ -86,7 +87,7 @@ const handlers = {
       ...ports,
       transport,
       node: { id: `bench${process.pid}`, roles: ['gateway'], startedAt: clock.now() },
-      understands: { events: 1, messages: newestFormat(decider.formats) },
+      understands: { events: newestGeneration(eventTypes), messages: newestFormat(decider.formats) },
       getActorStats: () => ({ activeActors: 0, commandsCompleted: 0 }),
     });
     // Capturing a stack trace for each request would cost more than the request.

@@ -1,6 +1,5 @@
 // Builds the released versions ahead of the tests that need them, which would otherwise do it themselves.
-import { releasedProgram } from '../test/support/released-version.ts';
+import { releasedProgram, releases } from '../test/support/released-version.ts';
+import type { Release } from '../test/support/released-version.ts';
 
-await releasedProgram('first');
-await releasedProgram('second');
-await releasedProgram('last');
+for (const release of Object.keys(releases)) await releasedProgram(release as Release);

@@ -7,6 +7,7 @@ import { limits } from '../config/limits.ts';
 import type { Message } from '../transport/transport.ts';
 import { definitionOf, parseString } from './decider.ts';
 import { isRecord } from '../platform/json.ts';
+import { oldestSupported } from './cluster/oldest-supported.ts';
 import type { Deadline } from './deadline.ts';
 
 /** A command addressed to the actor of `userId`. */
@@ -43,16 +44,13 @@ export type CommandReply =
 // nodes do not support. Each command declares its format (see `decider.ts`), and a message uses the highest format among its commands.
 // Replies use the format of the request.
 
-/** The format of the first release, which every node supports. */
-export const oldestFormat = 3;
-
 export function newestFormat(formats: CommandFormats): number {
-  return Math.max(...Object.values(formats));
+  return Math.max(oldestSupported.messages, ...Object.values(formats));
 }
 
-/** Returns the lowest format that supports all of these commands. */
+/** Returns the lowest format that supports all of these commands. It is never one that an unsupported node would accept. */
 export function requiredFormat(commands: readonly Pick<CommandEnvelope, 'command'>[], decider: Decider): number {
-  let format = oldestFormat;
+  let format: number = oldestSupported.messages;
   for (const { command } of commands)
     format = Math.max(format, definitionOf(command, decider).requiredFormat?.(command) ?? decider.formats[command.type]!);
   return format;

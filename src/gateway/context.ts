@@ -69,7 +69,10 @@ export interface OperationHooks {
 /** This gateway's view of the cluster. */
 export interface ClusterView {
   nodes(): readonly Member[];
-  /** Whether every node can read events of this generation. Needed for events that are appended outside an actor. */
+  /**
+   * Whether every node can read events of this generation. Check it before you append, outside an actor, an event that is newer than
+   * `oldestSupported`, and otherwise fail with `error.upgradeRequired`.
+   */
   understands?(generation: number): boolean;
   readonly transport: string;
   readonly eventLog: string;

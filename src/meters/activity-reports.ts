@@ -27,8 +27,8 @@ export interface Activity {
   /** Keyed by command type, projection name and subscription field, respectively. */
   readonly counts: { readonly [kind in ActivityKind]: Readonly<Record<string, number>> };
   readonly times: { readonly [stage in Stage]: StageSums };
-  /** The total duration of client requests across all APIs, excluding `backgroundRoutes`. Older nodes omit it. */
-  readonly servedSeconds?: number;
+  /** The total duration of client requests across all APIs, excluding `backgroundRoutes`. */
+  readonly servedSeconds: number;
   /** The progress of a replay in this process, in events, or null if none is running. */
   readonly replay: { readonly done: number; readonly total: number } | null;
 }

@@ -12,7 +12,7 @@ export async function watchThrottle(ports: {
 }): Promise<Throttle & { readonly stop: Stop }> {
   const throttle = createThrottle(ports.clock, () => performance.eventLoopUtilization().active);
   const secondsByNode = new Map<string, number>();
-  const stop = await subscribeActivity(ports, ({ nodeId, times, servedSeconds = times.gateway.seconds }) => {
+  const stop = await subscribeActivity(ports, ({ nodeId, servedSeconds }) => {
     const before = secondsByNode.get(nodeId) ?? servedSeconds;
     secondsByNode.set(nodeId, servedSeconds);
     if (servedSeconds > before) throttle.recordServed((servedSeconds - before) * 1_000);

@@ -1,19 +1,18 @@
 import { repeat } from '../platform/repeat.ts';
 import type { Queryable } from '../projections/postgres/database.ts';
 import type { NetworkServices } from './model/context.ts';
-import { freezeRows } from './model/row-migration/freeze.ts';
+import { freezeRows } from './model/row-migration/table.ts';
 import { migrateKeys } from './model/row-migration/migrate-keys.ts';
 import type { RowMigration } from './model/row-migration/row-migration.ts';
-import { isUpgraded } from './model/row-migration/write-setting.ts';
 import { features } from './registry.ts';
 
-// Runs the migrations of all features. `model/row-migration/row-migration.ts` describes the phases.
+// Runs the migrations of all features. `model/row-migration/row-migration.ts` describes how they work.
 
 const migrations = features.flatMap(({ rowMigrations = [] }) => rowMigrations);
 
 /** The keys of a batch are recorded concurrently, and share the database pool with requests. */
 const keysPerBatch = 50;
-const upgradePollMs = 1_000;
+const pollMs = 1_000;
 const retryMs = 5_000;
 /** An outbox (see `model/outbox-relay.ts`) can be left with a row at any time, for example by a gateway that crashed. */
 const idleMs = 60_000;
@@ -36,7 +35,7 @@ export async function rowMigrationWarnings(db: Queryable): Promise<string[]> {
   if (pending.length === 0) return [];
   return [
     `some settings are not in the event log yet, and would be lost with the database: ${pending.join('; ')}. ` +
-      "A gateway migrates them once every node runs this version. If this warning remains after that, check the gateway's log",
+      "A gateway migrates them in the background. If this warning remains, check the gateway's log",
   ];
 }
 
@@ -44,18 +43,17 @@ export async function rowMigrationWarnings(db: Queryable): Promise<string[]> {
 export function startRowMigrations(services: NetworkServices): () => Promise<void> {
   const failure = 'could not migrate settings from the database to the event log; retrying every few seconds';
   return repeat(services, { firstMs: 0, intervalMs: retryMs, failure }, async (signal) => {
-    if (!isUpgraded(services)) return upgradePollMs;
     await freezeRows(services.database);
     const pending = await pendingRowMigrations(services.database);
     if (pending.length === 0) return services.clock.sleep(idleMs, signal).then(() => 0);
     // After an upgrade, the read models are rebuilt first.
     const tail = await services.logTail();
-    if (tail && !(await services.caughtUp.waitFor(['network'], tail, upgradePollMs, true))) return upgradePollMs;
+    if (tail && !(await services.caughtUp.waitFor(['network'], tail, pollMs, true))) return pollMs;
     const failures: unknown[] = [];
     for (const migration of migrations) failures.push(...(await migrateAll(services, migration, signal)));
     if (failures.length > 0) throw failures[0];
     if (!signal.aborted) services.logger.info({ settings: pending }, 'migrated settings from the database to the event log');
-    return upgradePollMs;
+    return pollMs;
   });
 }
 

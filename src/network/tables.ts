@@ -8,7 +8,7 @@ import { statisticsProjection } from '../projections/statistics/projection.ts';
 import { features } from './registry.ts';
 import { inWriteOrder } from '../projections/tables/write-order.ts';
 import type { StateTableSql } from '../projections/migrate.ts';
-import { rowMigrationTable } from './model/row-migration/freeze.ts';
+import { rowMigrationTable } from './model/row-migration/table.ts';
 import { searchProjection } from './feeds/search/projection.ts';
 
 const tables = inWriteOrder(features.flatMap((feature) => feature.tables ?? []));

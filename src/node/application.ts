@@ -31,7 +31,7 @@ export interface Application {
   /** The name of the extension module that the application includes. Nodes advertise it in their heartbeats. */
   readonly extension?: string;
   readonly stateMigrations?: readonly StateTableSql[];
-  /** Lets the application write its defaults to a new log. A node calls it before its first append, unless an older node is running. */
+  /** Lets the application write its defaults to a new log. A node calls it before its first append. */
   initializeLog?(log: EventLog, clock: Clock): Promise<void>;
   /** Starts background tasks on the nodes that have the `projections` role. */
   startBackgroundTasks?(ports: BackgroundTaskPorts, config: Config, stack: ShutdownStack): Promise<void>;

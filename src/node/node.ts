@@ -46,7 +46,6 @@ import type { Application } from './application.ts';
 import { traceCommands } from '../actors/traced-commands.ts';
 import { traceTransport } from '../transport/traced-transport.ts';
 import { startTracing } from './start-tracing.ts';
-import { newestGeneration } from '../events/codec.ts';
 
 // A node is one Starling process, plus its worker processes if the machine has enough cores. This file wires its components together, in
 // the order below. A single node runs all of them. In a cluster, a node's roles select which of the last three it runs.
@@ -171,8 +170,7 @@ export async function startNode(application: Application, config: Config, option
   // Open the database before starting the actors, so that a database that is ahead of the log is rejected before anything is appended.
   const target = await options.database?.target;
   const readSide = target && (await startReadSide(target));
-  const hasOlderNode = membership.members().some(({ understands }) => understands.events < newestGeneration(eventTypes));
-  if (!hasOlderNode) await application.initializeLog?.(log, clock);
+  await application.initializeLog?.(log, clock);
 
   const openSnapshots = await prepareSnapshots(config, ports, stack);
   if (roles.includes('actors')) actors = await startActors(config, { ...ports, openSnapshots }, stack);

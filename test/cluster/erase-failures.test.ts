@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { stateSubjectOf } from '../../src/events/jetstream/editions/state.ts';
 import { editionOf } from '../../src/events/jetstream/message.ts';
 import { startErasingNode } from '../support/erasure/erasing-node.ts';
@@ -12,10 +12,8 @@ import type { NatsCluster } from '../support/nats-cluster.ts';
 import type { NatsServer } from '../support/nats-server.ts';
 import { startTestPostgres } from '../support/postgres.ts';
 import type { TestPostgres } from '../support/postgres.ts';
-import { releasedProgram } from '../support/released-version.ts';
 import { newDatabaseUrl } from '../support/small-site.ts';
-import { runStarling, startStarling } from '../support/starling-process.ts';
-import { createTempDir, tempDir } from '../support/temp-dir.ts';
+import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
@@ -39,6 +37,8 @@ beforeAll(async () => {
     // No test here cuts the power, so there is no need to wait for a sync.
     STARLING_NATS_SYNC_INTERVAL: 'always',
   };
+  erasing = await startErasingNode({ dataDirectory: join(folder.path, 'erasing'), env });
+  other = await startErasingNode({ dataDirectory: join(folder.path, 'other'), env });
 }, 240_000);
 
 afterAll(async () => {
@@ -46,10 +46,7 @@ afterAll(async () => {
   await Promise.all([nats.remove(), postgres.stop(), folder.remove()]);
 });
 
-/** The first test starts the nodes only after the last release has created the log. */
-async function begin(): Promise<Scenario> {
-  erasing ??= await startErasingNode({ dataDirectory: join(folder.path, 'erasing'), env });
-  other ??= await startErasingNode({ dataDirectory: join(folder.path, 'other'), env });
+function begin(): Promise<Scenario> {
   const folders = [folder.path, ...nats.servers.map(({ store }) => store)];
   return beginScenario(erasing, { folders, media: env['STARLING_MEDIA']!, writeTo: [erasing, other] });
 }
@@ -72,28 +69,6 @@ async function waitUntilPossible(): Promise<void> {
 }
 
 describe('an erasure on replicated JetStream', { timeout: 300_000 }, () => {
-  test('is refused beside the last release, which cannot start afterwards', async ({ skip }) => {
-    const released = await releasedProgram('last');
-    if ('missing' in released) return skip(released.missing);
-    const dataDirectory = await tempDir('old');
-    const old = await startStarling({ dataDirectory, env, ...released });
-    onTestFinished(() => old.kill());
-    const scenario = await begin();
-    const refusal = { exitCode: 1, output: expect.stringMatching(/an older version of Starling is running on \S+: upgrade or stop/) };
-    expect(await erasing.run('erase', '--grace', '0')).toEqual(refusal);
-    expect(await erasing.run('erase', '--every', '7d')).toEqual(refusal);
-    expect((await fetch(`${old.url}/readyz`)).ok).toBe(true);
-
-    await old.stop();
-    await waitUntilPossible();
-    await erasing.succeed('erase', '--grace', '0');
-    const streams = await listLogStreams();
-    const late = await runStarling(['start', '--data', dataDirectory, '--port', '0'], { env, ...released });
-    expect(late).toEqual({ exitCode: 1, output: expect.stringContaining('subjects overlap with an existing stream') });
-    expect(await listLogStreams()).toEqual(streams);
-    await scenario.expectErased();
-  });
-
   test('is completed by another node after kill -9 in the main phases', async () => {
     const scenario = await begin();
     for (const phase of ['copying the log', 'switching to the copy', 'deleting the old log']) {

@@ -169,7 +169,7 @@ describe('no empty log replaces the first stream', () => {
     expect(await editionNames()).not.toContain(natsStreamOf(space));
   });
 
-  it.for(['first', 'second', 'last'] as const)('if a node of the %s release starts', { timeout: 240_000 }, async (release, { skip }) => {
+  it.for(['0.1.0', '0.2.0'] as const)('if a node of version %s starts', { timeout: 240_000 }, async (release, { skip }) => {
     const released = await releasedProgram(release);
     if ('missing' in released) return skip(released.missing);
     const { log, space, editions, editionNames } = await setUp();

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { oldestSupported } from '../../src/actors/cluster/oldest-supported.ts';
 import { gql, register } from '../support/graphql-client.ts';
-import { startNatsCluster } from '../support/nats-cluster.ts';
+import { startNatsServer } from '../support/nats-server.ts';
 import { startTestPostgres } from '../support/postgres.ts';
 import { startPushService } from '../support/push-service.ts';
 import { releasedProgram } from '../support/released-version.ts';
@@ -13,10 +14,10 @@ test(
   'emails and Web Push notifications arrive exactly once across a rolling upgrade and kill -9',
   { timeout: 300_000 },
   async (context) => {
-    const released = await releasedProgram('last');
+    const released = await releasedProgram(oldestSupported.release);
     if ('missing' in released) return context.skip(released.missing);
     const [nats, postgres, smtp, service] = await Promise.all([
-      startNatsCluster(),
+      startNatsServer({ jetStream: true }),
       startTestPostgres(),
       startSmtpServer(),
       startPushService(),
@@ -24,7 +25,7 @@ test(
     onTestFinished(async () => void (await Promise.all([nats.remove(), postgres.stop(), smtp.stop(), service.close()])));
     const { target, database } = await postgres.createDatabase();
     const env = {
-      NATS_URL: nats.urls.join(','),
+      NATS_URL: nats.url,
       DATABASE_URL: `postgresql:///${target.database}?user=${target.user}&host=${encodeURIComponent(target.host)}`,
       STARLING_LOG: 'jetstream',
     };
@@ -33,7 +34,7 @@ test(
       const node = await startStarling({
         dataDirectory: await tempDir('node'),
         args,
-        env: { ...env, STARLING_MAIL: smtp.settings.mail },
+        env: { ...env, STARLING_MAIL: smtp.settings.mail, STARLING_INTERNET_ACCESS: 'none' },
         program,
       });
       onTestFinished(() => node.kill());

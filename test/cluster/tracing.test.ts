@@ -4,7 +4,6 @@ import { startNatsServer } from '../support/nats-server.ts';
 import type { NatsServer } from '../support/nats-server.ts';
 import { startTestPostgres } from '../support/postgres.ts';
 import type { TestPostgres } from '../support/postgres.ts';
-import { releasedProgram } from '../support/released-version.ts';
 import { launchStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { namesOf, postPath, postTraced, startTraceCollector } from '../support/trace-collector.ts';
@@ -15,13 +14,12 @@ let nats: NatsServer;
 let postgres: TestPostgres;
 let collector: TraceCollector;
 beforeAll(async () => {
-  await releasedProgram('last');
   [nats, postgres, collector] = await Promise.all([startNatsServer({ jetStream: true }), startTestPostgres(), startTraceCollector()]);
 }, 300_000);
 afterAll(() => Promise.all([nats?.remove(), postgres?.stop(), collector?.stop()]));
 
-/** Starts one node for each role. `programs` replaces some of them with another version. */
-async function startNodes(space: string, programs: { readonly actors?: string } = {}) {
+/** Starts one node for each role. */
+async function startNodes() {
   const { target } = await postgres.createDatabase();
   const env = {
     ...collector.env,
@@ -29,10 +27,9 @@ async function startNodes(space: string, programs: { readonly actors?: string } 
     DATABASE_URL: `postgresql:///${target.database}?user=${target.user}&host=${encodeURIComponent(target.host)}`,
     STARLING_LOG: 'jetstream',
     STARLING_LOG_REPLICAS: '1',
-    STARLING_SPACE: space,
   };
-  async function start(role: string, program?: string) {
-    const node = launchStarling(['start', '--roles', role], env, program);
+  async function start(role: string) {
+    const node = launchStarling(['start', '--roles', role], env);
     onTestFinished(async () => {
       node.child.kill('SIGKILL');
       await node.ended;
@@ -40,7 +37,7 @@ async function startNodes(space: string, programs: { readonly actors?: string } 
     await eventually(() => node.output().includes('is ready'), `the ${role} node is ready`, 60_000);
     return node.child;
   }
-  const actors = await start('actors', programs.actors);
+  const actors = await start('actors');
   await start('projections');
   const gateway = await startStarling({ dataDirectory: await tempDir('node'), args: ['--roles', 'gateway'], env });
   onTestFinished(() => gateway.kill());
@@ -52,7 +49,7 @@ async function startNodes(space: string, programs: { readonly actors?: string } 
 }
 
 test('a trace crosses three nodes over NATS, and shows each attempt of a retried command', async () => {
-  const { actors, post } = await startNodes('current');
+  const { actors, post } = await startNodes();
   const path = await collector.pathTo(await post(), 'project network');
   expect(namesOf(path)).toEqual(['POST /graphql', 'mutation createPost', ...postPath]);
   expect([...new Set(path.map(({ resource }) => resource['starling.roles']))]).toEqual(['gateway', 'actors', 'projections']);
@@ -68,12 +65,4 @@ test('a trace crosses three nodes over NATS, and shows each attempt of a retried
   expect(failed).toMatchObject({ name: 'request', parentSpanId: command!.spanId, attributes: { 'messaging.system': 'nats' } });
   expect(command).toMatchObject({ hasFailed: false, attributes: { 'starling.command.outcome': 'accepted' } });
   expect(collector.spansOf(retried).filter(({ name }) => name === 'append')).toHaveLength(1);
-});
-
-test('an actor node of the last release accepts traced commands', async ({ skip }) => {
-  const released = await releasedProgram('last');
-  if ('missing' in released) return skip(released.missing);
-  const { post } = await startNodes('mixed', { actors: released.program });
-  const [, , command] = await collector.pathTo(await post(), 'request');
-  expect(command!.attributes).toMatchObject({ 'starling.command.outcome': 'accepted' });
 });

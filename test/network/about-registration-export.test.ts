@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { JobName } from '../../src/operations/control/protocol.ts';
 import { limits } from '../../src/config/limits.ts';
 import { batchSize } from '../../src/network/model/export/batches.ts';
@@ -66,7 +66,7 @@ describe('the site description', () => {
   const save = (more: object, token = ada, at = url) => outcome(`describeSite(${inputOf({ ...texts, ...more })})`, token, at);
   const read = async (at: string) => (await gql(at, '{ about { name description rules privacy version } }')).about;
 
-  test('cannot be changed by a non-operator, with invalid text, or while an older node is running', async () => {
+  test('cannot be changed by a non-operator or with invalid text', async () => {
     expect(await save({}, ben)).toBe('FORBIDDEN');
     const invalid = [
       { name: '\u200B' },
@@ -78,10 +78,6 @@ describe('the site description', () => {
       { rules: [...'x'.repeat(31)] },
     ];
     for (const more of invalid) expect(await save(more), JSON.stringify(more)).toBe('BAD_USER_INPUT');
-    const { membership } = system.node;
-    const older = { ...membership.supportedVersions(), events: 3 };
-    const supportedVersions = vi.spyOn(membership, 'supportedVersions').mockReturnValue(older);
-    expect(await save({}).finally(() => supportedVersions.mockRestore())).toBe('OVERLOADED');
     expect(await read(otherUrl)).toMatchObject({ name: 'Starling', rules: [], version: 0 });
   });
 

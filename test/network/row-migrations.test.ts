@@ -3,19 +3,17 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { limits } from '../../src/config/limits.ts';
 import { userStreamOf } from '../../src/events/ids.ts';
 import type { UserId } from '../../src/events/ids.ts';
-import { postingDefaultsMigration } from '../../src/network/identity/posting-defaults/legacy-rows.ts';
-import { freezeRows, writeUnlessFrozen } from '../../src/network/model/row-migration/freeze.ts';
 import { migrateKeys } from '../../src/network/model/row-migration/migrate-keys.ts';
 import { features } from '../../src/network/registry.ts';
 import { pendingRowMigrations, startRowMigrations } from '../../src/network/row-migrations.ts';
 import type { StatusReport } from '../../src/operations/status/node-status.ts';
 import { createFreshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
+import { storeLegacySettings, storeTracker, withMigrationPaused } from '../support/legacy-rows.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password } from '../support/lived-in/people.ts';
 import { appAt } from '../support/mastodon-app.ts';
 import { quietJob } from '../support/moderated-site.ts';
-import { withOlderNode } from '../support/older-node.ts';
 import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { userClient } from '../support/user-client.ts';
@@ -38,13 +36,15 @@ const eventsOf = async ({ userId }: { userId: string }) =>
     stream === userStreamOf(userId as UserId) ? events.map(({ type }) => type) : [],
   );
 
-async function newUser(handle: string) {
+async function newUser(handle: string, storedAs: 'events' | 'rows' = 'events') {
   const { token, userId } = await register(system.urls[0], handle, password);
-  const ids = await chooseSettings(system.urls[0], token, partners);
+  const ids = await (storedAs === 'rows'
+    ? storeLegacySettings(system, { token, userId }, partners)
+    : chooseSettings(system.urls[0], token, partners));
   return { ...userClient(system.urls[0], handle, token), token, userId, ...ids, settings: await settingsOf({ token }) };
 }
 
-const legacyUser = (handle: string) => withOlderNode(system, () => newUser(handle));
+const legacyUser = (handle: string) => withMigrationPaused(system, () => newUser(handle, 'rows'));
 
 /** Runs the migration three times concurrently, as the gateways of a cluster do. Its command ids are dropped, as erasure drops them. */
 async function migrate(): Promise<void> {
@@ -74,8 +74,8 @@ test('a new system has nothing to migrate', async () => {
 });
 
 test('rows become events once, and status warns until then', async () => {
-  const ada = await withOlderNode(system, async () => {
-    const user = await newUser('ada');
+  const ada = await withMigrationPaused(system, async () => {
+    const user = await newUser('ada', 'rows');
     expect(await warnings()).toMatch(/not in the event log yet.*conversations; filters.*posting defaults; trackers/);
     expect((await eventsOf(user)).join()).not.toMatch(/Default|Filter|Conversation|Tracker/);
     return user;
@@ -109,8 +109,8 @@ test('resumes after a crash between appending the events and removing the rows',
 
 test('a later change wins, even over rows from an old database dump', async () => {
   const tables = ['starling.app_notes', 'starling.conversation_marks', 'trackers.trackers'];
-  const cyd = await withOlderNode(system, async () => {
-    const user = await newUser('cyd');
+  const cyd = await withMigrationPaused(system, async () => {
+    const user = await newUser('cyd', 'rows');
     for (const table of tables) await sql(`create table ${table}_dump as table ${table}`);
     return user;
   });
@@ -134,14 +134,10 @@ test('a later change wins, even over rows from an old database dump', async () =
   await expect.poll(() => settingsOf(cyd), patient).toEqual(changed);
 });
 
-test('the limit on running trackers applies before and after their migration', async () => {
-  const user = userClient(system.urls[0], 'tom', (await register(system.urls[0], 'tom')).token);
-  const launch = () => user.act('launchTracker', 'track: ["owl"]');
-  await withOlderNode(system, async () => {
-    for (let count = 0; count < limits.trackersPerUserMax; count++) expect(await launch()).toBeUndefined();
-    expect(await launch()).toBe('too-many-trackers');
-  });
-  expect(await launch()).toBe('too-many-trackers');
+test('trackers that have not been migrated count toward the limit', async () => {
+  const tom = await register(system.urls[0], 'tom');
+  for (let count = 0; count < limits.trackersPerUserMax; count++) await storeTracker(system, tom, 'owl');
+  expect(await userClient(system.urls[0], 'tom', tom.token).act('launchTracker', 'track: ["owl"]')).toBe('too-many-trackers');
 });
 
 test('drops the rows of deleted and unknown accounts, in several batches', async () => {
@@ -152,27 +148,30 @@ test('drops the rows of deleted and unknown accounts, in several batches', async
   expect((await eventsOf(dan)).at(-1)).toBe('AccountDeleted');
 });
 
-test('keeps only the rows that could not be recorded', () =>
-  withOlderNode(system, async () => {
-    const keys = [crypto.randomUUID(), crypto.randomUUID()];
-    for (const key of keys) await sql(`insert into starling.app_notes values ('${key}', 'posting', 'sensitive', 'true')`);
-    const record = async (_: unknown, key: string) => (key === keys[0] ? Promise.reject(new Error('disk full')) : undefined);
-    await expect(migrateKeys(system.services, { ...postingDefaultsMigration, record }, keys)).rejects.toThrow('disk full');
-    expect(await sql(postingDefaultsMigration.selectKeys)).toEqual([{ key: keys[0] }]);
-  }));
+test('keeps only the rows that could not be recorded', async () => {
+  await sql(`create table pending as select unnest(array['bad', 'good']) as key`);
+  const record = async (_: unknown, key: string) => (key === 'bad' ? Promise.reject(new Error('disk full')) : undefined);
+  const migration = { description: '', selectKeys: 'table pending', record, clear: 'delete from pending where key = any($1)' };
+  await expect(migrateKeys(system.services, migration, ['bad', 'good'])).rejects.toThrow('disk full');
+  expect(await sql(migration.selectKeys)).toEqual([{ key: 'bad' }]);
+  await sql('drop table pending');
+});
 
-test('freezing waits for a write to a legacy row, and prevents the next', () =>
-  withOlderNode(system, async () => {
-    const { database } = system.services;
-    const written = await writeUnlessFrozen(database, async () => {
-      const freezing = freezeRows(database);
-      const waiting = `select from pg_stat_activity where wait_event_type = 'Lock' and query like 'update starling.row_migration%'`;
-      await expect.poll(() => sql(waiting), patient).not.toEqual([]);
-      return { freezing };
-    });
-    await written!.value.freezing;
-    expect(await writeUnlessFrozen(database, async () => 'written')).toBeUndefined();
-  }));
+test('a change waits for a row that a 0.3.0 node is still writing, and keeps that node from writing another', async () => {
+  const { token, userId } = await register(system.urls[0], 'eve');
+  const store = (name: string, value: string) =>
+    sql(`insert into starling.app_notes values ('${userId}', 'posting', '${name}', '${value}')`);
+  const { changing } = await withMigrationPaused(system, async () => {
+    await store('sensitive', 'true');
+    const request = appAt(system.urls[0], token).patch('accounts/update_credentials', { source: { privacy: 'unlisted' } });
+    const waiting = `select from pg_stat_activity where wait_event_type = 'Lock' and query like 'update starling.row_migration%'`;
+    await expect.poll(() => sql(waiting), patient).not.toEqual([]);
+    await store('language', '"de"');
+    return { changing: request };
+  });
+  expect((await changing).source).toMatchObject({ privacy: 'unlisted', sensitive: true, language: 'de' });
+  expect(await sql('select frozen from starling.row_migration')).toEqual([{ frozen: true }]);
+});
 
 test('new and migrated settings survive the loss of the database, including those of a suspended user', async () => {
   const users = [await newUser('fay'), await legacyUser('gus')] as const;

@@ -77,9 +77,8 @@ interface Subscription {
   until: string | undefined;
 }
 
-/** `homeOnly` subscribes only to the home timeline, like a client of the first release. */
-export function openLivePage(client: RetryingClient, url: string, since: string, signal: AbortSignal, homeOnly = false): LivePage {
-  const all = documents.slice(0, homeOnly ? 1 : undefined).map((document): Subscription => ({ document, received: [], until: undefined }));
+export function openLivePage(client: RetryingClient, url: string, since: string, signal: AbortSignal): LivePage {
+  const all = documents.map((document): Subscription => ({ document, received: [], until: undefined }));
   const { handle } = client;
   return {
     async waitFor(lastPost, lastMention) {

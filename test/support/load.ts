@@ -38,8 +38,6 @@ export interface LoadOptions {
   readonly cuts?: boolean;
   /** Checks read-your-writes after every command, and fails the load if it is violated. */
   readonly readsBack?: boolean;
-  /** Subscribes only to home timelines, like clients of the first release. */
-  readonly homeOnly?: boolean;
 }
 
 /** Generates a steady load of users who register, follow, post and delete, and records every response and subscription event. */
@@ -89,7 +87,7 @@ export function startLoad(options: LoadOptions): Load {
     const registered = await command(client, 'register', { handle: client.handle, password: 'correct horse battery' });
     if (typeof registered === 'string') throw new Error(`${client.handle}: ${registered}`);
     if (index < options.subscribers) {
-      own.page = openLivePage(client, options.url, registered.position, closing.signal, options.homeOnly);
+      own.page = openLivePage(client, options.url, registered.position, closing.signal);
     }
     while (!stopping.signal.aborted) {
       await pause((random.float() * 2_000 * options.clients) / options.commandsPerSecond, stopping.signal);

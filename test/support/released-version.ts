@@ -5,15 +5,16 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { extract } from 'tar';
 
-/** The current version can open the data of all these releases, and can share a cluster with all but the first. */
-const releases = {
-  first: 'd4bf0a244d0282204acf4140b919d1f0969dcd84',
-  second: 'a881fd6e398aa44d430bfee2cdf34fb09a16d002',
-  last: 'b93d5a16ae2b4d8c917e9f5229b9ce73a1a36038',
+/** The current version opens the data of all these releases, and shares a cluster only with the newest. */
+export const releases = {
+  '0.1.0': 'd4bf0a244d0282204acf4140b919d1f0969dcd84',
+  '0.2.0': 'b93d5a16ae2b4d8c917e9f5229b9ce73a1a36038',
+  '0.3.0': 'c198b013a6fe3d2198c5ec3610a8fd6b3d390498',
 };
+export type Release = keyof typeof releases;
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-/** Not below `node_modules`, where the build of b93d5a16 mistakes its own files for those of a package. */
+/** Not below `node_modules`, where the build of 0.2.0 mistakes its own files for those of a package. */
 const cache = join(root, '.cache/released');
 const run = promisify(execFile);
 
@@ -21,7 +22,7 @@ const run = promisify(execFile);
  * Returns the path of a release's `bin/starling.js`. The first call builds it from the Git history, which takes about 10 s.
  * If that is impossible, `missing` gives a reason for skipping the test.
  */
-export async function releasedProgram(release: keyof typeof releases): Promise<{ program: string } | { missing: string }> {
+export async function releasedProgram(release: Release): Promise<{ program: string } | { missing: string }> {
   const releasedCommit = releases[release];
   const built = join(cache, releasedCommit);
   const program = join(built, 'bin/starling.js');
@@ -55,24 +56,39 @@ async function build(releasedCommit: string, folder: string): Promise<void> {
   const archive = join(folder, 'source.tar');
   await run('git', ['archive', '--output', archive, releasedCommit], { cwd: root });
   await extract({ file: archive, cwd: folder });
-  if (await hasSamePackages(folder)) await linkPackages(folder);
-  else await run('npm', ['ci', '--ignore-scripts', '--prefer-offline'], { cwd: folder });
-  await run(process.execPath, ['scripts/build.mjs'], { cwd: folder });
+  const compile = () => run(process.execPath, ['scripts/build.mjs'], { cwd: folder });
+  if (await hasSamePackages(folder)) {
+    await linkPackages(folder);
+    // If this fails, the build needs one of the packages that are absent.
+    if (await compile().catch(() => false)) return;
+  }
+  await run('npm', ['ci', '--ignore-scripts', '--prefer-offline'], { cwd: folder });
+  await compile();
 }
 
-/** Returns whether the installed packages satisfy the lock file in `folder`. */
+/**
+ * Returns whether the packages that the release in `folder` declares are installed in the same versions. A development dependency may be
+ * absent, because many serve only the release's tests. Indirect dependencies are not compared, because npm moves them when others go.
+ */
 async function hasSamePackages(folder: string): Promise<boolean> {
   const [wanted, installed] = await Promise.all([
     readPackages(join(folder, 'package-lock.json')),
     readPackages(join(root, 'node_modules/.package-lock.json')),
   ]);
-  return Object.entries(wanted).every(([path, { version, optional }]) => {
-    const here = installed[path];
-    return path === '' || here?.version === version || (here === undefined && optional === true);
+  const { dependencies = {}, devDependencies = {}, optionalDependencies = {} } = wanted['']!;
+  return Object.keys({ ...dependencies, ...devDependencies, ...optionalDependencies }).every((name) => {
+    const here = installed[`node_modules/${name}`];
+    return here === undefined ? !(name in dependencies) : here.version === wanted[`node_modules/${name}`]?.version;
   });
 }
 
-type Packages = Readonly<Record<string, { readonly version?: string; readonly optional?: boolean }>>;
+interface LockedPackage {
+  readonly version?: string;
+  readonly dependencies?: object;
+  readonly devDependencies?: object;
+  readonly optionalDependencies?: object;
+}
+type Packages = Readonly<Record<string, LockedPackage>>;
 
 async function readPackages(lockFile: string): Promise<Packages> {
   return (JSON.parse(await readFile(lockFile, 'utf8')) as { packages: Packages }).packages;

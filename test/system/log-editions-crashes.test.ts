@@ -119,8 +119,8 @@ describe.skipIf(!hasStrace || !isRoot)('a switch of the embedded log (strace)', 
     await log.expectNextRunCompletes();
   });
 
-  test('leaves a complete log for the last release, whichever rename is interrupted', async ({ skip }) => {
-    const released = await releasedProgram('last');
+  test('leaves a complete log for version 0.2.0, whichever rename is interrupted', async ({ skip }) => {
+    const released = await releasedProgram('0.2.0');
     if ('missing' in released) return skip(released.missing);
     const data = await openDataDirectory(await tempDir('data'));
     await data.release();

@@ -7,7 +7,7 @@ import type { Deadline } from '../deadline.ts';
 export interface Generations {
   readonly events: number;
   readonly messages: number;
-  /** The read model version that the node uses. Older nodes omit it. */
+  /** The read model version that the node uses. Some unsupported nodes omit it. */
   readonly tables?: number;
 }
 
@@ -18,7 +18,7 @@ export type Phase = (typeof phases)[number];
 /** The status that a node broadcasts a few times per second, and whenever it changes. */
 export interface Heartbeat {
   readonly id: string;
-  /** A human-readable name. Older nodes omit `name` and `pid`. */
+  /** A human-readable name. Some unsupported nodes omit `name` and `pid`. */
   readonly name?: string;
   readonly pid?: number;
   /** The name of the extension module that the node has loaded. */
@@ -59,7 +59,7 @@ export function heartbeatMessage(heartbeat: Heartbeat): Message {
 export function parseHeartbeat(message: Message): Heartbeat | undefined {
   const { body } = message;
   if (message.type !== type || message.format !== format || !isRecord(body)) return undefined;
-  // Older nodes do not send `losses`.
+  // Unsupported nodes omit some fields, but their heartbeats must be read, so that this node can refuse to run beside them.
   const { id, roles, startedAt, seq, phase, deaf, losses = 0, clocks, understands, run, activeActors, commandsPerSecond } = body;
   if (typeof id !== 'string' || !/^[\w-]{1,64}$/.test(id)) return undefined;
   if (!Array.isArray(roles) || !roles.every((role) => typeof role === 'string')) return undefined;

@@ -3,6 +3,7 @@ import type { Deadline } from '../deadline.ts';
 import { acceptsCommands } from './heartbeat.ts';
 import type { Generations, Heartbeat } from './heartbeat.ts';
 import type { Member, Peer } from './members.ts';
+import { oldestSupported } from './oldest-supported.ts';
 import { placeShards } from './placement.ts';
 
 interface RemoteNode {
@@ -79,7 +80,7 @@ export class MemberTable {
     );
   }
 
-  /** Returns the newest versions that every node supports. */
+  /** Returns the newest versions that every node supports. An unsupported node that was started by mistake must not stop all writes. */
   supportedVersions(self: Generations): Generations {
     let { events, messages, tables = 0 } = self;
     for (const { heartbeat } of this.#others.values()) {
@@ -87,6 +88,10 @@ export class MemberTable {
       messages = Math.min(messages, heartbeat.understands.messages);
       tables = Math.min(tables, heartbeat.understands.tables ?? 0);
     }
-    return { events, messages, ...(tables > 0 && { tables }) };
+    return {
+      events: Math.max(events, oldestSupported.events),
+      messages: Math.max(messages, oldestSupported.messages),
+      ...(tables > 0 && { tables }),
+    };
   }
 }

@@ -35,7 +35,7 @@ export interface Membership {
    */
   disconnectCount(nodeId: string): number;
   /**
-   * Returns the newest versions that every node supports. While this node's view may be incomplete, returns the oldest released versions.
+   * Returns the newest versions that every node supports, or those of `oldestSupported` while this node's view may be incomplete.
    */
   supportedVersions(): Generations;
   /** Registers a listener for changes in membership or shard ownership. Returns a function that unregisters it. */

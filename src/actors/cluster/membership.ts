@@ -7,11 +7,11 @@ import { createLogLimiter } from '../../platform/log-limiter.ts';
 import { membersSubject } from '../../transport/subjects.ts';
 import type { Message, Transport } from '../../transport/transport.ts';
 import { readClocks } from '../deadline.ts';
-import { oldestFormat } from '../messages.ts';
 import type { Deadline } from '../deadline.ts';
 import { heartbeatMessage, parseHeartbeat, acceptsCommands } from './heartbeat.ts';
 import type { Generations, Phase } from './heartbeat.ts';
 import type { Membership } from './members.ts';
+import { oldestSupported } from './oldest-supported.ts';
 import { OwnState } from './own-state.ts';
 import type { OwnStatePorts } from './own-state.ts';
 import { MemberTable } from './member-table.ts';
@@ -31,6 +31,7 @@ import { MemberTable } from './member-table.ts';
 
 /** How long a starting node listens before it assumes that it has discovered all other nodes. */
 const membersSettleMs = 600;
+const settleStepMs = 100;
 
 /** The heartbeat interval, and the minimum gap between heartbeats when many nodes join at once. */
 export const heartbeatMs = 400;
@@ -44,8 +45,8 @@ export interface MembershipPorts extends OwnStatePorts {
   readonly metrics?: Pick<Metrics, 'malformedMessages'>;
 }
 
-/** The versions that the first release supports. */
-const oldest: Generations = { events: 1, messages: oldestFormat };
+/** It has no `tables`, so that no read model is dropped while a node that uses it may be missing from the view. */
+const oldest: Generations = { events: oldestSupported.events, messages: oldestSupported.messages };
 
 export async function startMembership(ports: MembershipPorts): Promise<Membership> {
   const { clock, node, transport } = ports;
@@ -78,7 +79,10 @@ export async function startMembership(ports: MembershipPorts): Promise<Membershi
       return () => cluster.listeners.delete(listener);
     },
     nextChange: () => cluster.change.signal,
-    settled: () => clock.sleep(membersSettleMs),
+    async settled() {
+      // Loading modules can block a starting process for longer than this, and one timer would then fire before any heartbeat is read.
+      for (let waitedMs = 0; waitedMs < membersSettleMs; waitedMs += settleStepMs) await clock.sleep(settleStepMs);
+    },
     serve: () => cluster.enter('serving'),
     setRun(run) {
       own.run = run;

@@ -12,6 +12,7 @@ import type { Meters } from '../../meters/meter-reports.ts';
 import { commandSubject } from '../../transport/subjects.ts';
 import type { Transport } from '../../transport/transport.ts';
 import type { Membership } from '../cluster/members.ts';
+import { oldestSupported } from '../cluster/oldest-supported.ts';
 import type { SnapshotStore } from '../snapshots/snapshots.ts';
 import { createLogLimiter } from '../../platform/log-limiter.ts';
 import type { ActorLimits, ActorPorts } from './actor.ts';
@@ -168,11 +169,11 @@ function createActorPorts(
         if (known === undefined) metrics.recoveries.inc();
         return recover(userId, { log, decider, logger, snapshots, snapshotEveryEvents: hostLimits.snapshotEveryEvents }, known);
       }),
-    // Every node supports generation 1, so there is no need to consult the membership for it.
+    // Most events need no look at the membership.
     canWrite: (events) =>
       events
         .map((event) => generationOf(event, types))
-        .every((generation) => generation === 1 || generation <= membership.supportedVersions().events),
+        .every((generation) => generation <= oldestSupported.events || generation <= membership.supportedVersions().events),
     observeAppend: (seconds) => metrics.appendSeconds.observe(seconds),
     onLogError: (actor, error) =>
       limitLog((skipped) =>

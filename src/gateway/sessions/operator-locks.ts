@@ -4,8 +4,7 @@ import type { Database, Queryable } from '../../projections/postgres/database.ts
 
 // Cluster-wide operator controls for registration and login lockouts.
 //
-// Closed registration is stored as a row in the login attempts table, with a window that never ends. A separate table would need a
-// migration, which would stop nodes of the released version from restarting and so break rolling upgrades.
+// Closed registration is stored as a row in the login attempts table, with a window that never ends.
 
 export const closedKey = createHash('sha256').update('registration closed').digest();
 
@@ -18,7 +17,7 @@ export async function isRegistrationOpen(database: Database): Promise<boolean> {
   return rows.length === 0;
 }
 
-/** `kind` is an application-defined registration mode. Older gateways treat every kind as closed. */
+/** `kind` is an application-defined registration mode. */
 export async function closeRegistration(database: Queryable, kind = 0): Promise<void> {
   const text =
     'insert into starling.log_in_attempts (key, window_start, count) values ($1, $2, $3) on conflict (key) do update set count = $3';

@@ -21,10 +21,7 @@ const cacheIdleMs = 60_000;
 /** The precision of a session's last-used time. Higher precision would need more writes. */
 const lastUsedResolutionMs = 3_600_000;
 
-/**
- * App tokens start with `sa_` and delegated ones with `su_`, so that older gateways, which do not enforce their restrictions, reject them. The
- * stored hash covers the prefix, so a client cannot change it.
- */
+/** App tokens start with `sa_` and delegated ones with `su_`. The stored hash covers the prefix, so a client cannot change it. */
 const tokenPattern = /^s[tau]_[A-Za-z0-9_-]{43}$/;
 
 const never = Number.MAX_SAFE_INTEGER;

@@ -43,8 +43,6 @@ export async function sendCommands(sender: Sender, userId: UserId, all: NonEmpty
     const [first, ...others] = pending;
     if (first === undefined) break;
     if (lastFailure !== undefined) {
-      if (lastFailure.outcome === 'unavailable' && lastFailure.reason === 'upgrade-in-progress' && first.command.type === 'ImportPost')
-        break;
       // A replicated log is unavailable for a few seconds after a server fails.
       await clock.sleep(lastFailure.outcome === 'overloaded' ? lastFailure.retryAfterMs : importRetryMs, signal);
       signal.throwIfAborted();

@@ -70,7 +70,7 @@ function isPlayback(playback: unknown): boolean {
   );
 }
 
-/** Video and audio need event generation 5 and message format 7. */
+/** Video and audio need event generation 5. */
 export const hasClips = (media: readonly Image[] | undefined): boolean => media?.some(({ playback }) => playback !== undefined) ?? false;
 
 export function isFocus(focus: unknown): boolean {

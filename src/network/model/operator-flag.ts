@@ -15,8 +15,3 @@ export function isOperatorField(fields: readonly unknown[]): boolean {
 export function parseOperatorFlag(body: Readonly<Record<string, unknown>>): OperatorFlag {
   return body['byOperator'] === true ? { byOperator: true } : {};
 }
-
-/** The flag requires message format 5. In older formats, only users could send these commands. */
-export function operatorFlagFormat({ byOperator }: OperatorFlag): number | undefined {
-  return byOperator ? 5 : undefined;
-}

@@ -5,18 +5,15 @@ import type { EventLog, ExpectedVersion, NonEmpty } from '../../events/event-log
 import type { DomainEvent } from '../../events/event-types.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
-import type { ClusterView, GatewayServices } from '../../gateway/context.ts';
+import type { GatewayServices } from '../../gateway/context.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { appendSystemEvent } from './system-stream.ts';
 
 // Email addresses, invitations and apps reach the log through a transactional outbox. A change is first a row of a state table, which the
 // same request then records as an event. A `RowMigration` records the rows that were left by a crash, an outage or an earlier version.
-// Nodes of version 0.2.0 use those tables as their only store, so nothing is recorded until the last of them has left.
 
 /** Writes the rows of an outbox to the log. */
 export interface OutboxRelay {
-  /** Whether every node can read events of this generation. In a cluster, it is false for the first seconds after a node starts. */
-  canWrite(generation: number): boolean;
   head(stream: StreamName): Promise<ExpectedVersion>;
   /**
    * Appends to a stream that has no actor. Returns undefined if another writer appended first.
@@ -40,12 +37,10 @@ export interface OutboxPorts extends Pick<GatewayServices, 'database' | 'clock' 
 interface Ports extends Pick<GatewayServices, 'database' | 'clock' | 'commands' | 'caughtUp'> {
   readonly log: EventLog;
   readonly projections: readonly Projection[];
-  readonly cluster: Pick<ClusterView, 'understands'>;
 }
 
-export function createOutboxRelay({ log, database, clock, commands, caughtUp, cluster, projections }: Ports): OutboxRelay {
+export function createOutboxRelay({ log, database, clock, commands, caughtUp, projections }: Ports): OutboxRelay {
   return {
-    canWrite: (generation) => cluster.understands?.(generation) ?? false,
     head: (stream) => log.head(stream),
     waitFor: (position) => caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs),
     append: (stream, expected, events) => appendSystemEvent({ log, database, clock, projections }, stream, expected, ...events),

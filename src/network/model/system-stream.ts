@@ -35,7 +35,7 @@ export async function readLastEvent<Type extends EventType>(log: EventLog, strea
 
 /**
  * Returns the position of the commit, or undefined if another node appended first.
- * The caller must check that every node supports the event's generation.
+ * If the event is newer than `oldestSupported`, the caller must check that every node supports its generation.
  * @throws the other errors of `EventLog.append`.
  */
 export async function appendSystemEvent(

@@ -22,9 +22,8 @@ import { waitUntilReadable } from '../jobs/wait.ts';
 export function asOperator(node: Node, context: JobContext): CommandLine {
   const { log, clock, random, logger } = node;
   const { database, caughtUp } = requireReadSide(node);
-  const cluster = { understands: (generation: number) => generation <= node.membership.supportedVersions().events };
-  const registrationMode = createRegistrationModeStore({ log, database, clock, cluster, projections });
-  const outboxRelay = createOutboxRelay({ ...node, database, caughtUp, cluster, projections });
+  const registrationMode = createRegistrationModeStore({ log, database, clock, projections });
+  const outboxRelay = createOutboxRelay({ ...node, database, caughtUp, projections });
   return {
     kind: 'command-line',
     services: {
@@ -38,7 +37,6 @@ export function asOperator(node: Node, context: JobContext): CommandLine {
       registrationMode,
       outboxRelay,
       systemStreams: { log, database, clock, projections },
-      cluster,
     },
     send: (userId, command) => send(node, userId, command, context),
     waitForLogTail: () => waitUntilReadable(node, context),

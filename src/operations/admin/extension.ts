@@ -4,10 +4,9 @@ import { JobFailed } from '../jobs/job-failed.ts';
 import { defineJob, requireReadSide } from '../jobs/job.ts';
 
 export const removeExtensionJob = defineJob('remove-extension', {}, async (node) => {
-  const { log, clock, membership, transport } = node;
+  const { log, clock, membership } = node;
   const { database, projections } = requireReadSide(node);
   // A node that has the module would recreate the tables, and go on applying the rule.
-  if (transport.name !== 'local') await membership.settled();
   const names = membership.members().flatMap(({ id, name = id, extension }) => (extension === undefined ? [] : [name]));
   if (names.length > 0)
     throw new JobFailed(

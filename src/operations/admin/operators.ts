@@ -1,5 +1,4 @@
 import { readAppointments } from '../../network/identity/roles/appointments.ts';
-import { roleEvents } from '../../network/identity/roles/events.ts';
 import { appointOperator, removeOperator } from '../../network/identity/setup/operators.ts';
 import { findAccount, findAccountByHandle } from '../../network/moderation/decisions/accounts.ts';
 import { projections } from '../../network/tables.ts';
@@ -19,8 +18,6 @@ export const setOperatorJob = defineJob(
   'set-operator',
   { handle: handleArg, remove: booleanArg },
   async (node, { handle, remove }, context) => {
-    if (node.membership.supportedVersions().events < roleEvents.OperatorsChanged.generation)
-      throw new JobFailed('UNAVAILABLE', 'some nodes run an older version: upgrade them first, or use --operators');
     const caller = asOperator(node, context);
     await caller.waitForLogTail();
     const account = await findAccountByHandle(caller.services, handle);

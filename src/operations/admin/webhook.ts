@@ -5,8 +5,7 @@ import { JobFailed } from '../jobs/job-failed.ts';
 import { defineJob, requireReadSide, textArg } from '../jobs/job.ts';
 
 export const seekWebhookJob = defineJob('seek-webhook', { to: textArg }, async (node, { to }) => {
-  const cluster = { understands: (generation: number) => generation <= node.membership.supportedVersions().events };
-  const ports = { ...node, database: requireReadSide(node).database, cluster, projections };
+  const ports = { ...node, database: requireReadSide(node).database, projections };
   try {
     return await seekCheckpoint(ports, to === 'start' ? undefined : to);
   } catch (cause) {

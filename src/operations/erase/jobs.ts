@@ -3,7 +3,7 @@ import { readSchedule, setSchedule } from '../../network/instance/erasure/schedu
 import type { Node } from '../../node/node.ts';
 import { defineJob, integerArg, optional, requireReadSide } from '../jobs/job.ts';
 import { readErasureStatus } from '../status/erasure-status.ts';
-import { assertUpgraded, requireEditions } from './preconditions.ts';
+import { requireEditions } from './preconditions.ts';
 import { previewErasure } from './preview.ts';
 import { erase } from './run.ts';
 
@@ -26,7 +26,6 @@ export const scheduleErasureJob = defineJob(
   async (node, { intervalMs, graceMs }) => {
     const ports = { ...node, ...requireReadSide(node) };
     requireEditions(node.log);
-    await assertUpgraded(node);
     await setSchedule(ports, intervalMs ?? null, await graceOf(node, graceMs));
     return readErasureStatus(ports);
   },

@@ -1,7 +1,7 @@
+import { unsupportedNodeWarnings } from '../../actors/cluster/unsupported-nodes.ts';
 import { limits } from '../../config/limits.ts';
 import type { LogEditions } from '../../events/editions.ts';
 import type { EventLog } from '../../events/event-log.ts';
-import { erasureEvents } from '../../network/instance/erasure/events.ts';
 import { rowMigrationWarnings } from '../../network/row-migrations.ts';
 import type { Node } from '../../node/node.ts';
 import { postgresFolder } from '../../platform/disk/data-directory.ts';
@@ -23,22 +23,12 @@ export function requireEditions({ editions }: EventLog): LogEditions {
   );
 }
 
-/** An older node could neither read redacted events nor follow the switch. */
-export async function assertUpgraded({ membership, transport }: Node): Promise<void> {
-  if (transport.name !== 'local') await membership.settled();
-  const { generation } = erasureEvents.ErasureStarted;
-  if (membership.supportedVersions().events >= generation) return;
-  const older = membership.members().flatMap(({ id, name = id, understands }) => (understands.events < generation ? [name] : []));
-  throw new JobFailed(
-    'ERASURE_BLOCKED',
-    older.length > 0
-      ? `an older version of Starling is running on ${older.join(', ')}: upgrade or stop every older node first`
-      : 'this node cannot yet confirm that all nodes run this version of Starling: check "starling status", and try again in a moment',
-  );
-}
-
 export async function assertNoObstacle(node: Node): Promise<void> {
-  const obstacle = (await requireEditions(node.log).obstacle()) ?? (await pendingMigration(node)) ?? (await lackOfSpace(node));
+  const obstacle =
+    unsupportedNodeWarnings(node.membership.members())[0] ??
+    (await requireEditions(node.log).obstacle()) ??
+    (await pendingMigration(node)) ??
+    (await lackOfSpace(node));
   if (obstacle !== undefined) throw new JobFailed('ERASURE_BLOCKED', obstacle);
 }
 

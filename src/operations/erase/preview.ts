@@ -2,7 +2,7 @@ import type { Node } from '../../node/node.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { waitUntilReadable } from '../jobs/wait.ts';
-import { assertNoObstacle, assertUpgraded } from './preconditions.ts';
+import { assertNoObstacle } from './preconditions.ts';
 import { redactLog } from './redact-log.ts';
 import { chooseScope, planFor } from './scope.ts';
 import { summarize } from './summary.ts';
@@ -31,7 +31,6 @@ export async function previewErasure(node: Node, graceMs: number, job: JobContex
 
 async function findObstacle(node: Node): Promise<string | null> {
   try {
-    await assertUpgraded(node);
     await assertNoObstacle(node);
     return null;
   } catch (error) {

@@ -4,7 +4,7 @@ import { JobFailed } from '../jobs/job-failed.ts';
 import { requireReadSide } from '../jobs/job.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import { compareLiveData } from './checks/compare-live-data.ts';
-import { assertUpgraded, requireEditions } from './preconditions.ts';
+import { requireEditions } from './preconditions.ts';
 import { rebuildTables } from './rebuild-tables.ts';
 import { redactLog } from './redact-log.ts';
 import type { EventCounts, LockedErasure, PlannedErasure } from './redact-log.ts';
@@ -27,7 +27,6 @@ export async function replaceLog(erasure: LockedErasure): Promise<{ readonly eve
 
     job.report({ phase: 'switching to the copy', done: 0, total: 0, unit: 'commits' });
     const checked = await assertNoLateHold(erasure, scope.cutoff);
-    await assertUpgraded(node);
     await assertLockHeld();
     job.signal.throwIfAborted();
     // Writers may be paused during the final check, so it covers only the newest commits.

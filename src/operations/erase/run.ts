@@ -10,7 +10,7 @@ import { eraseLeftovers } from './cleanup/erase-leftovers.ts';
 import { scrubDatabase } from './cleanup/scrub-database.ts';
 import { eraseSnapshots } from './erase-snapshots.ts';
 import { recordAttempt, recordCompletion } from './history.ts';
-import { assertNoObstacle, assertUpgraded, requireEditions, waitForReadModels } from './preconditions.ts';
+import { assertNoObstacle, requireEditions, waitForReadModels } from './preconditions.ts';
 import { replaceLog } from './replace-log.ts';
 import { chooseScope, planFor } from './scope.ts';
 import { summarize } from './summary.ts';
@@ -48,7 +48,6 @@ export interface ErasureOptions {
  */
 export async function erase(node: Node, options: ErasureOptions): Promise<ErasureReport> {
   requireEditions(node.log);
-  await assertUpgraded(node);
   return withReplayLock(withoutTimeouts(requireReadSide(node).database), (assertLockHeld) =>
     withoutBackups(node, options.job, async () => {
       const scope = await chooseScope(node, options.graceMs);

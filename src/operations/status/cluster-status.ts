@@ -33,6 +33,7 @@ import { findStorageWarnings } from './storage-warnings.ts';
 import { measureStorage, mediaFolderOf } from '../../node/storage.ts';
 import type { StoreFolders } from '../../node/storage.ts';
 import { findLocalCluster } from '../cluster/local-cluster.ts';
+import { unsupportedNodeWarnings } from '../../actors/cluster/unsupported-nodes.ts';
 import { findLagWarnings } from './lag-warnings.ts';
 import { federationWarnings } from '../../network/federation/peers/monitoring.ts';
 
@@ -93,6 +94,7 @@ export async function readClusterStatus(
       healthy: problems.length === 0,
       problems,
       warnings: [
+        ...unsupportedNodeWarnings(members),
         ...(await outboundWarnings(log)),
         ...(await missingExtensionWarnings(log, members)),
         ...findReplicaWarnings(logStatus),

@@ -30,6 +30,7 @@ import type { ErasureStatus } from './erasure-status.ts';
 import { findStorageWarnings } from './storage-warnings.ts';
 import { measureStorage, storeFoldersOf } from '../../node/storage.ts';
 import type { Storage } from '../../node/storage.ts';
+import { unsupportedNodeWarnings } from '../../actors/cluster/unsupported-nodes.ts';
 import { findLagWarnings } from './lag-warnings.ts';
 import { federationWarnings } from '../../network/federation/peers/monitoring.ts';
 
@@ -138,6 +139,7 @@ async function readNodeStatus(node: Node, context: JobContext): Promise<StatusRe
     healthy: problems.length === 0,
     problems,
     warnings: [
+      ...unsupportedNodeWarnings(node.membership.members()),
       ...(await outboundWarnings(node.log)),
       ...(await missingExtensionWarnings(node.log, node.membership.members())),
       ...findReplicaWarnings(log),

@@ -1,6 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { LogUnavailable } from '../../../src/events/event-log.ts';
+import type { EventLog } from '../../../src/events/event-log.ts';
 import { startStarling } from '../../../src/cli/embed.ts';
 import { compiledAfter } from '../../../src/gateway/graphql/compiled-operations.ts';
 import { loadExtension } from '../../../src/network/extension/module/load.ts';
@@ -57,15 +59,17 @@ test('two instances in one process can have different extensions', async () => {
   expect([await tryPosting(shop, 'ada'), await tryPosting(club, 'ada')]).toEqual(['Error: post-rejected', 'accepted']);
 });
 
-test('during a rolling upgrade, the requirement is recorded once every node can read it', async () => {
+test('the requirement is recorded once the log is available', async () => {
   const system = await startWholeSystem();
   onTestFinished(() => system.stop());
   const { node } = system;
-  let isUpgraded = false;
-  const ports = { ...node, ...node.readSide!, cluster: { understands: () => isUpgraded } };
+  let isAvailable = false;
+  const append: EventLog['append'] = (...args) =>
+    isAvailable ? node.log.append(...args) : Promise.reject(new LogUnavailable('no leader'));
+  const ports = { ...node, ...node.readSide!, log: { ...node.log, append } };
   onTestFinished(await registerRule(await loadExtension(await saveModule('shop', rule)), ports));
   expect(await readRequirement(node.log)).toMatchObject({ name: null });
-  isUpgraded = true;
+  isAvailable = true;
   await expect.poll(() => readRequirement(node.log)).toMatchObject({ name: 'shop' });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Command } from '../../../src/actors/decider.ts';
-import { oldestFormat } from '../../../src/actors/messages.ts';
+import { oldestSupported } from '../../../src/actors/cluster/oldest-supported.ts';
 import type { CommandReply } from '../../../src/actors/messages.ts';
 import { beginRun, endRun } from '../../../src/actors/cluster/runs.ts';
 import { startActorHost } from '../../../src/actors/runtime/host.ts';
@@ -49,7 +49,7 @@ function createCluster() {
     const membership = await startMembership({
       ...ports,
       node: { id, roles, startedAt: clock.now() },
-      understands: { events: 1, messages: oldestFormat },
+      understands: oldestSupported,
       getActorStats: () => host ?? { activeActors: 0, commandsCompleted: 0 },
     });
     const shared = { ...ports, membership };

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { oldestSupported } from '../../../src/actors/cluster/oldest-supported.ts';
 import type { Command } from '../../../src/actors/decider.ts';
 import { commandMessage } from '../../../src/actors/messages.ts';
 import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable, WrongExpectedVersion } from '../../../src/events/event-log.ts';
@@ -56,7 +57,11 @@ describe('commands in one message', () => {
     expect(appends).toEqual([3]);
     expect(await types()).toEqual(['UserRegistered', 'PostCreated', 'UserFollowed', 'PostCreated']);
     const commits = (await node.commitsOf(ann)).slice(1);
-    expect(reply).toMatchObject({ type: 'Answer', format: 3, body: commits.map(({ commit }) => ({ position: { commit } })) });
+    expect(reply).toMatchObject({
+      type: 'Answer',
+      format: oldestSupported.messages,
+      body: commits.map(({ commit }) => ({ position: { commit } })),
+    });
   });
 
   test('are admitted to the mailbox or rejected individually', async () => {

@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
-import { requiredFormat } from '../../../src/actors/messages.ts';
 import { generationOf } from '../../../src/events/codec.ts';
 import { limits } from '../../../src/config/limits.ts';
-import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import type { ImportPost } from '../../../src/network/content/posts/commands.ts';
 import { postEvents } from '../../../src/network/content/posts/events.ts';
@@ -27,8 +25,8 @@ test('an imported post can be as long as the longest tweet, but is limited in by
     .isRejectedWith('post-too-long');
 });
 
-test('an imported post requires event generation 5 and message format 7', () => {
-  expect([generationOf(event, eventTypes), requiredFormat([{ command }], decider)]).toEqual([5, 7]);
+test('an imported post requires event generation 5', () => {
+  expect(generationOf(event, eventTypes)).toBe(5);
 });
 
 test.each<PostCreated>([event, { ...event, history: {}, inReplyTo: { postId: post2, authorId: bob }, details: { language: 'de' } }])(

@@ -1,10 +1,14 @@
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { heartbeatMessage } from '../../../src/actors/cluster/heartbeat.ts';
 import type { Generations, Heartbeat } from '../../../src/actors/cluster/heartbeat.ts';
 import { checkVersion, NodeOutdated } from '../../../src/actors/cluster/check-version.ts';
 import { startMembership, heartbeatMs } from '../../../src/actors/cluster/membership.ts';
+import { oldestSupported } from '../../../src/actors/cluster/oldest-supported.ts';
+import { assertNoUnsupportedNode, reportUnsupportedNodes } from '../../../src/actors/cluster/unsupported-nodes.ts';
 import type { Clock } from '../../../src/platform/clock.ts';
 import { limits } from '../../../src/config/limits.ts';
+import type { Node as RunningNode } from '../../../src/node/node.ts';
+import { assertNoObstacle } from '../../../src/operations/erase/preconditions.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { createLocalTransport } from '../../../src/transport/local-transport.ts';
@@ -13,6 +17,11 @@ import type { Message, Transport } from '../../../src/transport/transport.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 
 const settleMs = 50;
+/** The versions of a node that is this many releases newer than the oldest supported one. */
+const versions = (releases: number): Generations => ({
+  events: oldestSupported.events + releases,
+  messages: oldestSupported.messages + releases,
+});
 const allShards = Array.from({ length: shardCount }, (_, shard) => shard);
 
 /** Runs nodes in one process. Each has its own clock, and can be partitioned in either direction. */
@@ -42,7 +51,7 @@ function createCluster() {
       transport: nodeTransport,
       space: 's',
       node: { id, roles: options.roles ?? ['actors'], startedAt: 7 },
-      understands: options.understands ?? { events: 1, messages: 1 },
+      understands: options.understands ?? versions(0),
       clock: nodeClock,
       logger: silentLogger,
       metrics,
@@ -63,7 +72,7 @@ function createCluster() {
         deaf: false,
         losses: 0,
         clocks: { monotonicMs: 0, wallMs: 0 },
-        understands: { events: 1, messages: 1 },
+        understands: versions(0),
         run: null,
         activeActors: 0,
         commandsPerSecond: 0,
@@ -236,38 +245,46 @@ describe('a node that does not receive its own heartbeats', () => {
 describe('the formats that the whole cluster supports', () => {
   test('are those of the oldest node, or the minimum until all nodes have had time to report', async () => {
     const { clock, join } = createCluster();
-    const first = await join('a', { understands: { events: 3, messages: 4 } });
-    expect(first.membership.supportedVersions()).toEqual({ events: 1, messages: 3 });
+    const first = await join('a', { understands: versions(2) });
+    expect(first.membership.supportedVersions()).toEqual(versions(0));
     await clock.advance(2_000);
-    expect(first.membership.supportedVersions()).toEqual({ events: 3, messages: 4 });
-    const old = await join('g', { roles: ['gateway'], understands: { events: 2, messages: 3 } });
+    expect(first.membership.supportedVersions()).toEqual(versions(2));
+    const old = await join('g', { roles: ['gateway'], understands: versions(1) });
     await clock.advance(settleMs);
-    expect(first.membership.supportedVersions()).toEqual({ events: 2, messages: 3 });
+    expect(first.membership.supportedVersions()).toEqual(versions(1));
     await old.membership.stop();
     await clock.advance(settleMs);
-    expect(first.membership.supportedVersions()).toEqual({ events: 3, messages: 4 });
+    expect(first.membership.supportedVersions()).toEqual(versions(2));
     first.cut.receives = false;
     await clock.advance(5_000);
-    expect(first.membership.supportedVersions()).toEqual({ events: 1, messages: 3 });
+    expect(first.membership.supportedVersions()).toEqual(versions(0));
   });
 
   test('include the lowest tables version, or none if a node does not report one', async () => {
     const { clock, join } = createCluster();
-    const { membership } = await join('a', { understands: { events: 3, messages: 4, tables: 5 } });
+    const { membership } = await join('a', { understands: { ...versions(2), tables: 5 } });
     await clock.advance(2_000);
     expect(membership.supportedVersions().tables).toBe(5);
-    await join('b', { roles: ['gateway'], understands: { events: 3, messages: 4, tables: 4 } });
+    await join('b', { roles: ['gateway'], understands: { ...versions(2), tables: 4 } });
     await clock.advance(settleMs);
     expect(membership.supportedVersions().tables).toBe(4);
-    await join('c', { roles: ['gateway'], understands: { events: 3, messages: 4 } });
+    await join('c', { roles: ['gateway'], understands: versions(2) });
     await clock.advance(settleMs);
     expect(membership.supportedVersions().tables).toBeUndefined();
   });
 
+  test('are not lowered by an unsupported node', async () => {
+    const { clock, join } = createCluster();
+    const { membership } = await join('a');
+    await join('job', { roles: [], understands: versions(-1) });
+    await clock.advance(2_000);
+    expect(membership.supportedVersions()).toEqual(versions(0));
+  });
+
   test('are known immediately on a standalone node', async () => {
     const { join } = createCluster();
-    const only = await join('a', { alone: true, understands: { events: 3, messages: 4 } });
-    expect(only.membership.supportedVersions()).toEqual({ events: 3, messages: 4 });
+    const only = await join('a', { alone: true, understands: versions(2) });
+    expect(only.membership.supportedVersions()).toEqual(versions(2));
   });
 });
 
@@ -331,6 +348,58 @@ test('heartbeats report active actors and the command rate since the last heartb
   expect(seen!.commandsPerSecond).toBeCloseTo(1_000 / (heartbeatMs / 1_000), -2);
   await clock.advance(2 * heartbeatMs);
   expect(first.membership.members().find(({ id }) => id === 'b')).toMatchObject({ commandsPerSecond: 0 });
+});
+
+describe('a node that is older than the previous release', () => {
+  /** Returns the error with which a starting node refuses to join, if any. */
+  async function check({ clock }: ReturnType<typeof createCluster>, { membership }: Node): Promise<string | undefined> {
+    await clock.advance(settleMs);
+    const checking = assertNoUnsupportedNode(membership, clock).then(() => undefined, String);
+    await clock.advance(2 * limits.memberSilentMs);
+    return checking;
+  }
+
+  test.each([{ events: oldestSupported.events - 1 }, { messages: oldestSupported.messages - 1 }])(
+    'keeps this version from joining, and is named: %j',
+    async (older) => {
+      const cluster = createCluster();
+      await cluster.join('previous');
+      await cluster.join('old', { understands: { ...versions(0), ...older } });
+      await cluster.join('old-job', { roles: [], understands: versions(-1) });
+      expect(await check(cluster, await cluster.join('new', { serves: false }))).toMatch(/is running on old, old-job, .*Stop all nodes/);
+    },
+  );
+
+  test('does not count if it has just been killed', async () => {
+    const cluster = createCluster();
+    const starting = await cluster.join('new', { serves: false });
+    cluster.sendHeartbeat({ id: 'old', understands: versions(-1) });
+    await cluster.clock.advance(1);
+    expect(namesSeenBy(starting)).toContain('old');
+    expect(await check(cluster, starting)).toBeUndefined();
+  });
+
+  test('blocks an erasure, which it could not follow', async () => {
+    const { clock, join } = createCluster();
+    const { membership } = await join('new');
+    await join('old', { understands: versions(-1) });
+    await clock.advance(settleMs);
+    const blocked = { code: 'ERASURE_BLOCKED', message: expect.stringContaining('is running on old') };
+    await expect(assertNoObstacle({ membership } as RunningNode)).rejects.toMatchObject(blocked);
+  });
+
+  test('is reported once if it joins later', async () => {
+    const { clock, join } = createCluster();
+    const error = vi.fn<(fields: object, message: string) => void>();
+    reportUnsupportedNodes((await join('new')).membership, { ...silentLogger, error });
+    const old = await join('old', { understands: versions(-1), serves: false });
+    await clock.advance(settleMs);
+    expect(error, 'it may yet refuse to start').not.toHaveBeenCalled();
+    old.membership.serve();
+    await join('other');
+    await clock.advance(2_000);
+    expect(error.mock.calls).toEqual([[{}, expect.stringMatching(/is running on old, .*Stop every such node/)]]);
+  });
 });
 
 test('an older node cannot join a cluster that may have written formats it cannot read', async () => {

@@ -1,8 +1,9 @@
 import { fc } from '../../support/fast-check.ts';
 import { describe, expect, test } from 'vitest';
 import { replyMessage, commandMessage, newestFormat, readReplyMessage, readCommandMessage } from '../../../src/actors/messages.ts';
+import { oldestSupported } from '../../../src/actors/cluster/oldest-supported.ts';
 import type { Command } from '../../../src/actors/decider.ts';
-import type { CommandReply, CommandEnvelope } from '../../../src/actors/messages.ts';
+import type { CommandReply } from '../../../src/actors/messages.ts';
 import { fingerprintOf, isStorable } from '../../../src/actors/decider.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 import { limits } from '../../../src/config/limits.ts';
@@ -29,25 +30,19 @@ const envelope = (command: Command) => ({
 /** Simulates serialization over the network. */
 const sent = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
 
-test.each(commands)('$type round-trips', (command) => {
+test.each<Command>([
+  ...commands,
+  { type: 'ChangePassword', passwordHash: '$new' },
+  { type: 'ChangePassword', passwordHash: '$new', byOperator: true },
+  { type: 'ChangePassword', passwordHash: '$new', keptSession: 'x'.repeat(43) },
+  { type: 'EndSessions' },
+  { type: 'DeleteAccount' },
+  { type: 'DeleteAccount', byOperator: true },
+  { type: 'SuspendAccount', byOperator: true },
+  { type: 'RestoreAccount', byOperator: true },
+  { type: 'DeletePost', postId: post1, authorId: ann, byOperator: true },
+])('$type round-trips', (command) => {
   expect(readCommandMessage(sent(commandMessage([envelope(command)], decider)), decider)).toEqual([envelope(command)]);
-});
-
-test.each<[Command, format: number]>([
-  [{ type: 'ChangePassword', passwordHash: '$new' }, 4],
-  [{ type: 'ChangePassword', passwordHash: '$new', byOperator: true }, 5],
-  [{ type: 'ChangePassword', passwordHash: '$new', keptSession: 'x'.repeat(43) }, 5],
-  [{ type: 'DeletePost', postId: post1, authorId: ann }, 3],
-  [{ type: 'DeletePost', postId: post1, authorId: ann, byOperator: true }, 5],
-  [{ type: 'EndSessions' }, 5],
-  [{ type: 'DeleteAccount' }, 5],
-  [{ type: 'DeleteAccount', byOperator: true }, 5],
-  [{ type: 'SuspendAccount', byOperator: true }, 5],
-  [{ type: 'RestoreAccount', byOperator: true }, 5],
-])('%j uses format %i', (command, format) => {
-  const message = sent(commandMessage([envelope(command)], decider));
-  expect(message.format).toBe(format);
-  expect(readCommandMessage(message, decider)).toEqual([envelope(command)]);
 });
 
 test("a user's commands round-trip in one message, in order", () => {
@@ -61,23 +56,33 @@ test("a user's commands round-trip in one message, in order", () => {
   expect(readCommandMessage({ ...message, body: { ...body, userId: 'x' } }, decider)).toBe('malformed');
 });
 
-describe('a released version', () => {
-  const { userId, deadline, ...one } = envelope({ type: 'FollowUser', followeeId: bob });
+describe('the previous release', () => {
+  const whole = envelope({ type: 'FollowUser', followeeId: bob });
+  const { userId, deadline, ...one } = whole;
+  const body = { userId, deadline, commands: [one] };
 
-  test('receives format 3 for all the commands that it supports', () => {
-    expect(commandMessage(commands.map(envelope) as [CommandEnvelope], decider)).toMatchObject({ type: 'Command', format: 3 });
-    expect(commandMessage([envelope(one.command)], decider)).toEqual({
-      type: 'Command',
-      format: 3,
-      body: { userId, deadline, commands: [one] },
-    });
+  test('receives its own format, which unsupported nodes refuse', () => {
+    expect(commandMessage([whole], decider)).toEqual({ type: 'Command', format: oldestSupported.messages, body });
   });
+
+  test('may send a command in an older format', () => {
+    expect(readCommandMessage({ type: 'Command', format: 3, body }, decider)).toEqual([whole]);
+  });
+});
+
+test('a command can require a newer format for some of its fields', () => {
+  const next = newestFormat(decider.formats) + 1;
+  const requiredFormat = (command: Command) => ('byOperator' in command ? next : undefined);
+  const definitions = new Map(decider.definitions).set('DeleteAccount', { ...decider.definitions.get('DeleteAccount')!, requiredFormat });
+  const formatOf = (command: Command) => commandMessage([envelope(command)], { ...decider, definitions }).format;
+  expect(formatOf({ type: 'DeleteAccount' })).toBe(oldestSupported.messages);
+  expect(formatOf({ type: 'DeleteAccount', byOperator: true })).toBe(next);
 });
 
 test('a message uses the format of its newest command, which older nodes reject', () => {
   const formats = { ...decider.formats, DeletePost: newestFormat(decider.formats) + 1 };
   const [known, unknown] = [envelope(commands[1]!), envelope(commands.at(-1)!)];
-  expect(commandMessage([known], { ...decider, formats }).format).toBe(3);
+  expect(commandMessage([known], { ...decider, formats }).format).toBe(oldestSupported.messages);
   const message = commandMessage([known, unknown], { ...decider, formats });
   expect(message.format).toBe(newestFormat(formats));
   expect(readCommandMessage(message, { ...decider, formats })).toEqual([known, unknown]);

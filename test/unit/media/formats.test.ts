@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { requiredFormat, newestFormat } from '../../../src/actors/messages.ts';
 import { readConfig } from '../../../src/config/config.ts';
 import { decodeEnvelope, encodeEvent, generationOf } from '../../../src/events/codec.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
@@ -23,23 +22,17 @@ const unsupported = [
   { to: ['u'] },
 ];
 
-test.each([{ media: [image] }, ...supported, ...unsupported])(
-  'a post with %j requires event generation 4 and message format 6',
-  (details) => {
-    expect(encodeEvent(post(details), eventTypes)).toEqual(['PostCreated', 3, postId, '', null, null, details]);
-    expect(readBack(post(details))).toEqual(post(details));
-    expect([generationOf(post(details), eventTypes), requiredFormat([{ command: command(details) }], decider)]).toEqual([4, 6]);
-    expect(newestFormat(decider.formats)).toBeGreaterThanOrEqual(6);
-  },
-);
+test.each([{ media: [image] }, ...supported, ...unsupported])('a post with %j requires event generation 4', (details) => {
+  expect(encodeEvent(post(details), eventTypes)).toEqual(['PostCreated', 3, postId, '', null, null, details]);
+  expect(readBack(post(details))).toEqual(post(details));
+  expect(generationOf(post(details), eventTypes)).toBe(4);
+});
 
-test('video and audio require event generation 5 and message format 7', () => {
+test('video and audio require event generation 5', () => {
   const media = [{ ...image, playback: { type: 'video', durationMs: 1_000, frameRate: 30 } }];
   expect(readBack(post({ media }))).toEqual(post({ media }));
   for (const type of ['PostCreated', 'PostEdited', 'MessageSent'])
     expect(generationOf({ type, media, details: { media } } as never, eventTypes)).toBe(5);
-  for (const type of ['CreatePost', 'EditPost', 'SendMessage'])
-    expect(requiredFormat([{ command: { type, media, details: { media } } as never }], decider)).toBe(7);
 });
 
 test('profile images require event generation 4, but a bio or an unlisted post does not', () => {

@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { FilterInput, KeywordInput } from '../../../network/graph/filters/apply-input.ts';
-import { isUpgrading } from '../../../network/graph/filters/during-upgrade.ts';
 import { areFilterContexts, filterContexts, isFilterAction } from '../../../network/graph/filters/filter.ts';
 import type { Filter, FilterContext, Keyword } from '../../../network/graph/filters/filter.ts';
 import { toPattern } from '../../../network/graph/filters/patterns.ts';
@@ -53,7 +52,7 @@ const requireKeyword = async (call: Call): Promise<FilterAndKeyword> =>
 async function create({ context }: Call, input: FilterInput): Promise<Filter> {
   // Mastodon defaults to `warn` and requires contexts. A client that sends neither targets an earlier Starling version, in which all
   // filters hid posts.
-  const action = input.action ?? (input.contexts && !isUpgrading(context.services) ? 'warn' : 'hide');
+  const action = input.action ?? (input.contexts ? 'warn' : 'hide');
   return orNotFound((await completeWrite(context, createFilter(context, { ...input, action }))).filter);
 }
 
@@ -122,9 +121,8 @@ function readFilter(params: Params): FilterInput {
   };
 }
 
-function readV1Settings({ params, context }: Call): FilterInput {
-  // Older nodes ignore this flag, and requests that they accept must keep working during a rolling upgrade.
-  const hides = isUpgrading(context.services) ? undefined : params.flag('irreversible');
+function readV1Settings({ params }: Call): FilterInput {
+  const hides = params.flag('irreversible');
   return { action: hides === undefined ? undefined : hides ? 'hide' : 'warn', contexts: readContexts(params), seconds: readExpiry(params) };
 }
 

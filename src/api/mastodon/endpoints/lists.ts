@@ -39,7 +39,7 @@ export const listRoutes = [
     const { id, ...before } = await requireList(call);
     const { title = before.title, replyPolicy = before.replyPolicy } = parseSettings(call);
     await completeWrite(call.context, renameList(call.context, { id, title }));
-    // Apps resend the unchanged policy with every rename. Skip it, so that renaming still works with older nodes that lack this command.
+    // Apps resend the unchanged policy with every rename. Skipping it saves a command.
     if (replyPolicy !== before.replyPolicy) await completeWrite(call.context, setListReplyPolicy(call.context, { id, replyPolicy }));
     return toList({ id, title, replyPolicy });
   }),

@@ -3,7 +3,7 @@ import type { EventHandlers, CommandDefinition } from '../../../actors/decider.t
 import { limits } from '../../../config/limits.ts';
 import type { PollsState } from '../polls/commands.ts';
 import { parseDetails } from '../posts/commands.ts';
-import { hasOtherContent, isPublicOrUnlisted, isFederated } from '../posts/details.ts';
+import { hasOtherContent, isPublicOrUnlisted } from '../posts/details.ts';
 import { importedTextRejection, postTextRejection } from '../posts/text-rules.ts';
 import { isLinkPreview } from '../../model/link-preview.ts';
 import type { LinkPreview } from '../../model/link-preview.ts';
@@ -13,7 +13,6 @@ import { parsePostId } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostEdited } from './events.ts';
 import { postCharges } from '../posts/charges.ts';
-import { hasClips } from '../../model/image.ts';
 
 // Actors do not store the text of posts. The gateway builds the new version from the latest one, and the actor uses the edit number to
 // check that no other edit came in between.
@@ -57,8 +56,6 @@ const editPost: CommandDefinition<EditPost, EditsState & PostsState & PollsState
   type: 'EditPost',
   rateLimit: { charges: postCharges },
   format: 6,
-  requiredFormat: ({ details, history, changesData, refused }) =>
-    (details.poll ?? details.data ?? history ?? changesData ?? refused) || isFederated(details) || hasClips(details.media) ? 7 : undefined,
   parse(body) {
     const { number, asked, formerHandles, history, preview } = body;
     if (history !== undefined && !isPostHistory(history)) return undefined;

@@ -1,12 +1,10 @@
 import type { EventLog } from '../../../events/event-log.ts';
-import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
-import { serverMessage } from '../../../i18n/server-message.ts';
 import { rethrowAsApiError } from '../../model/append-failure.ts';
 import type { Context } from '../../model/context.ts';
 import { requireOperator } from '../../model/operators.ts';
 import type { Result } from '../../model/result.ts';
 import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
-import { linkPreviewEvents, linkPreviewsStream } from './events.ts';
+import { linkPreviewsStream } from './events.ts';
 
 /** @throws {LogUnavailable} */
 export async function areLinkPreviewsEnabled(log: EventLog): Promise<boolean> {
@@ -16,13 +14,11 @@ export async function areLinkPreviewsEnabled(log: EventLog): Promise<boolean> {
 /** @throws UNAUTHENTICATED, FORBIDDEN */
 export async function setLinkPreviews(context: Context, enabled: boolean): Promise<Result> {
   requireOperator(context);
-  const { systemStreams, cluster } = context.services;
+  const { systemStreams } = context.services;
   // Another round is needed only if someone else has just changed the setting.
   for (;;) {
     const { head, event } = await readLastEvent(systemStreams.log, linkPreviewsStream, 'LinkPreviewsSet').catch(rethrowAsApiError);
     if (enabled === (event?.enabled ?? false)) return { ok: true };
-    if (!cluster.understands?.(linkPreviewEvents.LinkPreviewsSet.generation))
-      throw apiError('OVERLOADED', serverMessage('error.upgradeRequired'), { retryAfterMs });
     const appending = appendSystemEvent(systemStreams, linkPreviewsStream, head, { type: 'LinkPreviewsSet', enabled });
     if (await appending.catch(rethrowAsApiError)) return { ok: true };
   }

@@ -2,7 +2,6 @@ import { isDeepStrictEqual } from 'node:util';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Context } from '../../model/context.ts';
-import { editEvents } from '../edits/events.ts';
 import { parseDuration, parseOptions } from './input.ts';
 import { pollSecondsMin } from '../../model/poll.ts';
 import type { Poll } from '../../model/poll.ts';
@@ -39,8 +38,8 @@ function rewordOptions(before: readonly string[], input: readonly string[]): str
 }
 
 /** A duration that only repeats the original or the remaining time, or that cannot be applied, must not affect an edit of the text. */
-function isNewDuration(seconds: number, poll: Poll, { clock, cluster }: Services): boolean {
+function isNewDuration(seconds: number, poll: Poll, { clock }: Services): boolean {
   const remaining = (poll.endsAt - clock.now()) / 1_000;
-  if (remaining <= 0 || seconds < pollSecondsMin || !cluster.understands?.(editEvents.PostEdited.generation)) return false;
+  if (remaining <= 0 || seconds < pollSecondsMin) return false;
   return seconds !== poll.seconds && Math.abs(seconds - remaining) >= pollSecondsMin;
 }

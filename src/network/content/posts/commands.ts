@@ -1,5 +1,5 @@
 import { isDataJson } from '../../model/data.ts';
-import { hasOtherContent, isPostDetails, isPublicOrUnlisted, isFederated } from './details.ts';
+import { hasOtherContent, isPostDetails, isPublicOrUnlisted } from './details.ts';
 import { isPostHistory } from './history.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { parseUserId } from '../../../events/ids.ts';
@@ -12,11 +12,11 @@ import { limits } from '../../../config/limits.ts';
 import { accept, isStorable, parseString, reject, storableText } from '../../../actors/decider.ts';
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { operatorFlagFormat, parseOperatorFlag } from '../../model/operator-flag.ts';
+import { parseOperatorFlag } from '../../model/operator-flag.ts';
 import { isValidPoll, pollFingerprintFields } from '../../model/poll.ts';
 import type { LockState } from '../../graph/follow-requests/commands.ts';
 import { IdSet } from '../../../actors/id-set.ts';
-import { isWithinMediaLimits, hasClips } from '../../model/image.ts';
+import { isWithinMediaLimits } from '../../model/image.ts';
 import { postCharges, withoutBystanders } from './charges.ts';
 import { postTextRejection, importedTextRejection } from './text-rules.ts';
 import { isQuotePolicy, isQuoteRestriction } from '../../model/quote-policy.ts';
@@ -67,12 +67,6 @@ export const createPost: PostCommandDefinition<CreatePost> = {
   type: 'CreatePost',
   rateLimit: { charges: postCharges, without: withoutBystanders },
   format: 3,
-  requiredFormat({ details, closed, refused, quotePolicy }) {
-    if (isQuoteRestriction(quotePolicy)) return 7;
-    if (refused || details?.data || isFederated(details) || hasClips(details?.media)) return 7;
-    if (closed || !isPublicOrUnlisted(details)) return 6;
-    return details && (details.media || details.to || details.answers || details.quote || details.poll ? 6 : 4);
-  },
   parse(body) {
     const postId = parseString(body['postId'], parsePostId);
     const text = parseString(body['text'], storableText);
@@ -162,7 +156,6 @@ const deletePost: PostCommandDefinition<DeletePost> = {
   type: 'DeletePost',
   rateLimit: 'unlimited',
   format: 3,
-  requiredFormat: operatorFlagFormat,
   parse(body) {
     const postId = parseString(body['postId'], parsePostId);
     const authorId = parseString(body['authorId'], parseUserId);

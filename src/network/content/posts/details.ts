@@ -45,7 +45,7 @@ export function visibilityNameOf(details: PostDetails | undefined): 'PUBLIC' | '
   return isPublic(details) ? 'PUBLIC' : isPublicOrUnlisted(details) ? 'UNLISTED' : 'FOLLOWERS';
 }
 
-/** Federation needs event generation 5 and message format 7. */
+/** Federation needs event generation 5. */
 export const isFederated = (details: PostDetails | undefined): boolean => (details?.mentions ?? details?.remote) !== undefined;
 
 /** The handles that a post mentions, from its event, command or row. In a remote post, `@ada` need not be our Ada. */

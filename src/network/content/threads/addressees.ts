@@ -16,9 +16,6 @@ import { handlesIn } from '../../../text/addresses.ts';
 /** If there are too many participants, the authors of this many nearest ancestors take priority. */
 const priorityAncestorsMax = 40;
 
-/** The first event generation in which a post can have `to`. */
-const addresseesGeneration = 4;
-
 const loadNotified = createPostLoader<{ readonly ids: readonly UserId[] }>(
   'thread-addressees',
   `select array(
@@ -48,11 +45,9 @@ export async function findOtherParticipants(post: PostRow, context: Context): Pr
 
 /** Returns the users for `details.to` of a new reply. It omits mentioned users, because the mention already notifies them. */
 export async function findReplyAddressees(parent: PostRow, text: string, without: readonly string[], context: Context): Promise<UserId[]> {
-  const { namespace, cluster } = context.services;
+  const { namespace } = context.services;
   const others = await findOtherParticipants(parent, context);
   if (others.length === 0 || text.length > limits.postBytesMax) return [];
-  // Older nodes cannot read `to`, so replies omit it during an upgrade.
-  if (cluster.nodes().some(({ understands }) => understands.events < addresseesGeneration)) return [];
   const mentioned = handlesIn(text).map((handle) => userIdOf(handle as Handle, namespace));
   return others.filter((user) => !mentioned.includes(user) && !without.includes(user));
 }

@@ -1,21 +1,18 @@
-import type { ClusterView } from '../../../gateway/context.ts';
 import type { Logger } from '../../../platform/logger.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import type { LoadedExtension } from '../module/load.ts';
-import { extensionEvents } from './events.ts';
 import { changeRequirement, readRequirement } from './requirement.ts';
 import type { SystemStreamPorts } from '../../model/system-stream.ts';
 
 interface Ports extends SystemStreamPorts {
-  readonly cluster: Pick<ClusterView, 'understands'>;
   readonly logger: Logger;
 }
 
 const retryMs = 1_000;
 
 /**
- * Records at startup whether the extension has a rule. During an outage or a rolling upgrade, it keeps trying in the background. Returns a
- * function that stops it.
+ * Records at startup whether the extension has a rule. During an outage, it keeps trying in the background. Returns a function that
+ * stops it.
  */
 export async function registerRule(extension: LoadedExtension, ports: Ports): Promise<() => Promise<void>> {
   if (await tryRegister(extension, ports).catch(() => false)) return async () => undefined;
@@ -32,6 +29,5 @@ async function tryRegister({ name, beforePost }: LoadedExtension, ports: Ports):
   // Starting with the wrong module must not lift the rule of another extension.
   const isOtherRequired = current.name !== null && current.name !== name;
   if (current.name === wanted || isOtherRequired) return true;
-  if (!ports.cluster.understands?.(extensionEvents.RequiredExtensionChanged.generation)) return false;
   return changeRequirement(ports, current, wanted);
 }

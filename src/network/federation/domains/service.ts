@@ -1,8 +1,6 @@
 import { catchUp, authorizeOperator, isCommandLine } from '../../identity/roles/caller.ts';
-import { retryAfterMs, apiError } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { serverMessage } from '../../../i18n/server-message.ts';
 import { toDomainSearch } from '../../../text/domain-rule.ts';
 import type { DomainRule } from '../../../text/domain-rule.ts';
 import type { Caller } from '../../identity/roles/caller.ts';
@@ -10,7 +8,7 @@ import { rethrowAsApiError } from '../../model/append-failure.ts';
 import type { Result } from '../../model/result.ts';
 import { appendSystemEvent } from '../../model/system-stream.ts';
 import type { SystemStreamPorts } from '../../model/system-stream.ts';
-import { domainEvents, domainEventsPerCommit, domainRulesStream } from './events.ts';
+import { domainEventsPerCommit, domainRulesStream } from './events.ts';
 import { measureImpact } from './impact.ts';
 import type { Impact } from './impact.ts';
 import { planChange } from './plan.ts';
@@ -51,15 +49,13 @@ export async function changeDomainRules(
   change: RuleChange & { readonly dryRun?: boolean | null },
 ): Promise<Result<RuleChangeOutcome>> {
   authorizeOperator(caller);
-  const { database, cluster } = caller.services;
+  const { database } = caller.services;
   await catchUp(caller);
   const before = (await loadRules(caller)).copy();
   const plan = planChange(before, change);
   if (!plan.ok) return plan;
   const outcome = { changes: plan.events.length, impact: await measureImpact(database, before, plan.after) };
   if (change.dryRun) return { ok: true, ...outcome };
-  if (!cluster.understands?.(domainEvents.DomainRuleSet.generation))
-    throw apiError('OVERLOADED', serverMessage('error.upgradeRequired'), { retryAfterMs });
   await appendAll(caller.services.systemStreams, plan.events).catch(rethrowAsApiError);
   if (!isCommandLine(caller)) await caller.services.federation?.domains.refresh();
   return { ok: true, ...outcome };

@@ -7,7 +7,7 @@ import type { SiteKey } from '../../../platform/site-key.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
 import type { SystemStreamPorts } from '../../model/system-stream.ts';
-import { serverIdentityEvents, serverIdentityStream } from './events.ts';
+import { serverIdentityStream } from './events.ts';
 import type { ServerKeyCreated } from './events.ts';
 
 const purpose = 'federation key';
@@ -17,16 +17,13 @@ const purpose = 'federation key';
  * @throws {ConfigError}
  */
 export async function loadServerKey(
-  { systemStreams, siteKey, cluster }: NetworkServices,
+  { systemStreams, siteKey }: NetworkServices,
   origin: string,
 ): Promise<{ privateKey: KeyObject; commit: number }> {
   if (siteKey === undefined) throw new ConfigError('--federation: set STARLING_SITE_KEY to the same value on every gateway');
   for (;;) {
     const { head, event } = await readLastEvent(systemStreams.log, serverIdentityStream, 'ServerKeyCreated');
     if (event === undefined) {
-      // `cluster.understands` is false until this node has been in the cluster for a while.
-      if (cluster.nodes().some(({ understands }) => understands.events < serverIdentityEvents.ServerKeyCreated.generation))
-        throw new ConfigError('--federation: a node in the cluster runs an older version: upgrade all nodes first');
       await createServerKey(systemStreams, siteKey, origin, head);
       continue;
     }

@@ -31,7 +31,6 @@ type ListCommandDefinition<Command extends { readonly type: string }> = CommandD
 const createList: ListCommandDefinition<WithTitle<'CreateList'> & { readonly replyPolicy?: ReplyPolicy }> = {
   type: 'CreateList',
   format: 6,
-  requiredFormat: ({ replyPolicy = defaultReplyPolicy }) => (replyPolicy === defaultReplyPolicy ? undefined : 7),
   parse(body) {
     const list = parseTitled('CreateList', body);
     if (body['replyPolicy'] === undefined) return list;

@@ -61,7 +61,6 @@ function muteCommand<Command extends MuteUser | UnmuteUser>(
   );
   return {
     ...plain,
-    requiredFormat: ({ term, due }) => ((term ?? due) === undefined ? undefined : 6),
     parse(body) {
       const [command, timing] = [plain.parse(body), parseMuteTiming(body)];
       return command && timing && { ...command, ...timing };

@@ -5,7 +5,7 @@ import { repeat } from '../../../platform/repeat.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { MigrationServices } from '../../model/row-migration/row-migration.ts';
-import { isUpgraded, migrateKeyNow } from '../../model/row-migration/write-setting.ts';
+import { migrateKeyNow } from '../../model/row-migration/migrate-keys.ts';
 import { wordGroupsMigration } from './migration.ts';
 import { muteSecondsMin } from '../relationships/mute-duration.ts';
 
@@ -37,7 +37,7 @@ async function expireDue(ports: Ports, signal: AbortSignal): Promise<number> {
     const due = Number(until);
     if (due > clock.now() || signal.aborted) return Math.max(due - clock.now(), delayMsMin);
     // A word group would lose the keyword, whereas an expired filter keeps it.
-    if (muted === null && isUpgraded(ports)) await migrateKeyNow(ports, wordGroupsMigration, owner);
+    if (muted === null) await migrateKeyNow(ports, wordGroupsMigration, owner);
     const command: Command = muted === null ? { type: 'UnmuteWord', word, due } : { type: 'UnmuteUser', otherId: muted, due };
     await commands.send(owner, command);
   }

@@ -1,7 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { hashToNumericId } from '../../model/numeric-ids.ts';
-import type { Filter } from './filter.ts';
 import { toStablePattern } from './patterns.ts';
 
 // Before event generation 5, a filter was a titled group of muted words, stored in `app_notes`. Such a word group keeps working until
@@ -23,14 +22,4 @@ const userGroups = `starling.app_notes where user_id = $1 and kind = 'filter'`;
 export async function findWordGroups(db: Queryable, user: UserId): Promise<WordGroup[]> {
   const text = `select value from ${userGroups} order by name`;
   return (await db.query<{ value: WordGroup }>({ name: 'word-groups', text, values: [user] })).map(({ value }) => value);
-}
-
-export async function saveWordGroup(db: Queryable, user: UserId, { id, title, expiresAt, keywords }: Filter): Promise<void> {
-  const group: WordGroup = { id, title, until: expiresAt, words: keywords.map(({ keyword }) => mutedWordId(keyword)) };
-  const text = `insert into starling.app_notes values ($1, 'filter', $2, $3) on conflict (user_id, kind, name) do update set value = $3`;
-  await db.query({ text, values: [user, id, JSON.stringify(group)] });
-}
-
-export async function deleteWordGroup(db: Queryable, user: UserId, id: string): Promise<void> {
-  await db.query({ text: `delete from ${userGroups} and name = $2`, values: [user, id] });
 }

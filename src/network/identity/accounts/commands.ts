@@ -6,7 +6,7 @@ import { accept, parseString, reject, storableText } from '../../../actors/decid
 import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
 import { hasValidDetails, profileDetailsOf } from './profile-details.ts';
 import type { ProfileDetails } from './profile-details.ts';
-import { operatorFlagFormat, parseOperatorFlag } from '../../model/operator-flag.ts';
+import { parseOperatorFlag } from '../../model/operator-flag.ts';
 import { areProfileImages } from './events.ts';
 import type { ProfileImages } from './events.ts';
 import { parseExternalId } from '../external-users/external-id.ts';
@@ -42,10 +42,7 @@ export type RegisterUser = {
 
 /** Omitted fields are unchanged. */
 export type UpdateProfile = { readonly type: 'UpdateProfile'; readonly name?: string; readonly bio?: string } & ProfileDetails;
-/**
- * Like `UpdateProfile`, with an avatar or header image (`faces`). It is a separate command because older nodes would silently ignore the
- * images.
- */
+/** Like `UpdateProfile`, with an avatar or header image (`faces`). */
 export type ChangeFaces = { readonly type: 'ChangeFaces'; readonly faces: ProfileImages } & Omit<UpdateProfile, 'type'>;
 
 /** The gateway must require reauthentication first. */
@@ -72,7 +69,6 @@ const registerUser: AccountCommandDefinition<RegisterUser> = {
   type: 'RegisterUser',
   rateLimit: 'unlimited',
   format: 3,
-  requiredFormat: ({ identity, externalId, inviterId }) => (externalId || inviterId ? 7 : identity ? 6 : undefined),
   parse(body) {
     const handle = parseString(body['handle'], parseHandle);
     const name = parseString(body['name'], storableText);
@@ -107,8 +103,6 @@ const registerUser: AccountCommandDefinition<RegisterUser> = {
   },
 };
 
-const detailsFormat = (command: ProfileDetails) => (profileDetailsOf(command) ? 7 : undefined);
-
 /** A command without details keeps the fingerprint that earlier versions stored. */
 function detailsFingerprint(command: ProfileDetails): string[] {
   const details = profileDetailsOf(command);
@@ -119,7 +113,6 @@ const updateProfile: AccountCommandDefinition<UpdateProfile> = {
   type: 'UpdateProfile',
   rateLimit: 'profile',
   format: 4,
-  requiredFormat: detailsFormat,
   parse(body) {
     const name = body['name'] === undefined ? undefined : parseString(body['name'], storableText);
     const bio = body['bio'] === undefined ? undefined : parseString(body['bio'], storableText);
@@ -140,7 +133,6 @@ const changeProfileImages: AccountCommandDefinition<ChangeFaces> = {
   type: 'ChangeFaces',
   rateLimit: 'profile',
   format: 6,
-  requiredFormat: detailsFormat,
   parse(body) {
     const texts = updateProfile.parse(body);
     return texts && areProfileImages(body['faces']) ? { ...texts, type: 'ChangeFaces', faces: body['faces'] } : undefined;
@@ -165,7 +157,6 @@ const changePassword: AccountCommandDefinition<ChangePassword> = {
   type: 'ChangePassword',
   rateLimit: 'unlimited',
   format: 4,
-  requiredFormat: (command) => (command.keptSession === undefined ? operatorFlagFormat(command) : 5),
   parse(body) {
     const passwordHash = parseString(body['passwordHash'], parsePasswordHash);
     const keptSession = parseString(body['keptSession'], parseDigest);

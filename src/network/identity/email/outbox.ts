@@ -6,15 +6,14 @@ import { live } from '../../model/live-schema.ts';
 import { recordOrDefer } from '../../model/outbox-relay.ts';
 import type { OutboxPorts } from '../../model/outbox-relay.ts';
 import type { RowMigration } from '../../model/row-migration/row-migration.ts';
-import { emailEvents } from './events.ts';
 import type { ConfirmedAddress } from './events.ts';
 import { findAddress, isNotDeleted, isRecorded, latestAddresses } from './queries.ts';
 
 // An address must change atomically with its links and notices. Otherwise, a crash could replace it without sending the undo link. The
 // change is therefore a row of `starling.addresses` first (see `outbox-relay.ts`), which is deleted once the read model has its event.
 //
-// A row without a revision has the form that version 0.2.0 reads and writes. It gets revision 1 just before it is recorded, and is ignored
-// if the log already has an address of that user. From then on, a removal is a row with an empty address.
+// A row without a revision is a user's first address, or is from version 0.2.0. It gets revision 1 just before it is recorded, and is
+// ignored if the log already has an address of that user. From then on, a removal is a row with an empty address.
 
 type StoredAddress = ConfirmedAddress & { readonly refused: boolean };
 
@@ -82,12 +81,11 @@ export function markRefused(database: Database, userId: UserId, address: string,
 async function sendPending({ database, outboxRelay }: OutboxPorts, userId: UserId): Promise<Position | undefined> {
   const pending = await database.transaction({}, async (db) => {
     await lockAddress(db, userId);
-    // A row that has a revision proves that the upgrade is complete.
     const [row] = await db.query<StoredAddress & { revision: number }>({
       text: `update starling.addresses pending set revision = coalesce(revision, 1)
-        where user_id = $1 and (revision is not null or $2) and not ${isRecorded}
+        where user_id = $1 and not ${isRecorded}
         returning revision, address, language, refused, floor(extract(epoch from trusted_since) * 1000)::float8 as "trustedSince"`,
-      values: [userId, outboxRelay.canWrite(emailEvents.EmailAddressSet.generation)],
+      values: [userId],
     });
     if (row) await storeRefusal(db, userId, row.refused);
     return row;

@@ -17,7 +17,7 @@ export async function deleteIdleApps(database: Queryable): Promise<void> {
     text: `delete from starling.app_tokens where token_hash in (select token_hash from starling.app_tokens ${surplus})`,
     values,
   });
-  // A node of the previous release authorizes an app without making it permanent.
+  // Version 0.2.0 authorized apps without making them permanent, and the migration may not have reached them yet.
   await database.query({
     text: `with surplus as (select id from starling.apps ${surplus}),
       authorized as (update starling.apps set idle_since = null

@@ -3,7 +3,7 @@ import { live } from '../../model/live-schema.ts';
 import { recordOrDefer } from '../../model/outbox-relay.ts';
 import type { OutboxPorts } from '../../model/outbox-relay.ts';
 import type { RowMigration } from '../../model/row-migration/row-migration.ts';
-import { appStreamOf, oauthEvents } from './events.ts';
+import { appStreamOf } from './events.ts';
 import type { AppAuthorized } from './events.ts';
 
 // Anyone can register an app, so only permanent apps are recorded in the log (see `outbox-relay.ts`). The row in `starling.apps` stays,
@@ -11,7 +11,7 @@ import type { AppAuthorized } from './events.ts';
 
 export const appMigration: RowMigration<OutboxPorts> = {
   description: 'authorized apps',
-  // A node of version 0.2.0 authorizes an app without making it permanent, so only the session shows it.
+  // Version 0.2.0 authorized apps without making them permanent, so only the session shows it.
   selectKeys: `select id as key from starling.apps where recorded is null
     and (idle_since is null or exists (select from starling.sessions where app is not null and app->>'id' = apps.id))`,
   record: recordApp,
@@ -35,7 +35,6 @@ export async function restoreApp(database: Queryable, id: string): Promise<void>
 }
 
 async function recordApp({ database, outboxRelay }: OutboxPorts, id: string): Promise<void> {
-  if (!outboxRelay.canWrite(oauthEvents.AppAuthorized.generation)) return;
   const [app] = await database.query<Omit<AppAuthorized, 'type'>>({
     text: `select id as "appId", encode(secret_hash, 'hex') as "secretHash", name, website, redirect_uris as "redirectUris", scopes
       from starling.apps where id = $1 and not exists (select from ${live}.authorized_apps where id = $1)`,

@@ -1,9 +1,6 @@
-import type { UserId } from '../../../events/ids.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { RowMigration } from '../../model/row-migration/row-migration.ts';
 import { sendMigrationCommand } from '../../model/row-migration/send-migration-command.ts';
 import { parseSetting } from './setting.ts';
-import type { Setting } from './setting.ts';
 
 export const legacyDefaults = `starling.app_notes where kind = 'posting'`;
 
@@ -20,10 +17,3 @@ export const postingDefaultsMigration: RowMigration = {
   },
   clear: `delete from ${legacyDefaults} and user_id = any($1)`,
 };
-
-export async function saveLegacyDefault(db: Queryable, userId: UserId, { name, value }: Setting): Promise<void> {
-  await db.query({
-    text: `insert into starling.app_notes values ($1, 'posting', $2, $3) on conflict (user_id, kind, name) do update set value = $3`,
-    values: [userId, name, JSON.stringify(value)],
-  });
-}

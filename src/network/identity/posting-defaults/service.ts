@@ -3,8 +3,8 @@ import { sendCommand } from '../../../gateway/send-command.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { toResult } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
-import { writeSetting } from '../../model/row-migration/write-setting.ts';
-import { postingDefaultsMigration, saveLegacyDefault } from './legacy-rows.ts';
+import { migrateKeyNow } from '../../model/row-migration/migrate-keys.ts';
+import { postingDefaultsMigration } from './legacy-rows.ts';
 import { findSettings, readSettingsFromLog } from './queries.ts';
 import { privacyName } from './setting.ts';
 import type { Privacy, Setting } from './setting.ts';
@@ -34,12 +34,9 @@ export async function getPostingDefaults(context: Context, { exact = false } = {
   };
 }
 
-export function choosePostingDefault(context: Context, setting: Setting): Promise<Result> {
-  const userId = viewerOf(context);
-  return writeSetting(context.services, postingDefaultsMigration, userId, {
-    asRow: (db) => saveLegacyDefault(db, userId, setting).then((): Result => ({ ok: true })),
-    asEvent: async () => toResult(await sendCommand(context, { type: 'ChoosePostingDefault', ...setting }, null), 'value'),
-  });
+export async function choosePostingDefault(context: Context, setting: Setting): Promise<Result> {
+  await migrateKeyNow(context.services, postingDefaultsMigration, viewerOf(context));
+  return toResult(await sendCommand(context, { type: 'ChoosePostingDefault', ...setting }, null), 'value');
 }
 
 async function catchesUp(services: NetworkServices): Promise<boolean> {

@@ -19,7 +19,6 @@ const changePrivacy: CommandDefinition<ChangePrivacy, object, never> = {
   type: 'ChangePrivacy',
   rateLimit: 'own-counter',
   format: 6,
-  requiredFormat: ({ localOnly }) => (localOnly === undefined ? undefined : 7),
   parse: toChangePrivacyCommand,
   fingerprintFields: changedSettings,
   conflictKey: () => 'privacy',

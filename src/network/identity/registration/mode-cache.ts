@@ -1,8 +1,8 @@
 import { closedKey, closeRegistration, openRegistration } from '../../../gateway/sessions/operator-locks.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 
-// The row that caches the registration mode (`mode-store.ts`). Earlier versions take its presence to mean that registration is not open, and
-// its count to say who may register anyway.
+// The row that caches the registration mode (`mode-store.ts`). Its presence means that registration is not open, and its count says
+// who may register anyway.
 
 /** The row's `count` is an index into this list, so do not reorder it. */
 const restrictedModes = ['CLOSED', 'INVITED', 'APPROVAL'] as const;

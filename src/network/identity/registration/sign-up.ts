@@ -15,7 +15,6 @@ import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import type { RegisterUser } from '../accounts/commands.ts';
 import { createApplication, findApplication, removeApplication } from './applications.ts';
 import type { Applicant, Application } from './applications.ts';
-import { invitationEvents } from './invitations/events.ts';
 import { isInvited, redeemInvitation } from './invitations/store.ts';
 import { notifyStaffOfApplication } from './mails.ts';
 
@@ -84,8 +83,7 @@ export async function signUp(context: Context, request: SignUpRequest): Promise<
 
   const redeemed = code ? await redeemInvitation(services, code, userId) : undefined;
   if (code && !redeemed && mode !== 'OPEN') return invitationInvalid();
-  // Older nodes cannot read the event, and people must still be able to join during a rolling upgrade.
-  const inviterId = services.cluster.understands?.(invitationEvents.InviterRecorded.generation) && redeemed?.issuerId;
+  const inviterId = redeemed?.issuerId;
   const result = await createAccount(context, userId, inviterId ? { ...command, inviterId } : command, commandId);
   if (application) await removeApplication(services, application.id);
   return result;

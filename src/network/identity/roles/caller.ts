@@ -29,7 +29,7 @@ export interface CommandLine {
     | 'registrationMode'
     | 'outboxRelay'
     | 'systemStreams'
-  > & { readonly cluster: Pick<NetworkServices['cluster'], 'understands'> };
+  >;
   /** Sends a command to a user's actor, without rate limits, and waits until its effect can be read. */
   send(userId: UserId, command: Command): Promise<CommandResult>;
   /** Unlike the wait in a request, this one continues for as long as some node is applying events. */

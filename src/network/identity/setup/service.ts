@@ -1,7 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
-import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
-import { serverMessage } from '../../../i18n/server-message.ts';
 import { rethrowAsApiError } from '../../model/append-failure.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
@@ -10,7 +8,6 @@ import type { Failure, Result } from '../../model/result.ts';
 import { forbidDelegatedSession } from '../accounts/reauthentication.ts';
 import { register } from '../registration/service/register.ts';
 import type { RegisterInput } from '../registration/service/register.ts';
-import { roleEvents } from '../roles/events.ts';
 import { checkSetupLink, trySetupLock } from './links.ts';
 import type { SetupLinkState } from './links.ts';
 import { appointOperator } from './operators.ts';
@@ -28,13 +25,11 @@ export function getSetupLinkState({ services }: Context, token: string): Promise
 
 /** Makes a new account, or else the viewer, an operator. A failure leaves the link valid. */
 export async function redeemSetupLink(context: Context, input: RedeemInput): Promise<RedeemResult> {
-  const { database, cluster } = context.services;
+  const { database } = context.services;
   // Checked before the lock too, so that someone without a link cannot hold it.
   const failure = await requireValidLink(context, input.token);
   if (failure) return failure;
   forbidDelegatedSession(context);
-  if (!cluster.understands?.(roleEvents.OperatorsChanged.generation))
-    throw apiError('OVERLOADED', serverMessage('error.upgradeRequired'), { retryAfterMs });
   const result = await trySetupLock(database, async () => (await requireValidLink(context, input.token)) ?? appoint(context, input)).catch(
     rethrowAsApiError,
   );

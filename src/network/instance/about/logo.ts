@@ -1,5 +1,3 @@
-import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
-import { serverMessage } from '../../../i18n/server-message.ts';
 import { rethrowAsApiError } from '../../model/append-failure.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import type { Image } from '../../model/image.ts';
@@ -9,7 +7,7 @@ import type { Result } from '../../model/result.ts';
 import { appendSystemEvent } from '../../model/system-stream.ts';
 import { claimImage } from '../media/service/claim.ts';
 import type { AboutSite } from './about.ts';
-import { aboutEvents, logoStream } from './events.ts';
+import { logoStream } from './events.ts';
 
 /** Null if the site has no logo. */
 export async function findLogoUrl(about: Pick<AboutSite, 'logoId'>, root: string): Promise<string | null> {
@@ -20,8 +18,6 @@ export async function findLogoUrl(about: Pick<AboutSite, 'logoId'>, root: string
 /** Null removes the logo. */
 export async function setSiteLogo(context: Context, mediaId: string | null): Promise<Result> {
   requireOperator(context);
-  if (!context.services.cluster.understands?.(aboutEvents.SiteLogoChanged.generation))
-    throw apiError('OVERLOADED', serverMessage('error.upgradeRequired'), { retryAfterMs });
   const logo = mediaId === null ? null : await claimImage(context, 'logo', { id: mediaId, description: null, focus: null });
   if (logo === undefined) return fail('media-not-found', 'mediaId');
   return recordLogo(context.services, logo).catch(rethrowAsApiError);

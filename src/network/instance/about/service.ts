@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { apiError, badUserInput, retryAfterMs } from '../../../gateway/errors.ts';
+import { badUserInput } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import { languageNames } from '../../../i18n/text.ts';
 import type { Language } from '../../../i18n/text.ts';
@@ -9,7 +9,6 @@ import { requireOperator } from '../../model/operators.ts';
 import { fail } from '../../model/result.ts';
 import type { Result } from '../../model/result.ts';
 import type { About } from './about.ts';
-import { aboutEvents } from './events.ts';
 import type { Description } from './events.ts';
 import { parseLine, parseText } from './text-input.ts';
 
@@ -19,8 +18,6 @@ export async function describeSite(context: Context, input: DescribeSiteInput): 
   const { services } = context;
   const operator = requireOperator(context);
   const description = parseDescription(input);
-  if (!services.cluster.understands?.(aboutEvents.SiteDescribed.generation))
-    throw apiError('OVERLOADED', serverMessage('error.upgradeRequired'), { retryAfterMs });
   const isSaved = await services.about.describe(description, input.version, operator).catch(rethrowAsApiError);
   return isSaved ? { ok: true } : fail('site-changed', 'version');
 }

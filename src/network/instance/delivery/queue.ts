@@ -12,8 +12,8 @@ import { exponentialBackoffMs } from './backoff.ts';
 // Each destination has a circuit breaker. When it is unavailable, all its jobs are paused on all gateways. After the pause a single job probes it:
 // a success releases the other jobs, and a failure doubles the pause.
 //
-// Each kind of job has its own table, with typed columns and foreign keys. Nodes of the previous release lease the same rows in the same way, so a
-// rolling upgrade has nothing to migrate.
+// Each kind of job has its own table, with typed columns and foreign keys. During a rolling upgrade, nodes of both versions lease the
+// same rows.
 
 /** Describes one kind of job. The SQL fragments refer to its table as `job`. */
 export interface QueueDefinition {

@@ -33,8 +33,6 @@ export function enforceRateLimits<Concern extends { readonly commands: readonly 
 function withRateLimit(definition: LimitedCommandDefinition): LimitedCommandDefinition {
   return {
     ...definition,
-    requiredFormat: (command) =>
-      command.overRate ? Math.max(6, definition.requiredFormat?.(command) ?? definition.format) : definition.requiredFormat?.(command),
     parse(body) {
       const command = definition.parse(body);
       return command && body['overRate'] === true ? { ...command, overRate: true } : command;

@@ -1,8 +1,8 @@
 import type { Context } from '../../model/context.ts';
-import { writeSetting } from '../../model/row-migration/write-setting.ts';
+import { migrateKeyNow } from '../../model/row-migration/migrate-keys.ts';
 import { parseUpTo, recordSetting, updateMarkers } from '../direct-messages/service/markers.ts';
 import type { MarkerInput, MarkerResult } from '../direct-messages/service/markers.ts';
-import { archiveInRow, conversationsMigration, muteInRow, unarchiveInRow } from './legacy-rows.ts';
+import { conversationsMigration } from './legacy-rows.ts';
 import { findArchiveMarker, findMessageToArchive, findMuteState } from './queries.ts';
 
 export interface MuteConversationInput {
@@ -12,41 +12,29 @@ export interface MuteConversationInput {
 
 export function archiveConversation(context: Context, input: MarkerInput): Promise<MarkerResult> {
   const { services } = context;
-  return updateMarkers(context, input.id, (viewerId, { id: conversationId }) => {
+  return updateMarkers(context, input.id, async (viewerId, { id: conversationId }) => {
     const upTo = parseUpTo(context, input.upTo);
-    return writeSetting(services, conversationsMigration, viewerId, {
-      asRow: (db) => archiveInRow(db, viewerId, conversationId, upTo),
-      async asEvent() {
-        const messageId = await findMessageToArchive(services.database, viewerId, conversationId, upTo);
-        return messageId && recordSetting(context, { type: 'ArchiveConversation', conversationId, messageId });
-      },
-    });
+    await migrateKeyNow(services, conversationsMigration, viewerId);
+    const messageId = await findMessageToArchive(services.database, viewerId, conversationId, upTo);
+    return messageId && recordSetting(context, { type: 'ArchiveConversation', conversationId, messageId });
   });
 }
 
 export function muteConversation(context: Context, { id, muted }: MuteConversationInput): Promise<MarkerResult> {
   const { services } = context;
-  return updateMarkers(context, id, (viewerId, found) =>
-    writeSetting(services, conversationsMigration, viewerId, {
-      asRow: (db) => muteInRow(db, viewerId, found, muted),
-      async asEvent() {
-        const before = await findMuteState(services.database, viewerId, found.id, found.place);
-        if (before.muted === muted) return undefined;
-        return recordSetting(context, { type: 'MuteConversation', conversationId: found.id, muted, unarchive: before.outdatedMarker });
-      },
-    }),
-  );
+  return updateMarkers(context, id, async (viewerId, found) => {
+    await migrateKeyNow(services, conversationsMigration, viewerId);
+    const before = await findMuteState(services.database, viewerId, found.id, found.place);
+    if (before.muted === muted) return undefined;
+    return recordSetting(context, { type: 'MuteConversation', conversationId: found.id, muted, unarchive: before.outdatedMarker });
+  });
 }
 
 export function unarchiveConversation(context: Context, { id }: { readonly id: string }): Promise<MarkerResult> {
   const { services } = context;
-  return updateMarkers(context, id, (viewerId, { id: conversationId }) =>
-    writeSetting(services, conversationsMigration, viewerId, {
-      asRow: (db) => unarchiveInRow(db, viewerId, conversationId),
-      async asEvent() {
-        const messageId = await findArchiveMarker(services.database, viewerId, conversationId);
-        return messageId && recordSetting(context, { type: 'UnarchiveConversation', conversationId, messageId });
-      },
-    }),
-  );
+  return updateMarkers(context, id, async (viewerId, { id: conversationId }) => {
+    await migrateKeyNow(services, conversationsMigration, viewerId);
+    const messageId = await findArchiveMarker(services.database, viewerId, conversationId);
+    return messageId && recordSetting(context, { type: 'UnarchiveConversation', conversationId, messageId });
+  });
 }

@@ -9,7 +9,7 @@ import { isLongerThan } from '../../../text/text-length.ts';
 import { isVisible } from '../../../text/visible-text.ts';
 import { createCharge, directCharge } from '../../instance/rate-limits/charges.ts';
 import type { Charge } from '../../instance/rate-limits/charges.ts';
-import { isWithinMediaLimits, isImage, hasClips } from '../../model/image.ts';
+import { isWithinMediaLimits, isImage } from '../../model/image.ts';
 import { changesMembers } from '../groups/change.ts';
 import { areMessageDetails, pickMessageDetails, parseConversationId, parseMessageId } from './events.ts';
 import type { MessageDetails, MessageId, MessageSent } from './events.ts';
@@ -47,7 +47,6 @@ const sendMessage: CommandDefinition<SendMessage, MessagesState, Rejection> = {
   type: 'SendMessage',
   rateLimit: { charges: messageCharges },
   format: 6,
-  requiredFormat: (command) => (pickMessageDetails(command) || hasClips(command.media) ? 7 : undefined),
   parse({ to, media = [], contentWarning, sensitive, inReplyTo, conversationId, founders, remote, ...body }) {
     const messageId = parseString(body['messageId'], parseMessageId);
     const text = parseString(body['text'], storableText);
@@ -68,7 +67,7 @@ const sendMessage: CommandDefinition<SendMessage, MessagesState, Rejection> = {
       ...pickMessageDetails(details),
     };
   },
-  // `inReplyTo` is left out because gateways omit it during an upgrade, so a retry may differ in it.
+  // `inReplyTo` is left out because released versions did not include it, and their fingerprints are stored.
   fingerprintFields: ({ to, founders = to, text, media = [], contentWarning = '', sensitive = false }) => [
     founders.toSorted(),
     text,

@@ -1,8 +1,19 @@
 import { waitForLogTail } from '../read-your-writes.ts';
 import type { MigrationServices, RowMigration } from './row-migration.ts';
+import { freezeRows } from './table.ts';
+
+/** Migrates the rows of one key ahead of the background task. Afterwards the key has no legacy rows, and the read model has their events. */
+export async function migrateKeyNow<Services extends MigrationServices>(
+  services: Services,
+  migration: RowMigration<Services>,
+  key: string,
+): Promise<void> {
+  const text = `select from (${migration.selectKeys}) legacy where key = $1 limit 1`;
+  if ((await services.database.query({ text, values: [key] })).length > 0) await migrateKeys(services, migration, [key]);
+}
 
 /**
- * Moves the frozen rows of some keys into the log.
+ * Moves the rows of some keys into the log.
  * @throws the first failure, after migrating the other keys. The rows of a failed key remain.
  */
 export async function migrateKeys<Services extends MigrationServices>(
@@ -10,6 +21,7 @@ export async function migrateKeys<Services extends MigrationServices>(
   { record, clear }: RowMigration<Services>,
   keys: readonly string[],
 ): Promise<void> {
+  await freezeRows(services.database);
   // `record` may consult the read model.
   await waitForLogTail(services);
   const outcomes = await Promise.allSettled(keys.map((key) => record(services, key)));

@@ -1,11 +1,7 @@
 import type { GatewayServices } from '../../../gateway/context.ts';
 
-// Earlier versions kept some settings only in state tables. These legacy rows move into the log in three phases:
-//
-// 1. While a node of an earlier version is running, every node reads and writes the rows.
-// 2. Once every node can read the events, the rows are frozen. Each row is recorded as events, and removed when the read model has them.
-//    A change first migrates the rows that it affects, so a row is never newer than an event.
-// 3. No rows are left.
+// Version 0.2.0 kept some settings only in state tables. Each of these legacy rows is recorded as events, and removed when the read model
+// has them. Code that changes such a setting first calls `migrateKeyNow`, so a row is never newer than an event.
 //
 // The remaining rows are the only record of progress, so the migration resumes after a crash, and starts again after an old backup is
 // restored. A query must read the read model and the legacy rows in one statement, or else read the rows first.
@@ -13,9 +9,7 @@ import type { GatewayServices } from '../../../gateway/context.ts';
 /** The generation of the events that replace legacy rows. */
 export const migrationGeneration = 5;
 
-export type MigrationServices = Pick<GatewayServices, 'database' | 'commands' | 'caughtUp' | 'logId' | 'logTail' | 'clock'> & {
-  readonly cluster: Pick<GatewayServices['cluster'], 'nodes' | 'understands'>;
-};
+export type MigrationServices = Pick<GatewayServices, 'database' | 'commands' | 'caughtUp' | 'logId' | 'logTail' | 'clock'>;
 
 /** Moves one kind of legacy rows into the log. List it under `rowMigrations` in `feature.ts`. */
 export interface RowMigration<Services = MigrationServices> {

@@ -12,7 +12,7 @@ import { parseMessageId } from '../../messaging/direct-messages/events.ts';
 import type { PostsState } from '../../content/posts/commands.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { parseReportId } from '../../model/report-id.ts';
-import { areMeasures, commandLineDecisionId, isStrike, parseDecisionId, changesProfile } from './events.ts';
+import { areMeasures, commandLineDecisionId, isStrike, parseDecisionId } from './events.ts';
 import type { DecisionFields, DecisionId } from './events.ts';
 
 // These commands go to the actor of the user they concern. The use case has already checked the sender's permission.
@@ -52,7 +52,6 @@ const decide: ModerationCommand<'Decide', Decide> = {
   ...common,
   type: 'Decide',
   rateLimit: 'unlimited',
-  requiredFormat: ({ measures }) => (changesProfile(measures) ? 7 : undefined),
   parse: createParser('Decide', {
     decisionId: isDecisionId,
     by: isUserId,

@@ -30,7 +30,6 @@ const makeReport: CommandDefinition<MakeReport, object, never> = {
   type: 'MakeReport',
   rateLimit: 'unlimited',
   format: 5,
-  requiredFormat: ({ versions, forward }) => (versions || forward ? 7 : undefined),
   parse(body) {
     const reportId = parseString(body['reportId'], parseReportId);
     const userId = parseString(body['userId'], parseUserId);

@@ -10,7 +10,6 @@ import type { Failure } from '../../model/result.ts';
 import { findEvidence } from '../evidence/posts.ts';
 import type { MakeReport } from './commands.ts';
 import { explainUnreportable } from './deleted-content.ts';
-import { reportEvents } from './events.ts';
 import { findPastAccess } from './past-access.ts';
 import { isMessageDeleted } from './queries.ts';
 
@@ -67,7 +66,5 @@ async function withReadableVersions(subject: Required<Omit<Subject, 'versions'>>
   const access = await findPastAccess(services.evidenceLog, query);
   if (access === undefined) return undefined;
   if (access.coversAllVersions) return subject;
-  // During a rolling upgrade, older nodes cannot store the versions. Reporting the post would reveal all of them, so the account is reported.
-  const canStoreVersions = services.cluster.understands?.(reportEvents.ReportMade.generation) ?? true;
-  return canStoreVersions ? { ...subject, versions: access.versions } : { userId: subject.userId };
+  return { ...subject, versions: access.versions };
 }

@@ -1,6 +1,3 @@
-import { limits } from '../../../config/limits.ts';
-import type { UserId } from '../../../events/ids.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { RowMigration } from '../../model/row-migration/row-migration.ts';
 import { sendMigrationCommand } from '../../model/row-migration/send-migration-command.ts';
 import type { TrackerDefinition } from './events.ts';
@@ -22,10 +19,3 @@ export const trackersMigration: RowMigration = {
   },
   clear: 'update trackers.trackers set in_log = true where owner = any($1) and not in_log',
 };
-
-/** Enforces the limit in place of the actor. The result holds until the end of the transaction. */
-export async function canLaunchAsRow(db: Queryable, owner: UserId): Promise<boolean> {
-  await db.query({ text: 'select pg_advisory_xact_lock(hashtext($1))', values: [`trackers ${owner}`] });
-  const running = await db.query({ text: 'select from trackers.trackers where owner = $1 and stopped_at is null', values: [owner] });
-  return running.length < limits.trackersPerUserMax;
-}

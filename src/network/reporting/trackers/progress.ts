@@ -8,13 +8,11 @@ import type { TrackerDefinition } from './events.ts';
 export interface NewTracker extends TrackerDefinition {
   readonly owner: UserId;
   readonly commandId: string;
-  /** False for a legacy row. */
-  readonly inLog: boolean;
 }
 
 /** Must run in a transaction. Idempotent. `cursor` is where to start reading if the source has no running tracker. */
 export async function startCollecting(db: Queryable, tracker: NewTracker, cursor: string | null): Promise<void> {
-  const { trackerId, owner, commandId, track, launchedAt, inLog } = tracker;
+  const { trackerId, owner, commandId, track, launchedAt } = tracker;
   const sourceKey = [tracker.source, tracker.endpoint ?? ''];
   await db.query({ text: 'insert into trackers.sources (type, name) values ($1, $2) on conflict do nothing', values: sourceKey });
   // The source's reader waits for this row lock and then reloads its trackers, so the new tracker misses nothing.
@@ -26,9 +24,9 @@ export async function startCollecting(db: Queryable, tracker: NewTracker, cursor
   });
   await db.query({
     text: `insert into trackers.trackers (id, owner, command_id, track, launched_at, in_log, type, name, seen_from, dropped_from)
-      select $3, $4, $5, $6, $7, $8, type, name, seen, dropped from trackers.sources where type = $1 and name = $2
+      select $3, $4, $5, $6, $7, true, type, name, seen, dropped from trackers.sources where type = $1 and name = $2
       on conflict do nothing`,
-    values: [...sourceKey, trackerId, owner, commandId, track, new Date(launchedAt).toISOString(), inLog],
+    values: [...sourceKey, trackerId, owner, commandId, track, new Date(launchedAt).toISOString()],
   });
 }
 

@@ -21,7 +21,7 @@ export async function reconcileTrackers(database: Database, findSource: (ref: So
     const { trackerId, source, endpoint, stoppedAt } = tracker;
     const cursor = (await findSource({ type: source, name: endpoint })?.now()) ?? null;
     await database.transaction({}, async (db) => {
-      await startCollecting(db, { ...tracker, commandId: trackerId, inLog: true }, cursor);
+      await startCollecting(db, { ...tracker, commandId: trackerId }, cursor);
       if (stoppedAt !== null) await stopCollecting(db, trackerId, stoppedAt);
     });
   }

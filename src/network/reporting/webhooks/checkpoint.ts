@@ -1,8 +1,8 @@
 import type { EventLog, ExpectedVersion } from '../../../events/event-log.ts';
-import type { ClusterView, GatewayServices } from '../../../gateway/context.ts';
+import type { GatewayServices } from '../../../gateway/context.ts';
 import type { Projection } from '../../../projections/projection.ts';
 import { Cursors } from '../event-feed/cursor.ts';
-import { webhookEvents, webhookStream } from './events.ts';
+import { webhookStream } from './events.ts';
 import { insertCheckpoint, markRecorded, readWebhookRow, replaceCheckpoint } from './queries.ts';
 import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
 
@@ -13,7 +13,6 @@ import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
 export interface CheckpointPorts extends Pick<GatewayServices, 'database' | 'clock' | 'logger'> {
   readonly log: EventLog;
   readonly projections: readonly Projection[];
-  readonly cluster: Pick<ClusterView, 'understands'>;
 }
 
 /** Creates the row if it is missing, and returns its cursor. `fallback` is a cursor or `now`, and applies if the log has no checkpoint. */
@@ -42,12 +41,11 @@ export async function seekCheckpoint(
   return { cursor, previous };
 }
 
-/** Copies the row's cursor to the log, unless the cluster still has a node that could not read the event. */
-export async function recordCheckpoint({ log, database, clock, cluster, projections }: CheckpointPorts): Promise<void> {
+/** Copies the row's cursor to the log. */
+export async function recordCheckpoint({ log, database, clock, projections }: CheckpointPorts): Promise<void> {
   for (;;) {
     // Reading the head before the row ensures that a stale cursor is never appended after that of a concurrent seek.
     const { head, cursor } = await readRecorded(log);
-    if (head === 'no-stream' && !cluster.understands?.(webhookEvents.WebhookCheckpointed.generation)) return;
     const row = await readWebhookRow(database);
     if (row === undefined) return;
     if (row.cursor === cursor) return markRecorded(database, row);

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { systemClock } from '../../../../src/platform/clock.ts';
 import { endDuePolls } from '../../../../src/network/content/polls/expiry.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
@@ -21,14 +21,6 @@ const app = ({ token }: UserClient) => appAt(system.urls[0], token);
 async function query(user: UserClient, field: string) {
   await system.caughtUp();
   return (await user.ask(`{ it: ${field} }`)).it;
-}
-
-/** Runs `action` while the cluster membership is mocked to include a node of the previous release. */
-async function duringUpgrade<Result>(action: () => Promise<Result>): Promise<Result> {
-  const { membership } = system.node;
-  const older = { ...membership.supportedVersions(), events: 4, messages: 6 };
-  const supportedVersions = vi.spyOn(membership, 'supportedVersions').mockReturnValue(older);
-  return action().finally(() => supportedVersions.mockRestore());
 }
 
 type Post = { readonly id: string };
@@ -103,7 +95,6 @@ test('a Mastodon app can extend a poll, and repeating its duration leaves the en
   const created = await app(ann).post('statuses', status('Tea?', 300));
   const path = `statuses/${created.id}`;
   expect((await app(ann).put(path, status('Tea??', 300))).poll).toEqual(created.poll);
-  expect((await duringUpgrade(() => app(ann).put(path, status('Tea!', 1_800)))).poll).toEqual(created.poll);
   const extend = () => app(ann).put(path, status('Tea?', 86_400), { 'idempotency-key': 'extend' });
   const extended = await extend();
   expect(Date.parse(extended.poll.expires_at) - Date.parse(created.poll.expires_at)).toBeGreaterThanOrEqual(86_100_000);

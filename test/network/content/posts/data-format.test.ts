@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { definitionOf } from '../../../../src/actors/decider.ts';
 import type { Command } from '../../../../src/actors/decider.ts';
-import { requiredFormat } from '../../../../src/actors/messages.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { decider } from '../../../../src/network/commands.ts';
 import { eventTypes } from '../../../../src/network/events.ts';
@@ -50,8 +49,7 @@ test.each<Command>([
   { ...edit, details },
   { ...edit, changesData: true },
   { ...edit, refused: true },
-])('sends %j intact, and never to an older node', (command) => {
-  expect(requiredFormat([{ command }], decider)).toBe(7);
+])('sends %j intact', (command) => {
   expect(definitionOf(command, decider).parse({ ...command })).toEqual(command);
 });
 

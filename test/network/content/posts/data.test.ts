@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { compiledAfter } from '../../../../src/gateway/graphql/compiled-operations.ts';
 import { quiet } from '../../../support/archives.ts';
 import type { GraphqlResponse } from '../../../support/graphql-client.ts';
@@ -107,13 +107,6 @@ describe('writing', () => {
     expect((await edit({ id, text: '', data: null })).userErrors).toEqual([{ code: 'post-empty' }]);
     const edits = [null, { a: 1 }, run, run, run].map((data) => ({ data }));
     expect((await edit({ id, data: null })).post).toEqual({ ...post, text: 'From an app', data: null, edits });
-  });
-
-  test('explains that an older node has to be upgraded', async () => {
-    const versions = vi.spyOn(system.node.membership, 'supportedVersions').mockReturnValue({ events: 4, messages: 6 });
-    onTestFinished(() => versions.mockRestore());
-    await expect(create()).rejects.toThrow(/OVERLOADED.*upgrade/);
-    await ada.post('No data');
   });
 });
 

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import type { UserEvent } from '../../../../src/events/event-types.ts';
 import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
@@ -112,21 +112,6 @@ test('a reply notifies at most 20 participants, and prefers those who posted in 
   const { to } = await hiro.readPost(await hiro.post('d', await hiro.post('c', postId)), 'to { id }');
   expect(to).toHaveLength(20);
   expect(to).toEqual(expect.arrayContaining([{ id: maria.id }, { id: ama.id }]));
-});
-
-test('replies work during a rolling upgrade, and a retry after it is still recognized', async () => {
-  const [maria, ama, hiro] = await threeUsers();
-  const b = await ama.post('b', await maria.post('a'));
-  const { membership } = system.node;
-  const understands = { events: 3, messages: 5 };
-  const members = membership.members().map((member) => ({ ...member, understands }));
-  onTestFinished(() => void vi.restoreAllMocks());
-  vi.spyOn(membership, 'members').mockReturnValue(members);
-  vi.spyOn(membership, 'supportedVersions').mockReturnValue(understands);
-  const c = await hiro.post('c', b, 'commandId: "once"');
-  vi.restoreAllMocks();
-  expect(await hiro.post('c', b, 'commandId: "once"')).toBe(c);
-  expect(await hiro.readPost(c, 'to { id }')).toEqual({ to: [] });
 });
 
 test('reply controls apply to the whole thread, and can be changed', async () => {

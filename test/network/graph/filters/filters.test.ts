@@ -17,7 +17,7 @@ import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
 import { readZip } from '../../../support/zip.ts';
-import { withOlderNode } from '../../../support/older-node.ts';
+import { storeWordGroups } from '../../../support/legacy-rows.ts';
 
 let system: WholeSystem;
 let pushService: PushService;
@@ -186,13 +186,16 @@ describe('a filter', () => {
   });
 });
 
-describe('filters in the format of older nodes', () => {
+describe('filters in the format of version 0.2.0', () => {
+  const ownerOf = async (user: AppUser) => ({ token: user.token, userId: (await user.gql('{ viewer { id } }')).viewer.id });
+
   it.each([
     ['drizzle', ' drizzle '],
     ["don't 🇪🇸", " don ' t 🇪 🇸 "],
   ])('keep their ids when they get new options: %s', async (word, hashed) => {
     const reader = await newReader();
-    const old = await withOlderNode(system, () => addFilter(reader, word));
+    await storeWordGroups(system, await ownerOf(reader), [{ title: 'Topic', words: [word] }]);
+    const [old] = await reader.get(v2);
     expect(old.keywords).toMatchObject([{ id: hexToNumericId(hash('sha256', hashed)) }]);
     const status = await author.say(word);
     expect([await reader.get(v2), await sees(reader, status)]).toEqual([[old], false]);
@@ -203,7 +206,8 @@ describe('filters in the format of older nodes', () => {
 
   it('keep their keywords when a muted word that they share expires', async () => {
     const reader = await newReader();
-    for (const expires_in of [null, 600]) await withOlderNode(system, () => addFilter(reader, 'frost', { expires_in }));
+    const group = { title: 'Topic', words: ['frost'] };
+    await storeWordGroups(system, await ownerOf(reader), [group, { ...group, seconds: 600 }]);
     const before = await reader.get(v2);
     const clock = {
       ...systemClock,

@@ -5,7 +5,6 @@ import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { guardFields } from '../../../../src/api/access/fields.ts';
 import { guardRoutes } from '../../../../src/api/access/routes.ts';
 import { createSchema } from '../../../../src/gateway/graphql/schema.ts';
-import { writeMembersOnly } from '../../../../src/network/instance/members-only/setting.ts';
 import { gql, gqlResponse } from '../../../support/graphql-client.ts';
 import { download } from '../../../support/images.ts';
 import { password } from '../../../support/lived-in/people.ts';
@@ -34,13 +33,6 @@ test('only operators change the setting', async () => {
   const { errors } = await gqlResponse(site.system.urls[0], mutation, { enabled: false }, site.mod.token);
   expect(errors).toMatchObject([{ extensions: { code: 'FORBIDDEN' } }]);
   expect(await site.system.runJob({ job: 'members-only', arguments: {} }, quietJob)).toEqual({ membersOnly: true, registration: 'OPEN' });
-});
-
-test('it cannot be turned on beside a node that would ignore it', async () => {
-  await setMembersOnly(false);
-  expect(await writeMembersOnly(site.system.services.systemStreams, { understands: (generation) => generation < 5 }, true)).toBe(
-    'upgrade-required',
-  );
 });
 
 test("a visitor's subscription on another gateway ends before the next post, and a member's continues", async () => {

@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { userIdOf } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { redactDeleted } from '../../../../src/operations/log-copy/forget.ts';
@@ -26,14 +26,6 @@ const app = ({ token }: UserClient) => appAt(system.urls[0], token);
 async function query(user: UserClient, field: string) {
   await system.caughtUp();
   return (await user.ask(`{ it: ${field} }`)).it;
-}
-
-/** Runs `action` while the cluster membership is mocked to include a node of the previous release. */
-async function duringUpgrade<Result>(action: () => Promise<Result>): Promise<Result> {
-  const { membership } = system.node;
-  const older = { ...membership.supportedVersions(), events: 4, messages: 6 };
-  const supportedVersions = vi.spyOn(membership, 'supportedVersions').mockReturnValue(older);
-  return action().finally(() => supportedVersions.mockRestore());
 }
 
 const sendDirect = (user: UserClient, status: string, more: object = {}) =>
@@ -110,7 +102,6 @@ test('a direct reply reveals its parent only to readers who may see the parent',
   expect(await sendDirect(ben, `@${ann.handle} @${cem.handle} two`)).toMatchObject({ in_reply_to_id: first.id });
   const third = await sendDirect(ann, 'three', { in_reply_to_id: first.id });
   expect(third).toMatchObject({ in_reply_to_id: first.id, in_reply_to_account_id: first.account.id });
-  expect(await duringUpgrade(() => sendDirect(ben, 'four', { in_reply_to_id: third.id }))).toMatchObject({ in_reply_to_id: third.id });
 });
 
 test('only the readers of a message can like it', async () => {

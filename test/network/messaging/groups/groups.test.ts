@@ -1,5 +1,5 @@
 import { createRestAPIClient } from 'masto';
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { userIdOf } from '../../../../src/events/ids.ts';
 import { redactDeleted } from '../../../../src/operations/log-copy/forget.ts';
@@ -244,16 +244,6 @@ test('declining a group leaves it, which does not accept it for those who follow
   await group.run(ben, 'declineMessageRequest');
   expect(await view(ben, group, 'archived group { viewerHasLeft }')).toEqual({ archived: true, group: { viewerHasLeft: true } });
   expect(await view(cem, group, 'isRequest unread')).toEqual({ isRequest: true, unread: 1 });
-});
-
-test('beside a node of the previous release, a group works but cannot be changed', async () => {
-  const { ann, ben, cem, dan, group } = await startGroup();
-  const { membership } = system.node;
-  const older = { ...membership.supportedVersions(), events: 4, messages: 6 };
-  const versions = vi.spyOn(membership, 'supportedVersions').mockReturnValue(older);
-  onTestFinished(() => versions.mockRestore());
-  expect(await group.send(ann, 'as before', [ben, cem])).toBeUndefined();
-  await expect(group.add(ann, [dan])).rejects.toThrow(/upgrade/i);
 });
 
 test('verify finds no fault in these groups', async () => {

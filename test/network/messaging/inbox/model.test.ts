@@ -50,7 +50,7 @@ test.each(seedsToRun(2))('lists and unread counts match a simple model (seed %i)
   }
 });
 
-/** Moves a read marker, and sometimes mutes or archives in the same row, as gateways do during an upgrade. */
+/** Moves a read marker, and sometimes mutes or archives in the same row, as version 0.2.0 did. */
 async function changeMarks({ database }: Reads, model: InboxModel, user: UserId, { pick, oneIn }: Choices): Promise<void> {
   const message = pick(model.viewOf(user).accepted.slice(0, 10));
   if (message === undefined) return;

@@ -1,4 +1,4 @@
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { isReportedProfileImage } from '../../../../src/network/instance/media/sweeper.ts';
@@ -64,20 +64,6 @@ describe('text that nobody reported', () => {
     expect((await caseOf(mod, ada, evidence, id)).post).toMatchObject({ text: 'hi @mod', edits: [] });
     await report(mod, ada, id);
     expect((await caseOf(mod, ada, evidence, id)).post).toMatchObject({ text: 'hi @mod', edits: [{ text: 'hi @mod' }] });
-  });
-
-  test('with a simulated older node in the cluster, a report of a partly readable post becomes a report of its account', async ({
-    onTestFinished,
-  }) => {
-    const [ada, { mod, system }] = [await join(), site];
-    const { id } = await ada.post('hi @mod', followersOnly);
-    await ada.act('editPost', `id: "${id}" text: "secret"`);
-    const { membership } = system.node;
-    const older = { ...membership.supportedVersions(), events: 4 };
-    const spy = vi.spyOn(membership, 'supportedVersions').mockReturnValue(older);
-    onTestFinished(() => spy.mockRestore());
-    expect(await report(mod, ada, id)).toBe('ok');
-    expect(await caseOf(mod, ada, `${evidence} reports { by }`, id)).toEqual({ post: null, reports: [{ by: 'mod' }] });
   });
 
   test('following after a deletion does not allow a report', async () => {

@@ -23,13 +23,11 @@ beforeAll(async () => {
   const { log, database, services } = system;
   const readSide = { database, positions: services.readModel, caughtUp: services.caughtUp, projections, running: [] };
   // A partial node, with only the parts that these jobs use.
-  const membership = { supportedVersions: () => ({ events: Infinity, messages: Infinity }) } as Node['membership'];
   node = {
     log,
     commands: services.commands,
     clock: services.clock,
     logger: services.logger,
-    membership,
     readSide,
   } as Partial<Node> as Node;
 });

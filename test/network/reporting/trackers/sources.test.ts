@@ -47,7 +47,7 @@ function startWorker(source: Source, node = 'one'): TrackerWorker {
 
 async function launch(source: Source, { type, name }: SourceRef, ...track: string[]) {
   const [trackerId, cursor] = [crypto.randomUUID(), await source.now()];
-  const tracker = { trackerId, owner, commandId: trackerId, track, source: type, endpoint: name, launchedAt: Date.now(), inLog: true };
+  const tracker = { trackerId, owner, commandId: trackerId, track, source: type, endpoint: name, launchedAt: Date.now() };
   await database.transaction({}, (db) => startCollecting(db, tracker, cursor));
   return (await store.find(owner, trackerId))!;
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { runCommandLine } from '../../../../src/cli/command-line.ts';
 import type { RawSettings } from '../../../../src/config/config.ts';
-import { ensureCheckpoint, readRecorded, recordCheckpoint } from '../../../../src/network/reporting/webhooks/checkpoint.ts';
+import { ensureCheckpoint, recordCheckpoint } from '../../../../src/network/reporting/webhooks/checkpoint.ts';
 import { postgresFolder } from '../../../../src/platform/disk/data-directory.ts';
 import { statusOf, warningAbout } from '../../../support/dependency-status.ts';
 import { freshData } from '../../../support/fresh-data.ts';
@@ -121,16 +121,15 @@ test('a lost or invalid checkpoint repeats recent events, and never skips any', 
   expect(await receiver.until('last')).toEqual(['waiting', 'recent', 'recent', 'recent', 'last']);
 }, 90_000);
 
-test('records nothing beside an older node, and asks for a seek if no checkpoint matches the log', async () => {
+test('asks for a seek if no checkpoint matches the log', async () => {
   const [data, receiver] = [await freshData('webhook'), await startReceiver()];
   let system = await start({ data });
   const ports = { ...system.node, ...system.node.readSide! };
-  await ensureCheckpoint({ ...ports, cluster: { understands: () => false } }, 'now');
-  expect(await readRecorded(ports.log)).toEqual({ head: 'no-stream' });
+  await ensureCheckpoint(ports, 'now');
 
   // A copy that renumbers the commits has the same effect.
   await system.sql(`update starling.webhook set cursor = overlay(cursor placing 'f' from 20)`);
-  await recordCheckpoint({ ...ports, cluster: { understands: () => true } });
+  await recordCheckpoint(ports);
   await system.stop();
   system = await start({ data, ...receiver.settings });
   await warningAbout(system, 'starling webhook seek');

@@ -79,7 +79,6 @@ async function startWorker(settings: RawSettings = {}, offsetMs = 0) {
   const database = await openDatabase((await findEmbeddedPostgres(node.directory.inside(postgresFolder)))!, { logger: silentLogger });
   const shared = { ...node, ...node.readSide! };
   const [eventFeed, health] = [openEventFeed(shared), startDependencyHealth(shared)];
-  const cluster = { understands: () => true };
   const stop = await startWebhook(
     {
       ...node,
@@ -88,7 +87,6 @@ async function startWorker(settings: RawSettings = {}, offsetMs = 0) {
       eventFeed,
       health,
       clock,
-      cluster,
       projections,
       logger: { ...silentLogger, warn },
     },

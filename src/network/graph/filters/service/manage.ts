@@ -7,13 +7,12 @@ import { waitForLogTail, waitForAtLeast } from '../../../model/read-your-writes.
 import type { AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
-import { upgradeInProgress, writeSetting } from '../../../model/row-migration/write-setting.ts';
+import { migrateKeyNow } from '../../../model/row-migration/migrate-keys.ts';
 import { applyInput, hashInput, newId } from '../apply-input.ts';
 import type { FilterInput } from '../apply-input.ts';
-import { deleteUnconverted, fitsWordGroup, isUpgrading, saveAsWordGroup } from '../during-upgrade.ts';
 import { filterContexts, isFilterId } from '../filter.ts';
 import type { Filter } from '../filter.ts';
-import { conversionCommand, listFilters, plainFilter } from '../list-filters.ts';
+import { conversionCommand, exclusiveWordsOf, listFilters, plainFilter } from '../list-filters.ts';
 import type { ListedFilter } from '../list-filters.ts';
 import { wordGroupsMigration } from '../migration.ts';
 
@@ -28,14 +27,12 @@ export async function getFilters(context: Context, { atLeast }: AtLeast = {}): P
 
 export async function createFilter(context: Context, input: FilterInput): Promise<FilterResult> {
   const { services } = context;
-  const viewerId = viewerOf(context);
+  // Authentication comes before validation.
+  viewerOf(context);
   const blank: Filter = { id: newId(services.random), title: '', action: 'warn', contexts: filterContexts, expiresAt: null, keywords: [] };
   const filter = applyInput(blank, input, services);
   if ('error' in filter) return filter;
-  const asEvent = () => save(context, { type: 'CreateFilter', filter, replacedWords: [], inputHash: hashInput(input) }, filter, input);
-  if (!isUpgrading(services) || !fitsWordGroup(filter)) return asEvent();
-  const all = await currentFilters(context);
-  return writeSetting(services, wordGroupsMigration, viewerId, { asRow: (db) => saveAsWordGroup(context, db, filter, all), asEvent });
+  return save(context, { type: 'CreateFilter', filter, replacedWords: [], inputHash: hashInput(input) }, filter, input);
 }
 
 export async function updateFilter(context: Context, id: string, input: FilterInput): Promise<FilterResult> {
@@ -48,16 +45,9 @@ export async function updateFilter(context: Context, id: string, input: FilterIn
   if ('error' in filter) return filter;
   const update = () => save(context, updateCommand(before, filter, hashInput(input)), filter, input);
   if (listed.storedAs === 'filter') return update();
-  return writeSetting(services, wordGroupsMigration, viewerOf(context), {
-    async asRow(db): Promise<FilterResult> {
-      if (!fitsWordGroup(filter)) throw upgradeInProgress();
-      return saveAsWordGroup(context, db, filter, all);
-    },
-    async asEvent() {
-      const converted = await convertMutedWord(context, listed, all);
-      return converted.ok ? update() : converted;
-    },
-  });
+  await migrateKeyNow(services, wordGroupsMigration, viewerOf(context));
+  const converted = await convertMutedWord(context, listed, all);
+  return converted.ok ? update() : converted;
 }
 
 export async function deleteFilter(context: Context, id: string, commandId?: string | null): Promise<Result> {
@@ -65,15 +55,19 @@ export async function deleteFilter(context: Context, id: string, commandId?: str
   const listed = all.find((each) => each.id === id);
   // Only the actor recognizes a retry of a deletion that has succeeded.
   if (!listed && !(commandId && isFilterId(id))) return fail('filter-not-found', 'id');
-  return writeSetting(context.services, wordGroupsMigration, viewerOf(context), {
-    asRow: async (db) => (listed ? deleteUnconverted(context, db, listed, all) : fail('filter-not-found', 'id')),
-    async asEvent() {
-      // Converting a muted word first makes the deletion safe to retry. That fails if the user has too many filters.
-      if (listed && !(await convertMutedWord(context, listed, all)).ok)
-        return deleteUnconverted(context, context.services.database, listed, all);
-      return toResult(await sendCommand(context, { type: 'DeleteFilter', filterId: id }, commandId), 'id');
-    },
-  });
+  await migrateKeyNow(context.services, wordGroupsMigration, viewerOf(context));
+  // Converting a muted word first makes the deletion safe to retry. That fails if the user has too many filters.
+  if (listed && !(await convertMutedWord(context, listed, all)).ok) return unmuteWords(context, exclusiveWordsOf(listed, all));
+  return toResult(await sendCommand(context, { type: 'DeleteFilter', filterId: id }, commandId), 'id');
+}
+
+async function unmuteWords(context: Context, words: readonly string[]): Promise<Result> {
+  let result: Result = { ok: true };
+  for (const word of words) {
+    result = toResult(await sendCommand(context, { type: 'UnmuteWord', word }, null), 'keywords');
+    if (!result.ok) break;
+  }
+  return result;
 }
 
 async function convertMutedWord(context: Context, listed: ListedFilter, all: readonly ListedFilter[]): Promise<Result> {

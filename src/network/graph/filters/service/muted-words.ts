@@ -6,7 +6,7 @@ import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
 import { fail, toResult } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
-import { isUpgraded, migrateKeyNow } from '../../../model/row-migration/write-setting.ts';
+import { migrateKeyNow } from '../../../model/row-migration/migrate-keys.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { parseDuration } from '../../relationships/mute-duration.ts';
 import { actsAsMutedWord, isActive } from '../filter.ts';
@@ -45,7 +45,7 @@ async function changeMutedWord(context: Context, type: 'MuteWord' | 'UnmuteWord'
   if (typeof valid === 'string') return fail(valid, 'word');
   const command = { type, word: valid.word, ...parseDuration(input.seconds, context.services.clock) };
   // Otherwise, a concurrent migration could copy the word into a filter after this change.
-  if (isUpgraded(context.services)) await migrateKeyNow(context.services, wordGroupsMigration, viewerId);
+  await migrateKeyNow(context.services, wordGroupsMigration, viewerId);
   const rejected = type === 'UnmuteWord' ? await removeFromFilters(context, valid.word) : undefined;
   return toResult(rejected ?? (await sendCommand(context, command, input.commandId)), 'word');
 }

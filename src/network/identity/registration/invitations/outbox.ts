@@ -6,14 +6,14 @@ import { live } from '../../../model/live-schema.ts';
 import type { OutboxPorts } from '../../../model/outbox-relay.ts';
 import type { RowMigration } from '../../../model/row-migration/row-migration.ts';
 import { invitationIdOf, invitationIdSql } from './codes.ts';
-import { invitationEvents, invitationStreamOf } from './events.ts';
+import { invitationStreamOf } from './events.ts';
 import type { InvitationCreated } from './events.ts';
 
 // Every change of an invitation is a row of `starling.invitations` first (see `outbox-relay.ts`), which is deleted once the read model has
-// its events. Its row lock enforces the usage limit, also against nodes of version 0.2.0, and revoking works while the log is unavailable.
+// its events. Its row lock enforces the usage limit, and revoking works while the log is unavailable.
 //
 // An invitation only ever gains uses or ends. Its state is therefore the union of the row and the read model, and a stale row is harmless.
-// A row with `expires_at` = 0 ends the invitation, which version 0.2.0 understands too.
+// A row with `expires_at` = 0 ends the invitation.
 
 /** The columns that the outbox and the read model share. */
 export const sharedColumns = 'code, note, uses_max, created_at, expires_at, issuer_id, issuer_role, issuer_term';
@@ -53,7 +53,7 @@ export async function lockInvitation(db: Queryable, code: string): Promise<boole
 }
 
 /**
- * Records the invitation's pending changes, unless an upgrade is in progress.
+ * Records the invitation's pending changes.
  * @throws NOT_CAUGHT_UP
  * @throws as `OutboxRelay.append` does.
  */
@@ -62,7 +62,6 @@ export async function recordInvitation({ database, outboxRelay }: OutboxPorts, c
   // Two attempts are enough: a writer who wins the second one read the row after this call began, and so has recorded its changes.
   for (let attempt = 0; attempt < 2; attempt++) {
     const head = await outboxRelay.head(stream);
-    if (head === 'no-stream' && !outboxRelay.canWrite(invitationEvents.InvitationCreated.generation)) return;
     if (head !== 'no-stream' && !(await outboxRelay.waitFor(head.position))) throw apiError('NOT_CAUGHT_UP');
     const [first, ...others] = await pendingEvents(database, code, head === 'no-stream');
     if (first === undefined) break;

@@ -13,7 +13,6 @@ import { withIdentity } from '../../oidc/ownership.ts';
 import { requireModerator } from '../../roles/roles.ts';
 import { markApproved, markRejected, removeApplication, countApplications, listApplications } from '../applications.ts';
 import type { Application } from '../applications.ts';
-import { admissionEvents } from '../events.ts';
 import type { Admission } from '../events.ts';
 import { createAccount } from '../sign-up.ts';
 import type { SignUpResult } from '../sign-up.ts';
@@ -76,8 +75,6 @@ export async function recordAdmission(
   userId: UserId = admission.by,
   commandId?: string,
 ): Promise<void> {
-  // Older nodes cannot read the event, and people must still be able to join during a rolling upgrade.
-  if (!context.services.cluster.understands?.(admissionEvents.AdmissionRecorded.generation)) return;
   const result = await sendCommand(context, { type: 'RecordAdmission', ...admission }, commandId, userId);
   if (!result.accepted)
     throw apiError('FORBIDDEN', commonErrors[result.rejection === 'command-id-reused' ? result.rejection : 'account-suspended']);

@@ -5,7 +5,7 @@ import { hasChosen } from '../../../identity/privacy/table.ts';
 import type { ConversationRow } from './conversations.ts';
 
 /** The last message delivered to user `$1` in conversation `$2`, up to position `$3`. This prevents marking future messages. */
-export const lastDelivery = `(select max(place) as place from ${live}.deliveries where user_id = $1 and conversation = $2 and ($3::bigint is null or place <= $3)) last`;
+const lastDelivery = `(select max(place) as place from ${live}.deliveries where user_id = $1 and conversation = $2 and ($3::bigint is null or place <= $3)) last`;
 
 /** The marker never moves back. Returns the users who may learn of the change, or none if nothing changed. */
 export async function markRead(database: Queryable, user: UserId, conversation: ConversationRow, upTo: string | null): Promise<UserId[]> {

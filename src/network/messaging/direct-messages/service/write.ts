@@ -16,7 +16,7 @@ import type { Failure, IdempotentInput, Result } from '../../../model/result.ts'
 import type { PostRow } from '../../../model/post-row.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import type { SendMessage } from '../commands.ts';
-import { conversationIdOf, messageEvents, parseMessageId } from '../events.ts';
+import { conversationIdOf, parseMessageId } from '../events.ts';
 import type { MessageDetails, MessageId, MessageSent } from '../events.ts';
 import { canWrite, contactStatusOf } from '../policy.ts';
 import type { ConversationRow } from '../queries/conversations.ts';
@@ -71,7 +71,7 @@ export async function sendMessage(context: Context, input: SendMessageInput): Pr
     ...contactStatusOf(conversation),
     ...(refusal && { standing: 'closed' }),
     ...(media.length > 0 && { media }),
-    ...parseDetails(context, input),
+    ...parseDetails(input),
   };
   const reply = await sendCommand(context, command, input.commandId);
   if (refusal && !reply.accepted && reply.rejection === 'conversation-closed') return { ...refusal, commandId: reply.commandId };
@@ -163,7 +163,7 @@ function findRefusal(conversation: ConversationRow, addressees: readonly UserId[
   return conversation.reachable.every((user) => addressees.includes(user)) ? undefined : fail('group-members-changed', 'shownMembers');
 }
 
-/** Omits the conversation's id while it follows from the members, because nodes of earlier versions cannot store it. */
+/** Omits the conversation's id while it follows from the members, so that such a message keeps the stored form that it always had. */
 function addressTo(
   { id, otherIds, group }: ConversationRow,
   viewerId: UserId,
@@ -177,8 +177,6 @@ function addressTo(
  * Content warnings follow the rules for posts.
  * @throws BAD_USER_INPUT
  */
-function parseDetails({ services }: Context, { contentWarning = null, sensitive = null, inReplyTo }: SendMessageInput): MessageDetails {
-  // Older nodes cannot store the parent. That must not hold up a reply during an upgrade.
-  const canStoreParent = services.cluster.understands?.(messageEvents.MessageSent.generation);
-  return { ...parsePostOptions({ contentWarning, sensitive }), ...(inReplyTo && canStoreParent && { inReplyTo: inReplyTo.id }) };
+function parseDetails({ contentWarning = null, sensitive = null, inReplyTo }: SendMessageInput): MessageDetails {
+  return { ...parsePostOptions({ contentWarning, sensitive }), ...(inReplyTo && { inReplyTo: inReplyTo.id }) };
 }

@@ -12,7 +12,7 @@ import { fail } from '../../../model/result.ts';
 import type { Failure, IdempotentInput, Result } from '../../../model/result.ts';
 import { appendSystemEvent } from '../../../model/system-stream.ts';
 import { requireCurrentModerator } from '../../cases/service/access.ts';
-import { announcementEvents, announcementStream, parseAnnouncementId } from '../events.ts';
+import { announcementStream, parseAnnouncementId } from '../events.ts';
 import type { AnnouncementId, AnnouncementRemoved, AnnouncementSaved } from '../events.ts';
 import { findAnnouncement, readCurrentAnnouncements } from '../queries.ts';
 import type { Announcement } from '../queries.ts';
@@ -90,8 +90,6 @@ async function change(
 ): Promise<AnnouncementResult> {
   const { services } = context;
   if (id === undefined) return notFound;
-  if (!services.cluster.understands?.(announcementEvents.AnnouncementSaved.generation))
-    throw apiError('OVERLOADED', serverMessage('error.upgradeRequired'), { retryAfterMs });
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     const head = await services.systemStreams.log.head(announcementStream).catch(rethrowAsApiError);
     const last = head === 'no-stream' ? undefined : head.position;

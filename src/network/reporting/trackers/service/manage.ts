@@ -6,10 +6,10 @@ import { parseClientCommandId, sendCommand } from '../../../../gateway/send-comm
 import type { Context } from '../../../model/context.ts';
 import { fail } from '../../../model/result.ts';
 import type { Failure, IdempotentInput, Result } from '../../../model/result.ts';
-import { writeSetting } from '../../../model/row-migration/write-setting.ts';
+import { migrateKeyNow } from '../../../model/row-migration/migrate-keys.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import type { TrackerDefinition } from '../events.ts';
-import { canLaunchAsRow, trackersMigration } from '../legacy-rows.ts';
+import { trackersMigration } from '../legacy-rows.ts';
 import { parseKeywords } from '../matcher.ts';
 import type { SourceType } from '../message.ts';
 import { startCollecting, stopCollecting } from '../progress.ts';
@@ -53,30 +53,20 @@ export async function stopTracker(context: Context, input: { readonly id: string
   const before = await getTracker(context, input.id);
   if (before === null) return fail('tracker-not-found', 'id');
   const [trackerId, stoppedAt] = [before.id, Math.floor(services.clock.now())];
-  const failure = await writeSetting(services, trackersMigration, owner, {
-    asRow: (db) => stopCollecting(db, trackerId, stoppedAt),
-    async asEvent(): Promise<Failure | void> {
-      const reply = await sendCommand(context, { type: 'StopTracker', trackerId, stoppedAt }, null);
-      return reply.accepted ? services.database.transaction({}, (db) => stopCollecting(db, trackerId, stoppedAt)) : fail(reply.rejection);
-    },
-  });
-  if (failure) return failure;
+  await migrateKeyNow(services, trackersMigration, owner);
+  const reply = await sendCommand(context, { type: 'StopTracker', trackerId, stoppedAt }, null);
+  if (!reply.accepted) return fail(reply.rejection);
+  await services.database.transaction({}, (db) => stopCollecting(db, trackerId, stoppedAt));
   return { ok: true, tracker: (await getTracker(context, trackerId)) ?? before, commandId, position: await positionNow(context) };
 }
 
-function launch(context: Context, tracker: TrackerDefinition, commandId: CommandId, cursor: string): Promise<Failure | void> {
+async function launch(context: Context, tracker: TrackerDefinition, commandId: CommandId, cursor: string): Promise<Failure | void> {
   const { services } = context;
   const owner = viewerOf(context);
-  const row = { ...tracker, owner, commandId };
-  return writeSetting(services, trackersMigration, owner, {
-    asRow: async (db) =>
-      (await canLaunchAsRow(db, owner)) ? startCollecting(db, { ...row, inLog: false }, cursor) : fail('too-many-trackers'),
-    async asEvent() {
-      const reply = await sendCommand(context, { type: 'LaunchTracker', tracker }, commandId);
-      if (!reply.accepted) return reply.rejection === 'command-id-reused' ? fail(reply.rejection, 'commandId') : fail(reply.rejection);
-      return services.database.transaction({}, (db) => startCollecting(db, { ...row, inLog: true }, cursor));
-    },
-  });
+  await migrateKeyNow(services, trackersMigration, owner);
+  const reply = await sendCommand(context, { type: 'LaunchTracker', tracker }, commandId);
+  if (!reply.accepted) return reply.rejection === 'command-id-reused' ? fail(reply.rejection, 'commandId') : fail(reply.rejection);
+  return services.database.transaction({}, (db) => startCollecting(db, { ...tracker, owner, commandId }, cursor));
 }
 
 /** A retry finds its tracker by this id, even after the actor has forgotten the command. The derivation must never change. */

@@ -1,0 +1,7 @@
+/**
+ * The oldest release whose nodes can share a cluster with this version, which is the previous release. Every node supports its event
+ * generation and message format, so code checks only for higher ones. Stored data is not affected: that of every release still opens.
+ *
+ * Raise these numbers when work on a new release starts, and delete the checks that become unnecessary.
+ */
+export const oldestSupported = { release: '0.3.0', events: 5, messages: 7 } as const;
