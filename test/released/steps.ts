@@ -14,7 +14,7 @@ export interface Step {
   readonly as?: string;
   readonly query?: string;
   readonly request?: string;
-  readonly flow?: 'passkey' | 'provider' | 'pictures' | 'appToken';
+  readonly flow?: 'passkey' | 'provider' | 'pictures' | 'appToken' | 'document' | 'events';
   readonly variables?: object;
   /** It changes data, so it runs after all reads. */
   readonly once?: true;
@@ -26,13 +26,13 @@ export interface Step {
 
 export interface Recording {
   readonly made: string;
-  /** The identity provider's port, which is part of the stored identities. */
-  readonly outsidePort: number;
+  /** The identity provider's port, which is part of the stored identities. A set without one has no such identities. */
+  readonly outsidePort?: number;
   readonly flags: readonly string[];
   readonly passwords: Readonly<Record<string, string>>;
   readonly tokens: Readonly<Record<string, string>>;
   readonly queries: Readonly<Record<string, string>>;
-  readonly commands: readonly { readonly args: readonly string[]; readonly needs?: readonly Need[]; readonly answer: object }[];
+  readonly commands: readonly { readonly args: readonly string[]; readonly needs?: readonly Need[]; answer: object }[];
   readonly steps: readonly Step[];
 }
 
@@ -74,6 +74,13 @@ const flows = {
     return Promise.all([...response.matchAll(/\/media\/[^"]+/g)].map(([path]) => send(url, `GET ${path}`)));
   },
   appToken: ({ url }: Target, app: object) => send(url, 'POST /oauth/token', { ...app, grant_type: 'client_credentials' }),
+  async document({ url }: Target, { path }: { path: string }) {
+    return (await fetch(url + path, { headers: { accept: 'application/activity+json' } })).json();
+  },
+  async events({ url }: Target, { first }: { first: number }, token?: string) {
+    const response = await fetch(`${url}/events?limit=${first}`, { headers: { authorization: `Bearer ${token}` } });
+    return ((await response.json()) as { events: unknown }).events;
+  },
 };
 
 async function logIn(url: string, mutation: string, inputType: string, input: object): Promise<unknown> {

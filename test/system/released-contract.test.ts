@@ -2,6 +2,9 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { buildClientSchema, buildSchema, findBreakingChanges, getIntrospectionQuery } from 'graphql';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { commands } from '../../src/cli/command-line.ts';
+import { helpText } from '../../src/cli/terminal/arguments.ts';
+import { readReleased, releasedSets } from '../released/sets.ts';
 import { outbox } from '../support/archives.ts';
 import { gql, gqlResponse } from '../support/graphql-client.ts';
 import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
@@ -27,8 +30,7 @@ interface Contract {
   readonly userErrors: readonly (readonly [mutation: string, input: object, code: string])[];
 }
 
-const released = (name: string) => readFile(new URL(`../released/${name}`, import.meta.url), 'utf8');
-const contract = JSON.parse(await released('contract.json')) as Contract;
+const contract = JSON.parse(readReleased('contract.json')) as Contract;
 
 let folder: TempDir;
 let node: StarlingProcess;
@@ -43,21 +45,29 @@ afterAll(async () => {
   await folder.remove();
 });
 
-const offered = (await released('offered-v4.txt')).split('\n');
+/** Most lines are in several sets, and are checked once. */
+const offered = [...new Set(releasedSets.flatMap(({ name }) => readReleased(`offered-${name}.txt`).split('\n')))];
 
-/** Returns the lines of `offered-v4.txt` with this prefix, without the prefix. */
+/** Returns the lines of `offered-*.txt` with this prefix, without the prefix. */
 function offeredAs(kind: string): string[] {
   const lines = offered.filter((line) => line.startsWith(`${kind} `));
   expect(lines).not.toEqual([]);
   return lines.map((line) => line.slice(kind.length + 1));
 }
 
-describe('the public interface of b93d5a16 is preserved', () => {
+/** Returns what `starling COMMAND --help` prints, without starting a process for each of some 50 commands. */
+async function readHelp(command: string): Promise<string> {
+  const [name, action] = command.split(' ');
+  const module = await commands[name!]!.load();
+  return helpText(('actions' in module ? module.actions[action!]! : module).spec);
+}
+
+describe('the public interface of every release is preserved', () => {
   test('flags and variables', async () => {
     const helps = new Map<string, string>();
     for (const line of offeredAs('starling')) {
       const [command, flag] = line.split(/ (?=--)/) as [string, string];
-      if (!helps.has(command)) helps.set(command, (await runStarling([...command.split(' '), '--help'])).output);
+      if (!helps.has(command)) helps.set(command, await readHelp(command));
       expect(helps.get(command)).toMatch(new RegExp(`^ +${flag.replace('=', ' [A-Z]+')}  `, 'm'));
     }
     expect([...helps.values()].join().match(/\w+/g)).toEqual(expect.arrayContaining(offeredAs('variable')));
@@ -92,10 +102,13 @@ describe('the command line', () => {
 });
 
 describe('the gateway', () => {
-  test.each(['schema.graphql', 'schema-v4.graphql'])('has every type, field and argument of %s', async (file) => {
-    const schema = buildClientSchema(await gql(node.url, getIntrospectionQuery()));
-    expect(findBreakingChanges(buildSchema(await released(file)), schema)).toEqual([]);
-  });
+  test.each(['schema.graphql', ...releasedSets.map(({ name }) => `schema-${name}.graphql`)])(
+    'has every type, field and argument of %s',
+    async (file) => {
+      const schema = buildClientSchema(await gql(node.url, getIntrospectionQuery()));
+      expect(findBreakingChanges(buildSchema(readReleased(file)), schema)).toEqual([]);
+    },
+  );
 
   test.each(Object.entries(contract.routes))('serves %s as %s', async (route, type) => {
     const response = await fetch(`${node.url}${route}`);

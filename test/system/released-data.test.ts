@@ -1,19 +1,17 @@
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { extract } from 'tar';
 import { expect, onTestFinished, test } from 'vitest';
-import { eraseUpgraded } from '../support/erasure/erase-upgraded.ts';
+import { eraseUpgraded } from '../released/erase.ts';
+import { readReleased, releasedPath } from '../released/sets.ts';
 import { gql } from '../support/graphql-client.ts';
 import { clockSetTo } from '../support/released-version.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
-// Opens data from a released version, and compares every response with the recorded one. See test/released/README.md.
+// Opens the set v2, and compares every response with the recorded one. See test/released/README.md.
 
-const released = (name: string) => fileURLToPath(new URL(`../released/${name}`, import.meta.url));
-const expected = JSON.parse(await readFile(released('expected-v2.json'), 'utf8')) as Expected;
+const expected = JSON.parse(readReleased('expected-v2.json')) as Expected;
 const handles = Object.keys(expected.passwords);
 const deletedTexts = [' backslashes'];
 
@@ -81,7 +79,7 @@ async function expectSound(dataDirectory: string): Promise<void> {
 
 test('a released data directory returns the recorded responses, before and after a replay and an erasure', async () => {
   const folder = await tempDir('released');
-  await extract({ file: released('data-v2.tgz'), cwd: folder });
+  await extract({ file: releasedPath('data-v2.tgz'), cwd: folder });
   const dataDirectory = join(folder, 'data');
   const node = await start(dataDirectory);
   // Sessions are in PostgreSQL, whose files are not in the fixture: only a backup keeps them.
@@ -97,7 +95,7 @@ test('a released data directory returns the recorded responses, before and after
   });
   expect(await fetchResponses(node.url, tokens)).toEqual(expected.answers);
 
-  await eraseUpgraded(dataDirectory, env, deletedTexts);
+  await eraseUpgraded(dataDirectory, env, { deletedTexts });
   expect(await fetchResponses(node.url, tokens)).toEqual(expected.answers);
   await expectSound(dataDirectory);
 });
@@ -105,12 +103,12 @@ test('a released data directory returns the recorded responses, before and after
 test('a released backup restores its sessions and returns the recorded responses', async () => {
   const folder = await tempDir('released');
   const dataDirectory = join(folder, 'data');
-  const restored = await runStarling(['restore', released('backup-v2.tar.gz'), '--data', dataDirectory]);
+  const restored = await runStarling(['restore', releasedPath('backup-v2.tar.gz'), '--data', dataDirectory]);
   expect(restored, restored.output).toMatchObject({ exitCode: 0 });
   const node = await start(dataDirectory);
   // A restored log has a new id, so its cursors differ.
   expect(withoutCursors(await fetchResponses(node.url, expected.tokens))).toEqual(withoutCursors(expected.answers));
-  await eraseUpgraded(dataDirectory, env, deletedTexts);
+  await eraseUpgraded(dataDirectory, env, { deletedTexts });
   expect(withoutCursors(await fetchResponses(node.url, expected.tokens))).toEqual(withoutCursors(expected.answers));
   await Promise.all(handles.map((handle) => logIn(node.url, handle)));
   await expectSound(dataDirectory);

@@ -1,6 +1,5 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual, promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
@@ -11,6 +10,7 @@ import { eventTypes } from '../../../src/network/events.ts';
 import type { ErasureScope, Hold } from '../../../src/operations/erase/plan.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { fixedSeeds, seedsToRun } from '../../support/seeds.ts';
+import { releasedPath, releasedSets } from '../../released/sets.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { readWholeLog } from '../../support/whole-log.ts';
 import { usePostgres } from '../projections/setup.ts';
@@ -67,14 +67,18 @@ test.each(seedsToRun(seedCount))('erasure removes all deleted text and changes n
   expect(actorStates(next.redacted)).toEqual(actorStates(commits));
 });
 
-test.each(['v2', 'v4'])('erasure changes no rows or actors of the released data set %s', { timeout }, async (set) => {
-  const directory = await tempDir('released');
-  await promisify(execFile)('tar', ['xzf', fileURLToPath(new URL(`../../released/data-${set}.tgz`, import.meta.url)), '-C', directory]);
-  const { commits } = await readWholeLog(join(directory, 'data'));
-  const database = await postgres.createDatabase();
-  await eraseAndCompare(database, commits, await projectRows(database, commits, 20));
-  await passSafetyCheck(database, commits);
-});
+test.each(['v2', ...releasedSets.map(({ name }) => name)])(
+  'erasure changes no rows or actors of the released data set %s',
+  { timeout },
+  async (set) => {
+    const directory = await tempDir('released');
+    await promisify(execFile)('tar', ['xzf', releasedPath(`data-${set}.tgz`), '-C', directory]);
+    const { commits } = await readWholeLog(join(directory, 'data'));
+    const database = await postgres.createDatabase();
+    await eraseAndCompare(database, commits, await projectRows(database, commits, 20));
+    await passSafetyCheck(database, commits);
+  },
+);
 
 async function eraseAndCompare(database: Database, commits: Commits, rows: Rows, scope: Partial<ErasureScope> = {}) {
   const { plan, redacted } = await erase(commits, scope);

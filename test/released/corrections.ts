@@ -1,0 +1,59 @@
+import type { Need, Recording, Step } from './steps.ts';
+
+/** Changes a copy of a set's recording in place. The file itself is never edited. */
+export type Correction = (recording: Recording, available: readonly Need[]) => void;
+
+export const correctV3: Correction = ({ steps }) => {
+  // The total now includes the events that move settings into the log. The figures of the recorded runs are still compared.
+  for (const { query, answer } of steps) if (query === 'statistics') delete answer.statistics.amount;
+};
+
+export const correctV4: Correction = ({ steps }, available) => {
+  const step = (name: string) => find(steps, name);
+
+  // That release did not group notifications.
+  for (const notification of step('/api/v1/notifications for appOfAda').answer.body) delete notification.group_key;
+
+  // A post's own pictures can be kept in an edit even after the database was lost.
+  step('edit of pictures for ada').needs = [];
+
+  // A group lists a placeholder for each unavailable member, so that it does not look smaller than it is.
+  step('/api/v1/conversations for appOfAda').answer.body[0].accounts.push({ acct: '-' });
+
+  // Mastodon sends this id as a number, and iOS apps reject a string.
+  const subscription = step('/api/v1/push/subscription for appOfAda').answer.body;
+  subscription.id = Number(subscription.id);
+
+  // A request to join now counts as waiting. The appeal against this moderator's own decision no longer does.
+  const { moderation } = step('cases for mod').answer;
+  moderation.waiting += (available.includes('database') ? 1 : 0) - 1;
+
+  // This post was edited after the report and then deleted. Nobody reported the later version, so moderators cannot read it.
+  moderation.cases[0].post.edits = [];
+
+  // As on their account status page, moderators do not learn who made a decision about them.
+  for (const entry of step('record for mod').answer.moderation.record) if (entry.handle === 'mod') entry.by = null;
+};
+
+/** Moderation histories and the list of reports showed two removed posts, which can no longer be appealed. */
+export const eraseV4: Correction = ({ steps, commands }) => {
+  for (const step of [...steps, ...commands].filter(({ answer }) => answer !== undefined))
+    step.answer = JSON.parse(JSON.stringify(step.answer), (key, value: unknown) => {
+      if (typeof value !== 'string' || !value.startsWith('forget-removed')) return value;
+      return key === 'deletedText' ? null : '';
+    });
+};
+
+/** The event feed showed a deleted account, deleted posts and records, and the superseded profiles of remote users. Their events stay. */
+export const eraseV5: Correction = ({ steps }) => {
+  for (const event of find(steps, 'the first events of the feed').answer) {
+    const { type, externalId, data } = event;
+    if (externalId === '43') Object.assign(event, { externalId: null, data: {} });
+    else if (data.text?.startsWith('forget-') || data.recordId === '01a2bffa-ed74-779e-8bf8-e216e9bdb2f3' || type === 'user.discovered')
+      Object.assign(event, { redacted: true, data: {} });
+  }
+};
+
+function find(steps: readonly Step[], name: string): Step {
+  return steps.find((step) => step.name === name)!;
+}
