@@ -22,7 +22,7 @@ export type EventOf<Table> = Table[keyof Table] extends { fromFields(...fields: 
 export interface EventDefinition<Event extends { readonly type: string }, Fields extends readonly unknown[]> {
   readonly version: number;
   /**
-   * The event generation that a node must support to read this version. For a new event or version, use the highest existing generation
+   * The event generation that a node must support to read this version. For a new event or version, use the latest released generation
    * plus one.
    * Nodes advertise the generation that they support, and an event is not written until every node can read it.
    */

@@ -18,7 +18,7 @@ test('the feature tutorial works when followed step by step in a copy of the che
       else await writeFile(join(cwd, path), code, { flag: 'wx' });
     }
   }
-  expect(output).toContain('Test Files  4 passed (4)');
+  expect(output).toContain('Test Files  5 passed (5)');
   // These tests enforce the conventions that every feature must follow.
   await runShell('npx vitest run network/features.test schema-descriptions unit/architecture', { cwd });
 }, 400_000);
@@ -40,7 +40,10 @@ async function copyCheckout(): Promise<string> {
 async function applyDiff(path: string, diff: string): Promise<void> {
   const before = diff.replaceAll(/^\+.*\n|^./gm, '');
   const after = diff.replaceAll(/^-.*\n|^./gm, '');
-  const parts = (await readFile(path, 'utf8')).split(before);
+  const text = await readFile(path, 'utf8');
+  // Only the first feature after a release has to increment the version of the read models.
+  if (text.includes(after)) return;
+  const parts = text.split(before);
   if (parts.length !== 2) throw new Error(`${path} must contain these lines exactly once:\n${before}`);
   await writeFile(path, parts.join(after));
 }
