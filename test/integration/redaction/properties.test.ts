@@ -83,7 +83,9 @@ test.each(['v2', ...releasedSets.map(({ name }) => name)])(
 async function eraseAndCompare(database: Database, commits: Commits, rows: Rows, scope: Partial<ErasureScope> = {}) {
   const { plan, redacted } = await erase(commits, scope);
   expect(redacted.some(isRedacted)).toBe(true);
-  expect(redacted.map(isRedacted)).toEqual(redacted.map((commit, index) => !isDeepStrictEqual(commit, commits[index])));
+  expect(redacted.map(isRedacted)).toEqual(
+    commits.map((commit, index) => isRedacted(commit) || !isDeepStrictEqual(commit, redacted[index])),
+  );
   expect(redacted.map(structureOf)).toEqual(commits.map(structureOf));
   expect(redacted, 'storage preserves what the plan returns').toEqual(commits.map(plan.redact));
   expect(differingRows(rows, await replayRows(database, redacted))).toEqual([]);
