@@ -30,23 +30,27 @@ async function shareDownloads(folder: string): Promise<void> {
   }
 }
 
-test('a Git URL installs whatever the path of the build contains, and serves the sample files', { timeout: 900_000 }, async () => {
-  const folder = await tempDir('git');
-  const url = await commitCheckout(join(folder, 'starling.git'));
-  // npm clones and builds the repository inside its cache.
-  const cache = join(folder, 'node_modules', 'my projects', 'étourneau');
-  await shareDownloads(cache);
-  const project = join(folder, 'project');
-  await mkdir(project);
-  await writeFile(join(project, 'package.json'), '{ "private": true }');
-  const flags = ['--cache', cache, '--prefer-offline', '--engine-strict', '--no-audit', '--no-fund'];
-  await run('npm', ['install', ...flags, url], { cwd: project });
+test(
+  'a Git URL installs whatever the path of the build contains, and serves the sample files',
+  { timeout: 900_000 },
+  async ({ signal }) => {
+    const folder = await tempDir('git');
+    const url = await commitCheckout(join(folder, 'starling.git'));
+    // npm clones and builds the repository inside its cache.
+    const cache = join(folder, 'node_modules', 'my projects', 'étourneau');
+    await shareDownloads(cache);
+    const project = join(folder, 'project');
+    await mkdir(project);
+    await writeFile(join(project, 'package.json'), '{ "private": true }');
+    const flags = ['--cache', cache, '--prefer-offline', '--engine-strict', '--no-audit', '--no-fund'];
+    await run('npm', ['install', ...flags, url], { cwd: project, signal });
 
-  const installed = join(project, 'node_modules/starling');
-  expect(await readFile(join(installed, 'dist/web/index.html'), 'utf8')).toContain('./assets/');
-  expect(await readFile(join(installed, 'dist/packages.json'), 'utf8')).toBe(await readFile(join(root, 'dist/packages.json'), 'utf8'));
-  await expectToServeSamples(installed, join(folder, 'data'));
-});
+    const installed = join(project, 'node_modules/starling');
+    expect(await readFile(join(installed, 'dist/web/index.html'), 'utf8')).toContain('./assets/');
+    expect(await readFile(join(installed, 'dist/packages.json'), 'utf8')).toBe(await readFile(join(root, 'dist/packages.json'), 'utf8'));
+    await expectToServeSamples(installed, join(folder, 'data'));
+  },
+);
 
 test('a broken site fails the build', async () => {
   const checkout = await tempDir('build');
