@@ -141,6 +141,48 @@ describe('nobody can speak for someone else', () => {
     await system.settled();
     expect(await homePosts(ben)).toMatchObject([{ text: 'Original' }]);
   });
+
+  test('by naming an author whose address redirects to someone else', async () => {
+    const [eve, vic, alias] = [peer.user('redirector'), other.user('target'), `${peer.origin}/alias`];
+    await follow(ada, eve);
+    peer.intercept = ({ url }, response) => url === '/alias' && Boolean(response.writeHead(302, { location: vic.uri }).end());
+    const note = eve.note('Forged', { attributedTo: alias });
+    await eve.send(system, 'Announce', note['id'], { to: publicCollection });
+    await system.settled();
+    expect(peer.requests).toContain('GET /alias');
+    expect(await findRemoteObjects(services.database, note['id'])).toEqual([]);
+  });
+
+  test("by asking to quote with a neighbor's post", async () => {
+    const [vic, eve, quoted] = [peer.user('vic'), peer.user('eve'), uriOf(await ada.post('Quotable'))];
+    const instrument = vic.note('Quoting', { quote: quoted });
+    await eve.send(system, 'QuoteRequest', quoted, { instrument });
+    await system.settled();
+    expect(await findRemoteObjects(services.database, instrument['id'])).toEqual([]);
+    await vic.send(system, 'QuoteRequest', quoted, { instrument });
+    await system.settled();
+    expect(await findRemoteObjects(services.database, instrument['id'])).toHaveLength(1);
+  });
+
+  test('by answering our quote request, or by naming an authorization on another server', async () => {
+    const [vic, eve] = [peer.user('vic'), peer.user('eve')];
+    const note = vic.note('Quotable', mentioning(uriOf(ada)));
+    await vic.send(system, 'Create', note);
+    await followAda(eve);
+    await system.caughtUp();
+    const quote = uriOf(await ada.post('Well said', { quote: (await findRemoteObjects(services.database, note['id']))[0]!.id }));
+    await system.settled();
+    const request = peer.received.findLast(({ type }) => type === 'QuoteRequest')!;
+
+    await eve.send(system, 'Accept', request, { result: `${peer.origin}/authorizations/forged` });
+    await eve.send(system, 'Reject', request);
+    await vic.send(system, 'Accept', request, { result: `${other.origin}/authorizations/foreign` });
+    // Only the first authorization is stored, so this one shows that the others were ignored.
+    const result = `${peer.origin}/authorizations/genuine`;
+    await vic.send(system, 'Accept', request, { result });
+    await system.settled();
+    expect(await (await vic.get(quote)).json()).toMatchObject({ quote: note['id'], quoteAuthorization: result });
+  });
 });
 
 describe('identity', () => {

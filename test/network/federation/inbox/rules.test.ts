@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { findActor } from '../../../../src/network/federation/actors/queries.ts';
 import { publicCollection } from '../../../../src/network/federation/protocol/document.ts';
+import { live } from '../../../../src/network/model/live-schema.ts';
 import { homePosts, messageTexts, notificationKinds, readPost, relatedHandles, repliesTo } from '../../../support/federation/reads.ts';
 import { mentioning } from '../../../support/federation/scripted-peer.ts';
 import type { ScriptedUser } from '../../../support/federation/scripted-peer.ts';
@@ -104,6 +105,50 @@ describe('local rules', () => {
     expect(await readPost(ben, post.id, 'likeCount replyCount')).toEqual({ likeCount: 0, replyCount: 0 });
     expect([await messageTexts(ben, remote.handle), await relatedHandles(ben, 'followers')]).toEqual([[], []]);
     expect(await ada.act('follow', `handle: "${remote.handle}"`)).toBe('blocked');
+  });
+
+  test('a follower cannot fetch a followers-only post while suspended', async () => {
+    const [[local], remote] = [await signUp(system.origin, 'u_followed'), peer.user('reader')];
+    await remote.send(system, 'Follow', uriOf(local));
+    const post = await local.post('Restricted', { visibility: 'FOLLOWERS' });
+    await system.settled();
+    expect((await remote.get(uriOf(post))).status).toBe(200);
+    await moderate('suspend-user', remote);
+    await system.caughtUp();
+    expect((await remote.get(uriOf(post))).status).toBe(404);
+  });
+
+  test('a followers-only reply reaches the user whom it replies to only if it addresses them', async () => {
+    const [remote, post] = [peer.user('discreet'), await ada.post('Root')];
+    const reply = { inReplyTo: uriOf(post), to: remote.followers, cc: [] };
+    await remote.send(system, 'Create', remote.note('About Ada', reply));
+    await remote.send(system, 'Create', remote.note('For Ada', { ...reply, ...mentioning(uriOf(ada)) }));
+    await system.settled();
+    expect(await repliesTo(ada, post.id)).toMatchObject([{ text: 'For Ada' }]);
+  });
+
+  test('a repost for followers only is dropped, because reposts are public here', async () => {
+    const [remote, post] = [peer.user('quiet'), await ada.post('Root')];
+    await remote.send(system, 'Announce', uriOf(post), { to: remote.followers });
+    await system.caughtUp();
+    expect(await readPost(ada, post.id, 'repostCount')).toEqual({ repostCount: 0 });
+  });
+
+  test('a direct message is not delivered just because a post replies to it', async () => {
+    const [author, replier] = [peer.user('unsent'), other.user('replier')];
+    const message = author.note('Never sent', { to: uriOf(ada), cc: [] });
+    await replier.send(system, 'Create', replier.note('Reply', { inReplyTo: message['id'], ...mentioning(uriOf(ada)) }));
+    await system.settled();
+    expect(peer.requests).toContain(`GET ${new URL(message['id']).pathname}`);
+    expect(await messageTexts(ada, author.handle)).toEqual([]);
+  });
+
+  test("a report about one user does not include another user's post", async () => {
+    const [own, foreign] = [await ada.post('Reported'), await ben.post('Unrelated')];
+    await system.caughtUp();
+    await peer.user('reporter').send(system, 'Flag', [ada, own, foreign].map(uriOf), { content: 'Spam' });
+    await system.caughtUp();
+    expect(await database.query({ text: `select post_id as id from ${live}.reports` })).toEqual([{ id: own.id }]);
   });
 });
 
