@@ -28,7 +28,12 @@ import type { Tracer } from '../../../src/platform/tracing/tracer.ts';
  * the log.
  */
 export async function startNode(
-  options: { limits?: Partial<ActorHostLimits>; wrapLog?: (log: EventLog) => EventLog; tracer?: Tracer } = {},
+  options: {
+    limits?: Partial<ActorHostLimits>;
+    wrapLog?: (log: EventLog) => EventLog;
+    tracer?: Tracer;
+    eventTypes?: typeof eventTypes;
+  } = {},
 ) {
   const random = seededRandom(1);
   const clock = createSimulatedClock();
@@ -44,7 +49,7 @@ export async function startNode(
   const membership = fixedMembership(clock);
   const host = await startActorHost({
     decider,
-    eventTypes,
+    eventTypes: options.eventTypes ?? eventTypes,
     log,
     transport,
     snapshots,
@@ -89,6 +94,7 @@ export async function startNode(
     clock,
     random,
     host,
+    membership,
     metrics,
     snapshots,
     logged,

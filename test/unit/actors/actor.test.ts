@@ -1,8 +1,11 @@
 import { describe, expect, test } from 'vitest';
+import { hashCommandId } from '../../../src/actors/runtime/recent-commands.ts';
 import { AppendOutcomeUnknown, LogUnavailable } from '../../../src/events/event-log.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { newPostId } from '../../../src/network/model/post-id.ts';
+import { eventTypes } from '../../../src/network/events.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
+import type { CommandId } from '../../../src/events/ids.ts';
 import { lastPositionOf } from '../../../src/events/position.ts';
 import { createGate, startNode } from './actor-node.ts';
 import { bob, deadlineIn } from '../../support/given.ts';
@@ -11,6 +14,17 @@ const followBob = { type: 'FollowUser', followeeId: bob } as const;
 const unfollowBob = { type: 'UnfollowUser', followeeId: bob } as const;
 const types = (commits: readonly { events: readonly { type: string }[] }[]) =>
   commits.flatMap(({ events }) => events.map(({ type }) => type));
+
+/** The hash has 32 bits, so this takes about 80,000 attempts. */
+function findCollidingIds(namespace: string): [string, string] {
+  const seen = new Map<number, string>();
+  for (let number = 0; ; number++) {
+    const id = `c${number}` as CommandId;
+    const hash = hashCommandId(id, namespace);
+    if (seen.has(hash)) return [seen.get(hash)!, id];
+    seen.set(hash, id);
+  }
+}
 
 describe('a command', () => {
   test('is appended with its id, and the reply contains its position', async () => {
@@ -87,6 +101,14 @@ describe('a command', () => {
     expect(await node.commitsOf(ann)).toHaveLength(1);
   });
 
+  test('is not mistaken for an earlier one whose id has the same hash', async () => {
+    const node = await startNode();
+    const [ann, [first, second]] = [await node.register('ann'), findCollidingIds(node.realLog.namespace)];
+    const followed = await node.send(ann, followBob, { commandId: first });
+    expect(await node.send(ann, unfollowBob, { commandId: second })).toMatchObject({ outcome: 'accepted', repeated: false });
+    expect(await node.send(ann, followBob, { commandId: first })).toEqual({ ...followed, repeated: true });
+  });
+
   test('that changes nothing is recorded only if the client chose its id, and otherwise returns the stream head', async () => {
     const node = await startNode();
     const ann = await node.register('ann');
@@ -120,6 +142,21 @@ describe('a command', () => {
     ]) {
       expect(await node.send(ann, followBob, { deadline })).toEqual({ outcome: 'unavailable', reason: 'deadline-passed' });
     }
+    expect(await node.commitsOf(ann)).toHaveLength(1);
+  });
+
+  test('is not appended if its deadline passes while the actor loads its stream', async () => {
+    let loaded = Promise.resolve();
+    const node = await startNode({
+      limits: { activeActorsMax: 1 },
+      wrapLog: (log) => ({ ...log, head: (...args) => loaded.then(() => log.head(...args)) }),
+    });
+    const ann = await node.register('ann');
+    await node.register('cid');
+    loaded = node.clock.sleep(2_000);
+    const reply = node.send(ann, followBob, { deadline: deadlineIn(node.clock, 1_000) });
+    await node.clock.advance(3_000);
+    expect(await reply).toEqual({ outcome: 'unavailable', reason: 'deadline-passed' });
     expect(await node.commitsOf(ann)).toHaveLength(1);
   });
 });
@@ -201,6 +238,25 @@ describe('when the log fails, an actor', () => {
     expect(await node.send(ann, followBob, { commandId: 'c1' })).toEqual({ outcome: 'unknown' });
     expect(await node.send(ann, followBob, { commandId: 'c1' })).toMatchObject({ outcome: 'accepted' });
     expect(types(await node.commitsOf(ann))).toEqual(['UserRegistered', 'UserFollowed']);
+  });
+
+  test('reports an unknown outcome if a definite failure follows a lost append, which may still arrive', async () => {
+    const [timeout, diskFull] = [failing(1, new AppendOutcomeUnknown('lost'), lost), failing(1, new LogUnavailable('no space left'), lost)];
+    const node = await startNode({ wrapLog: (log) => timeout(diskFull(log)) });
+    expect(await node.send(await node.register('ann'), followBob)).toEqual({ outcome: 'unknown' });
+  });
+
+  test('reports an unknown outcome if an older node joins after a lost append', async () => {
+    let supported = 100;
+    const node = await startNode({
+      eventTypes: { ...eventTypes, UserFollowed: { ...eventTypes.UserFollowed, generation: supported } },
+      wrapLog: failing(1, new AppendOutcomeUnknown('lost'), async () => (supported -= 1)),
+    });
+    const versions = node.membership.supportedVersions();
+    node.membership.supportedVersions = () => ({ ...versions, events: supported });
+    const ann = await node.register('ann');
+    expect(await node.send(ann, followBob)).toEqual({ outcome: 'unknown' });
+    expect(await node.send(ann, followBob)).toEqual({ outcome: 'unavailable', reason: 'upgrade-in-progress' });
   });
 
   /** Returns the starting version of each stream read, after this many failed appends. */

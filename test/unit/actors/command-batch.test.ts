@@ -116,6 +116,13 @@ describe('queued commands', () => {
     expect(await types()).toEqual(['UserRegistered', 'UserFollowed']);
   });
 
+  test('do not share an append if they have the same id, even if they do not conflict', async () => {
+    const { node, ann, types } = await startCountingNode();
+    const replies = await Promise.all([followBob, post()].map((command) => node.send(ann, command, { commandId: 'c1' })));
+    expect(replies).toMatchObject([{ outcome: 'accepted' }, { outcome: 'rejected', rejection: 'command-id-reused' }]);
+    expect(await types()).toEqual(['UserRegistered', 'UserFollowed']);
+  });
+
   test('get no reply until the whole batch is durable, even if they append nothing', async () => {
     const gate = createGate();
     const { node, ann } = await startCountingNode(async (append, ...args) => {
@@ -135,6 +142,18 @@ describe('queued commands', () => {
     gate.open();
     await all;
     expect(outcomes.toSorted()).toEqual(['accepted', 'accepted', 'accepted', 'rejected']);
+  });
+
+  test('are decided again if all of them were rejected on an outdated state', async () => {
+    const { node, ann } = await startCountingNode();
+    const [stream, postIds] = [userStreamOf(ann), [post1, post2]];
+    for (const postId of postIds)
+      await node.realLog.append(stream, await node.realLog.head(stream), {
+        time: node.clock.now(),
+        events: [{ type: 'PostCreated', postId, text: 'from another node' }],
+      });
+    const replies = await Promise.all(postIds.map((postId) => node.send(ann, { type: 'DeletePost', postId, authorId: ann })));
+    expect(replies).toMatchObject([{ outcome: 'accepted' }, { outcome: 'accepted' }]);
   });
 
   test('all fail as unavailable if the stream is corrupt', async () => {
