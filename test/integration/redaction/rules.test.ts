@@ -9,10 +9,14 @@ import type { ReportId } from '../../../src/network/model/report-id.ts';
 import type { ErasureScope } from '../../../src/operations/erase/plan.ts';
 import { DigestMap } from '../../../src/operations/erase/planning/digest-map.ts';
 import { planErasure } from '../../../src/operations/erase/planning/plan-erasure.ts';
+import { planFor } from '../../../src/operations/erase/scope.ts';
+import type { Node } from '../../../src/node/node.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
+import { fullSpeed } from '../../../src/platform/throttle.ts';
 import { readAll } from '../../support/whole-log.ts';
 import { createWriter, handleOf, postIdOf } from '../projections/writer.ts';
 import { createChoices, markersIn } from './choices.ts';
-import { erase, job } from './erase.ts';
+import { erase, job, logOf } from './erase.ts';
 import { writeRandomHistory } from './random-history.ts';
 
 type Step = readonly [user: number, event: DomainEvent];
@@ -61,6 +65,29 @@ test.each([deletion, { type: 'AccountDeleted' }] as const)(
     expect(await textAfter({ deletedBy: 2 })).toMatchObject({ text: '' });
   },
 );
+
+test('without a grace period, a deletion is erased even if a fast clock dated it in the future', async () => {
+  const commits = await commitsOf(by(1, post, deletion));
+  const node = { log: await logOf(commits), throttle: fullSpeed, clock: systemClock } as Node;
+  const eventAfter = async (deletedBy: number) =>
+    (await planFor(node, { cutoff: 2, deletedBy, now: 1 }, job)).redact(commits[0]!).events[0];
+  expect([await eventAfter(1), await eventAfter(0)]).toMatchObject([{ text: '' }, { text: 'hello' }]);
+});
+
+test('a command that changed nothing keeps its id during the grace period, so that a retry is still recognized', async () => {
+  const metadata = { commandId: 'retried' as CommandId, fingerprint: 'input' };
+  const commits = await commitsOf(by(1, post, deletion, { type: 'CommandNoted' }));
+  const metadataAfter = async (deletedBy: number) =>
+    (await erase(commits.with(2, { ...commits[2]!, metadata }), { deletedBy })).redacted[2]!.metadata;
+  expect(await metadataAfter(2)).toEqual(metadata);
+  expect(await metadataAfter(3)).toMatchObject({ fingerprint: '' });
+});
+
+test("an upload that was never posted is erased with its owner's account, and not before", async () => {
+  const { id } = createChoices(1).image();
+  const { plan } = await eraseSteps([...by(1, { type: 'AccountDeleted' }), ...by(2, post, deletion)]);
+  expect([userId(1), userId(2), undefined].map((owner) => plan.hasImage(id, owner))).toEqual([true, false, false]);
+});
 
 test('an image that was edited out is erased, unless a later edit or post uses it again', async () => {
   const { image } = createChoices(1);

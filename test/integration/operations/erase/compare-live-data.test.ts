@@ -2,9 +2,10 @@ import { beforeAll, expect, test } from 'vitest';
 import type { RecordedCommit } from '../../../../src/events/event-log.ts';
 import type { CommandId } from '../../../../src/events/ids.ts';
 import { compareCommit } from '../../../../src/operations/erase/checks/compare-commit.ts';
+import { compareEvidence } from '../../../../src/operations/erase/checks/compare-evidence.ts';
 import { allCommits } from '../../../support/editions.ts';
 import { password } from '../../../support/lived-in/people.ts';
-import { useModeratedSite } from '../../../support/moderated-site.ts';
+import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
 import { checkedErasure, daysAgo, draftOf } from '../../../support/redacted-copy.ts';
 
 // Each test adds one mistake to a correctly redacted log, while the read models are already past its end.
@@ -110,4 +111,11 @@ test('rejects a change to a system stream', async () => {
 test('rejects an incomplete copy', async () => {
   const { check } = await draftOf(site.system, correct.slice(0, -1), { cutoff: correct.length });
   await expect(check()).rejects.toThrow('the length of the log');
+});
+
+test('refuses to compare the evidence while the read models are behind the cutoff, because they may lack a report', async () => {
+  const { log, readSide } = site.system.node;
+  const scope = { cutoff: (await log.tail())!.position.commit + 1_000, now: Date.now() };
+  const ports = { database: readSide!.database, job: quietJob, pauseIfDue: async () => undefined };
+  await expect(compareEvidence({ original: log, copy: log, ...scope, ...ports })).rejects.toThrow('the read models are behind the log');
 });

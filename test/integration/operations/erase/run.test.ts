@@ -1,17 +1,20 @@
-import { readdir } from 'node:fs/promises';
+import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import type { RecordedCommit } from '../../../../src/events/event-log.ts';
 import type { DomainEvent } from '../../../../src/events/event-types.ts';
+import type { StreamName } from '../../../../src/events/ids.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { describeErasure } from '../../../../src/cli/output/erasure.ts';
 import { previewErasure } from '../../../../src/operations/erase/preview.ts';
+import { replaceLog } from '../../../../src/operations/erase/replace-log.ts';
 import { erase } from '../../../../src/operations/erase/run.ts';
 import type { ErasureOptions } from '../../../../src/operations/erase/run.ts';
-import { planFor } from '../../../../src/operations/erase/scope.ts';
+import { chooseScope, planFor } from '../../../../src/operations/erase/scope.ts';
 import type { Progress } from '../../../../src/operations/jobs/context.ts';
 import { withoutErasure } from '../../../../src/operations/jobs/log-file-lock.ts';
 import { statusJob } from '../../../../src/operations/status/node-status.ts';
+import { snapshotFolder } from '../../../../src/projections/snapshot/format.ts';
 import { findMarkers, markerFor } from '../../../support/find-markers.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { signUp } from '../../../support/user-client.ts';
@@ -60,12 +63,20 @@ const withWrongRule = (rule: (event: DomainEvent) => DomainEvent): Partial<Erasu
   },
 });
 
+/** Stores the marker in an actor's snapshot, and in a snapshot of the read models such as a restore leaves. */
+async function leaveSnapshots(marker: string): Promise<void> {
+  const [snapshots, restored] = [await system.node.openSnapshots(), system.node.directory.inside(snapshotFolder)];
+  await snapshots.save('user-00' as StreamName, 1, Buffer.from(marker), snapshots.epoch);
+  await mkdir(restored, { recursive: true });
+  await writeFile(join(restored, 'rows'), marker);
+}
+
 function recordingJob() {
   const phases = new Set<string>();
   return { ...quiet, phases, report: ({ phase }: Progress) => void phases.add(phase) };
 }
 
-test('a dry run and the grace period keep deleted content, and a run without grace erases it', async () => {
+test('a dry run and the grace period keep deleted content, and a run without grace erases it, also from snapshots', async () => {
   const { marker } = await deletedPost('grace');
   const tail = await system.node.log.tail();
   const preview = await previewErasure(system.node, 0, quiet);
@@ -74,6 +85,7 @@ test('a dry run and the grace period keep deleted content, and a run without gra
   await system.runJob({ job: 'erase', arguments: {} }, quiet);
   expect(await isInLog(marker)).toBe(true);
 
+  await leaveSnapshots(marker);
   expect((await eraseNow()).events).toEqual(preview.events);
   expect(await isOnDisk(marker)).toBe(false);
   expect((await previewErasure(system.node, 0, quiet)).events).toEqual({});
@@ -88,6 +100,15 @@ test.each<[string, (event: DomainEvent) => DomainEvent]>([
   await expect(eraseNow(withWrongRule(rule))).rejects.toMatchObject({ code: 'ERASURE_UNSAFE' });
   expect([await isInLog(marker), await isInLog('Still here'), await logFiles()]).toEqual([true, true, files]);
   expect((await status()).warnings).toEqual([expect.stringContaining('the last erasure failed')]);
+});
+
+test('a wrong rule that would erase the history of an edited post stops the run, although no table changes', async () => {
+  const marker = markerFor('first version');
+  const { id } = await ada.post(marker);
+  expect(await ada.act('editPost', `id: "${id}" text: "Second version"`)).toBeUndefined();
+  const run = eraseNow(withWrongRule((event) => (event.type === 'PostCreated' && event.postId === id ? { ...event, text: '' } : event)));
+  await expect(run).rejects.toMatchObject({ code: 'ERASURE_UNSAFE', message: expect.stringContaining('a version of a post') });
+  expect(await isInLog(marker)).toBe(true);
 });
 
 test('a run stops if the live tables differ from the log or cannot be compared, and a replay repairs both', async () => {
@@ -170,4 +191,35 @@ test('an operator can delete a post by the URL in an erasure request', async () 
   const remove = (target: string) => system.runJob({ job: 'delete-post', arguments: { id: target } }, quiet);
   await expect(remove(url.replace('@ada', '@ben'))).rejects.toThrow('there is no post');
   expect(await remove(url)).toEqual({ id, author: 'ada' });
+});
+
+test('a run that has lost its lock does not switch to the copy', async () => {
+  const [{ node }, { marker }, job] = [system, await deletedPost('lost lock'), recordingJob()];
+  await system.caughtUp();
+  const scope = await chooseScope(node, 0);
+  async function assertLockHeld(): Promise<void> {
+    if (job.phases.has('switching to the copy')) throw new Error('the lock was lost');
+  }
+  await expect(replaceLog({ node, scope, plan: await planFor(node, scope, job), job, assertLockHeld })).rejects.toThrow(
+    'the lock was lost',
+  );
+  expect(await isInLog(marker)).toBe(true);
+});
+
+test('a report that arrives just before the switch to the copy cancels it', async () => {
+  const { id, marker } = await deletedPost('last-moment report');
+  const editions = system.node.log.editions!;
+  const begin = vi.spyOn(editions, 'begin').mockImplementationOnce(async () => {
+    const draft = await editions.begin();
+    return {
+      ...draft,
+      async activate(confirm) {
+        expect(await ben.act('report', `postId: "${id}" author: "ada" reason: "Insult"`)).toBeUndefined();
+        return draft.activate(confirm);
+      },
+    };
+  });
+  onTestFinished(() => begin.mockRestore());
+  await expect(eraseNow()).rejects.toMatchObject({ code: 'ERASURE_HELD' });
+  expect(await isInLog(marker)).toBe(true);
 });
