@@ -284,6 +284,8 @@ test('a reset link appears in the moderation record, and never works for a staff
   const unusedLink = await give('mod', 'forgot');
   await act('nora', 'setModerator', { handle: 'forgot', moderator: true });
   expect(await use(unusedLink)).toBe('link-invalid');
+  await act('nora', 'setModerator', { handle: 'forgot', moderator: false });
+  expect(await use(unusedLink), 'a demotion does not revive the link').toBe('link-invalid');
 });
 
 test('the moderation record includes command-line actions, and is paginated', async () => {

@@ -222,6 +222,15 @@ describe('posts and profiles', () => {
     expect(await statusOf(url)).toBe(404);
   });
 
+  test('an unattached upload is not served while its owner is suspended', async () => {
+    const owner = await system.createUser('suspended');
+    const { url } = await owner.upload();
+    expect(await statusOf(url)).toBe(200);
+    await system.services.commands.send(owner.id as UserId, { type: 'SuspendAccount', byOperator: true });
+    await system.caughtUp();
+    expect(await statusOf(url)).toBe(404);
+  });
+
   test('a post’s images are public until it is deleted, and can then be attached again', async () => {
     const described = formOf(photo, { description: 'Möwen "am" Meer \\ 🌊', focus: '0.5,-1' });
     const [first, second] = [await ada.upload(described), await ada.upload(described)];

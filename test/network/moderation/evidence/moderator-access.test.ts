@@ -163,6 +163,11 @@ describe('staff', () => {
     expect([await decide(mod, ben, 'SUSPEND'), await decide(site.mod2, ben, 'RESTORE')]).toEqual(['ok', 'ok']);
   });
 
+  test("a reset link requires reauthentication, so that a moderator's stolen token cannot take over accounts", async () => {
+    const ben = await join();
+    expect(await site.mod.act('giveResetLink', `handle: "${ben.handle}" password: "not the password"`)).toBe('wrong-credentials');
+  });
+
   test('a pending application counts toward the moderation queue', async () => {
     const before = await waitingFor(site.mod);
     await site.root.ask('mutation { setJoining(way: APPROVAL) { userErrors { code } } }');
