@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { live } from '../../src/network/model/live-schema.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import { LogCorrupt } from '../../src/events/event-log.ts';
 import type { EventLog } from '../../src/events/event-log.ts';
@@ -165,7 +166,7 @@ test('a node that froze after acquiring the lease does not fence the current hol
   await writer.register(1);
   await eventually(async () => (await leading.status()).position?.commit === 1, 'it has applied all');
   const epoch = async () =>
-    (await database.query({ text: 'select epoch from starling.checkpoints where projection = $1', values: ['network5'] }))[0];
+    (await database.query({ text: 'select epoch from starling.checkpoints where projection = $1', values: [live] }))[0];
   const before = await epoch();
   resume();
   const stopped = await starting;
@@ -237,7 +238,7 @@ test('a stopped projection reports the stream and event type, and resumes after 
   const database = await postgres.createDatabase();
   const running = await start(networkProjection, writer.log, database);
   await eventually(async () => (await running.status()).position?.commit === 1, 'the projection has caught up');
-  await database.query({ text: 'alter table network5.posts add constraint damage check (false)' });
+  await database.query({ text: `alter table ${live}.posts add constraint damage check (false)` });
   const poison = await writer.post(1, 1);
   await eventually(async () => (await statusOf(database, writer.log)).stoppedBy !== null, 'the projection has stopped');
   expect((await statusOf(database, writer.log)).stoppedBy).toBe(

@@ -1,3 +1,4 @@
+import { live } from '../../../src/network/model/live-schema.ts';
 import { isDeepStrictEqual } from 'node:util';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
@@ -126,7 +127,7 @@ export async function* rowsOf<Row extends Readonly<Record<Key, string>>, Key ext
   let after: readonly string[] = [];
   for (;;) {
     signal.throwIfAborted();
-    const text = `select ${columns} from network5.${table} ${after.length > 0 ? beyond : ''} order by ${order} limit $1`;
+    const text = `select ${columns} from ${live}.${table} ${after.length > 0 ? beyond : ''} order by ${order} limit $1`;
     const rows = await session.query<Row>({ text, values: [rowsPerStatement, ...after] });
     yield* rows;
     const last = rows.at(-1);

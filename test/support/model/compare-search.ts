@@ -1,3 +1,4 @@
+import { live } from '../../../src/network/model/live-schema.ts';
 import { crc32 } from 'node:zlib';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
@@ -30,7 +31,7 @@ export async function compareSearch({ session, findings, signal }: CompareContex
     }
   };
   await compare('posts', postWords, 'search1.post_words where words @> $1::text[]');
-  await compare('people', userWords, `network5.user_words where ${userWordsSql} @@ array_to_tsvector($1::text[])::text::tsquery`);
+  await compare('people', userWords, `${live}.user_words where ${userWordsSql} @@ array_to_tsvector($1::text[])::text::tsquery`);
   findings.markChecked('read models', { 'words searched': postWords.counts.size + userWords.counts.size });
 }
 

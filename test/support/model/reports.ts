@@ -1,3 +1,4 @@
+import { live } from '../../../src/network/model/live-schema.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { ReportClosed, ReportMade } from '../../../src/network/moderation/reports/events.ts';
 import type { ReportId } from '../../../src/network/model/report-id.ts';
@@ -38,7 +39,7 @@ export function applyReport(
 
 export async function compareReports(session: Queryable, reports: ReportModel, findings: Findings): Promise<void> {
   const unseen = new Set(reports.keys());
-  const text = 'select id, place, reported_at, reporter_id, user_id, post_id, reason, closed_at from network5.reports';
+  const text = `select id, place, reported_at, reporter_id, user_id, post_id, reason, closed_at from ${live}.reports`;
   for (const row of await session.query<ReportColumns>({ text })) {
     const report = reports.get(row.id);
     if (report === undefined) findings.addFault('reports', `${row.id}: unexpected, the log has no such report`);
