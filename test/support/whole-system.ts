@@ -10,6 +10,7 @@ import type { Node } from '../../src/node/node.ts';
 import { createShutdownStack } from '../../src/node/shutdown-stack.ts';
 import { startGateway } from '../../src/node/start-gateway.ts';
 import { readProjectionStatuses } from '../../src/projections/runner/statuses.ts';
+import { dataTemplate } from './data-template.ts';
 import { createFreshData } from './fresh-data.ts';
 import { createLivedInData } from './lived-in/lived-in-data.ts';
 import { createTempDir } from './temp-dir.ts';
@@ -29,16 +30,26 @@ export interface WholeSystem {
   stop(): Promise<void>;
 }
 
-/**
- * Runs everything that `starling start` does in this process, plus a second gateway. `livedIn` preloads the users of `lived-in/people.ts`.
- */
+type Options = NonNullable<Parameters<typeof readConfig>[0]> & {
+  /** Preloads the users of `lived-in/people.ts`. */
+  readonly livedIn?: boolean;
+  /** Creates a new log and new tables. By default, a system starts from a template, which is faster, and shares its log id and site key. */
+  readonly firstStart?: boolean;
+  readonly logger?: Logger;
+};
+
+const createEmptySite = dataTemplate('empty');
+
+/** Runs everything that `starling start` does in this process, plus a second gateway. */
 export async function startWholeSystem({
   livedIn = false,
+  firstStart = false,
   logger = silentLogger,
   ...settings
-}: NonNullable<Parameters<typeof readConfig>[0]> & { readonly livedIn?: boolean; readonly logger?: Logger } = {}): Promise<WholeSystem> {
+}: Options = {}): Promise<WholeSystem> {
   const folder = await createTempDir('whole');
-  const data = settings.data ?? (await (livedIn ? createLivedInData : createFreshData)(join(folder.path, 'data')));
+  const createData = livedIn ? createLivedInData : firstStart ? createFreshData : createEmptySite;
+  const data = settings.data ?? (await createData(join(folder.path, 'data')));
   const config = readConfig({ internetAccess: 'none', port: '0', ...settings, data }, {}, false);
   const { node, runJob, stop } = await runNode(config, config.roles, logger);
   const readSide = node.readSide!;

@@ -31,6 +31,8 @@ export async function startFederatedSystem(
   const origin = settings.publicUrl ?? (await freeOrigins(1))[0]!;
   const { host, port } = new URL(origin);
   const system = await startWholeSystem({
+    // Ids derive from the log's, so two servers must not share it.
+    firstStart: true,
     federation: 'true',
     federationOrigins: peers.join(),
     publicUrl: origin,
