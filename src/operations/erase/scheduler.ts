@@ -3,7 +3,7 @@ import type { Node } from '../../node/node.ts';
 import { repeat } from '../../platform/repeat.ts';
 import { ReplayRunning } from '../../projections/runner/checkpoints.ts';
 
-const checkIntervalMs = 60_000;
+export const checkIntervalMs = 60_000;
 
 /** Runs on every gateway, because only gateways have the media store. The first to take the lock erases. Returns a function that stops it. */
 export function startErasureScheduler(node: Node): () => Promise<void> {
