@@ -7,6 +7,7 @@ import { findMarkers } from '../support/find-markers.ts';
 import { createSpace, startTraffic, steps } from '../support/jetstream-editions.ts';
 import { startNatsCluster } from '../support/nats-cluster.ts';
 import type { NatsCluster } from '../support/nats-cluster.ts';
+import { sweep } from '../support/sweep.ts';
 import { expectTiming } from '../support/timing.ts';
 import { eventually } from '../support/wait-for.ts';
 
@@ -32,31 +33,34 @@ describe('a runner that stops', { timeout: 120_000 }, () => {
   });
   afterAll(() => nats.remove());
 
-  it.each(Object.entries(steps))('before %s fails no append, and does no harm if it resumes after the next run', async (name, step) => {
-    // Waiting for replicas takes seconds, so only the steps that depend on them have any.
-    const replicas = /fencing|marking|recording/.test(name) ? 3 : 1;
-    const { open, openStoppable, editionNames } = await createSpace(nats.urls.slice(0, replicas));
-    const { runner, proxy } = await openStoppable();
-    const nodes = await Promise.all(nats.urls.map((url) => open({ servers: [url] })));
-    await appendPosts(runner, 4, secret);
-    const traffic = startTraffic(nodes, 1);
-    const stopped = proxy.stopAt(step);
-    const firstRun = rewrite(runner).catch(allowUnavailable);
-    await stopped;
-    await traffic.progress();
+  it.each(sweep(Object.entries(steps)))(
+    'before %s fails no append, and does no harm if it resumes after the next run',
+    async (name, step) => {
+      // Waiting for replicas takes seconds, so only the steps that depend on them have any.
+      const replicas = /fencing|marking|recording/.test(name) ? 3 : 1;
+      const { open, openStoppable, editionNames } = await createSpace(nats.urls.slice(0, replicas));
+      const { runner, proxy } = await openStoppable();
+      const nodes = await Promise.all(nats.urls.map((url) => open({ servers: [url] })));
+      await appendPosts(runner, 4, secret);
+      const traffic = startTraffic(nodes, 1);
+      const stopped = proxy.stopAt(step);
+      const firstRun = rewrite(runner).catch(allowUnavailable);
+      await stopped;
+      await traffic.progress();
 
-    await rewrite(nodes[0]!);
-    await expectErased(nats);
-    proxy.resume();
-    await firstRun;
+      await rewrite(nodes[0]!);
+      await expectErased(nats);
+      proxy.resume();
+      await firstRun;
 
-    const { errors, waitedMsMax } = await traffic.finish(await open());
-    expect(errors).toEqual([]);
-    expectTiming(waitedMsMax).toBeLessThan(2_000);
-    await nodes[1]!.editions!.removeOthers();
-    expect(await editionNames()).toHaveLength(1);
-    await expectErased(nats);
-  });
+      const { errors, waitedMsMax } = await traffic.finish(await open());
+      expect(errors).toEqual([]);
+      expectTiming(waitedMsMax).toBeLessThan(2_000);
+      await nodes[1]!.editions!.removeOthers();
+      expect(await editionNames()).toHaveLength(1);
+      await expectErased(nats);
+    },
+  );
 });
 
 describe('a NATS server that fails', { timeout: 180_000 }, () => {
@@ -73,14 +77,16 @@ describe('a NATS server that fails', { timeout: 180_000 }, () => {
     await expect.poll(() => log.editions!.obstacle(), { timeout: 90_000 }).toBeUndefined();
   }
 
-  it.each([
-    ['the log', 'killed', 'fencing the log'],
-    ['the log', 'killed', 'marking its end'],
-    ['the log', 'partitioned', 'fencing the log'],
-    ['the cluster', 'killed', 'fencing the log'],
-    ['the draft', 'killed', 'marking its end'],
-    ['the state', 'killed', 'recording the switch'],
-  ] as const)('loses nothing if the leader of %s is %s while the runner is %s', async (group, fault, step) => {
+  it.each(
+    sweep([
+      ['the log', 'killed', 'fencing the log'],
+      ['the log', 'killed', 'marking its end'],
+      ['the log', 'partitioned', 'fencing the log'],
+      ['the cluster', 'killed', 'fencing the log'],
+      ['the draft', 'killed', 'marking its end'],
+      ['the state', 'killed', 'recording the switch'],
+    ] as const),
+  )('loses nothing if the leader of %s is %s while the runner is %s', async (group, fault, step) => {
     const { nats, space, log, open, openStoppable } = await setUp({ cuttable: fault === 'partitioned' });
     const { runner, proxy } = await openStoppable(((await nats.leaderOf(natsStreamOf(space))) + 1) % 3);
     const draft = await redactedDraft(runner);

@@ -7,6 +7,7 @@ import { freshData } from '../support/fresh-data.ts';
 import { isRunning, postgresPidOf } from '../support/postgres-of.ts';
 import { sized } from '../support/soak.ts';
 import { launchStarling } from '../support/starling-process.ts';
+import { sweep } from '../support/sweep.ts';
 import { eventually } from '../support/wait-for.ts';
 
 const timeout = 900_000;
@@ -33,7 +34,7 @@ test('after kill -9 in any phase, nothing is lost and the next erasure completes
   const node = await start();
   const phases = await node.listPhases();
   expect(phases).toEqual(expect.arrayContaining(['copying the log', 'switching to the copy', 'cleaning PostgreSQL']));
-  for (const [at, phase] of phases.entries())
+  for (const [at, phase] of sweep([...phases.entries()]))
     for (const withPostgres of sized([at % 2 === 0], { soak: [false, true] })) {
       const scenario = await beginScenario(node);
       try {

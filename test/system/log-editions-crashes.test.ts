@@ -15,6 +15,7 @@ import { allCommits, collect, deletedFilesInUse, logFiles, secret, streamOf } fr
 import { findMarkers } from '../support/find-markers.ts';
 import { releasedProgram } from '../support/released-version.ts';
 import { startStarling } from '../support/starling-process.ts';
+import { isSampled } from '../support/sweep.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
 const hasStrace = spawnSync('strace', ['-V']).status === 0;
@@ -88,8 +89,8 @@ describe.skipIf(!hasStrace || !isRoot)('a switch of the embedded log (strace)', 
     const log = await createFollowedLog();
     // Appends call fdatasync too, so there are too many to try each.
     const next = (nth: number) => (call === 'fdatasync' ? nth + Math.ceil(nth / 4) : nth + 1);
-    let nth = 1;
-    while (!(await log.inject(call, 'signal=KILL', nth)).includes('rewritten')) nth = next(nth);
+    let [index, nth] = [0, 1];
+    while (!isSampled(index++) || !(await log.inject(call, 'signal=KILL', nth)).includes('rewritten')) nth = next(nth);
     expect(nth).toBeGreaterThan(1);
     await log.expectNextRunCompletes();
   });
