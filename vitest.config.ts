@@ -2,12 +2,19 @@ import { createRequire } from 'node:module';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { shortLived } from './test/support/short-lived.ts';
 import { SkipReporter } from './test/support/skip-reporter.ts';
+import { TimeReporter } from './test/support/time-reporter.ts';
 
 // Resolve graphql as Node does, because two copies in one process reject each other's schemas.
 const alias = [{ find: /^graphql$/, replacement: createRequire(import.meta.url).resolve('graphql') }];
 
 const deciders = 'test/network/**/commands.test.ts';
+/** These belong to `npm test`, unlike the rest of their folder. */
+const quickIntegration = 'test/integration/{nats-to-subscription,dependencies}.test.ts';
+const slow = 'test/**/*.slow.test.ts';
 const failover = 'test/cluster/failover.test.ts';
+
+/** What one file of `npm test` may cost before the run names it. */
+const cpuSecondsPerFile = { unit: 3, core: 15 };
 
 const globalSetup = 'test/support/postgres-template.ts';
 
@@ -25,6 +32,7 @@ const project = (name: string, include: string | string[], testTimeout: number, 
     include: [include].flat(),
     exclude: [...configDefaults.exclude, ...exclude],
     alias,
+    setupFiles: ['test/support/measure-file.ts', 'test/support/end-async-tracking.ts'],
     execArgv: shortLived,
     testTimeout,
     hookTimeout: testTimeout,
@@ -45,11 +53,15 @@ const alone = (groupOrder: number): ProjectOptions => ({ maxWorkers: 1, sequence
 export default defineConfig({
   test: {
     maxWorkers: 3,
-    reporters: ['default', new SkipReporter()],
+    reporters: ['default', new SkipReporter(), new TimeReporter(cpuSecondsPerFile)],
     projects: [
-      project('unit', ['test/unit/**/*.test.ts', deciders], 30_000),
+      project('unit', ['test/unit/**/*.test.ts', deciders], 30_000, { exclude: [slow] }),
+      project('core', ['test/{network,api}/**/*.test.ts', quickIntegration], 120_000, { globalSetup, exclude: [deciders, slow] }),
       // Everything that no other project claims, so that no file can be forgotten.
-      project('core', 'test/**/*.test.ts', 120_000, { globalSetup, exclude: [deciders, 'test/{unit,system,browser,cluster,lab}/**'] }),
+      project('slow', 'test/**/*.test.ts', 120_000, {
+        globalSetup,
+        exclude: ['test/{system,browser,cluster,lab}/**', 'test/{unit,network,api}/**/!(*.slow).test.ts', quickIntegration],
+      }),
       project('system', 'test/system/**/*.test.ts', 120_000, { globalSetup }),
       // From three cores on, a node runs as several processes by default, so the main user journeys are repeated that way.
       project('four-cores', 'test/system/{clients,first-hour,operators,ended-sessions}.test.ts', 120_000, {

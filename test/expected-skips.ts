@@ -5,7 +5,6 @@ export const expectedSkips: readonly { readonly pattern: RegExp; readonly reason
     reason: 'These cases of the event log contract need a capability that the adapter does not declare.',
   },
   { pattern: /with EVENTSTOREDB_URL/, reason: 'Set EVENTSTOREDB_URL to test against a real EventStoreDB, which Debian does not package.' },
-  { pattern: /with snac2/, reason: 'snac2 is not installed. "npx tsx scripts/snac.ts" downloads it on Debian.' },
   { pattern: /a kernel with Landlock/, reason: 'Landlock cannot be installed: the kernel must be built and started with it.' },
   { pattern: /PostgreSQL before 17/, reason: 'This limit exists only since PostgreSQL 17.' },
   { pattern: /\/bench\.test\.ts > .*runs at a small scale|> storms >/, reason: 'These run in "npm run soak".' },

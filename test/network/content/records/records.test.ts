@@ -15,7 +15,7 @@ import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
 import { readZip } from '../../../support/zip.ts';
 
-// Backup, restore and erasure are covered by test/network/data-lifecycle.test.ts.
+// Backup, restore and erasure are covered by test/network/data-lifecycle.slow.test.ts.
 
 const perHour = 12;
 let system: WholeSystem;

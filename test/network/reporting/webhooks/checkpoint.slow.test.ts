@@ -20,6 +20,8 @@ async function start(settings: RawSettings) {
   let stopping: Promise<void> | undefined;
   const stop = () => (stopping ??= system.stop());
   onTestFinished(stop);
+  // With an empty database, requests fail until the read models have been built.
+  await system.caughtUp();
   return {
     ...system,
     stop,
