@@ -44,10 +44,11 @@ test('ids are unique, and have the form that the bundler looks for', async () =>
   expect(ids.filter((id, index) => ids.indexOf(id) !== index || !/^\w+(\.\w+)+$/.test(id))).toEqual([]);
 });
 
-test('every message is used', () => {
+test('every message is used, or must stay because a release has published its id', () => {
+  const published = read('test/released/message-ids.txt').split(/\s/);
   const files = ['web', 'src'].flatMap(filesIn).filter((file) => !file.startsWith('src/i18n/catalogue'));
   const source = files.map(read).join('');
-  expect(Object.keys(catalogue).filter((id) => !source.includes(`'${id}'`))).toEqual([]);
+  expect(Object.keys(catalogue).filter((id) => !source.includes(`'${id}'`) && !published.includes(id))).toEqual([]);
 });
 
 test.for(['en', 'de', 'es', 'fr', 'ja', 'ar'] as const)(
