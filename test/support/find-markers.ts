@@ -41,6 +41,7 @@ function createSearch(markers: readonly string[]): (bytes: Buffer) => Set<string
   const byFragment = new Map(generated.flatMap((marker) => fragmentsOf(marker).map((fragment) => [fragment, marker] as const)));
   return (bytes) => {
     const found = new Set(exact.filter((marker) => bytes.includes(marker)));
+    if (generated.length === 0) return found;
     for (const [letters] of bytes.toString('latin1').matchAll(candidates))
       for (const fragment of fragmentsOf(letters)) if (byFragment.has(fragment)) found.add(byFragment.get(fragment)!);
     return found;

@@ -7,12 +7,9 @@ import { soakMinutes } from './soak.ts';
 const { commit } = JSON.parse(readFileSync(new URL('../../dist/build.json', import.meta.url), 'utf8')) as { commit: string };
 const isComplete = soakMinutes > 0 || process.env['STARLING_SWEEP'] === 'all' || !/^[0-9a-f]{7}/.test(commit);
 
-/** Selects the first case, and a third of the others. Use it if the number of cases is not known in advance. */
-export function isSampled(index: number): boolean {
-  return isComplete || index === 0 || index % 3 === Number.parseInt(commit.slice(0, 7), 16) % 3;
-}
-
 /** Returns the first and the last case, and a third of the others. */
-export function sweep<Case>(cases: readonly Case[]): Case[] {
-  return cases.filter((_, index) => isSampled(index) || index === cases.length - 1);
+export function sweep<Case>(cases: readonly Case[]): readonly Case[] {
+  if (isComplete) return cases;
+  const third = Number.parseInt(commit.slice(0, 7), 16) % 3;
+  return cases.filter((_, index) => index === 0 || index === cases.length - 1 || index % 3 === third);
 }

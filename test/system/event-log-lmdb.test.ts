@@ -15,6 +15,7 @@ import { limits } from '../../src/config/limits.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import type { Logger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
+import { bundledProgram } from '../support/bundled-program.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { mainThreadCommitsMin } from '../../src/events/lmdb/journal/write-thread.ts';
@@ -26,13 +27,8 @@ const ports = { random: systemRandom, logger: silentLogger };
 const stream = 'user-0a0a0a0a-0000-5000-8000-00000000000a' as StreamName;
 const isRoot = process.getuid?.() === 0;
 const hasStrace = spawnSync('strace', ['-V']).status === 0;
-const writerArguments = (directory: string, ...rest: string[]) => [
-  '--import',
-  'tsx',
-  'test/contracts/event-log-writer.ts',
-  directory,
-  ...rest,
-];
+const writerProgram = await bundledProgram(new URL('../contracts/event-log-writer.ts', import.meta.url));
+const writerArguments = (directory: string, ...rest: string[]) => [writerProgram, directory, ...rest];
 
 const opened: LmdbEventLog[] = [];
 async function openAt(directory: string, options: { readOnly?: boolean; logger?: Logger } = {}): Promise<LmdbEventLog> {

@@ -11,13 +11,14 @@ import { eventTypes } from '../../src/network/events.ts';
 import { openDataDirectory } from '../../src/platform/disk/data-directory.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
+import { bundledProgram } from '../support/bundled-program.ts';
 import { allCommits, collect, deletedFilesInUse, logFiles, secret, streamOf } from '../support/editions.ts';
 import { findMarkers } from '../support/find-markers.ts';
 import { releasedProgram } from '../support/released-version.ts';
 import { startStarling } from '../support/starling-process.ts';
-import { isSampled } from '../support/sweep.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
+const writerProgram = await bundledProgram(new URL('log-editions-process.ts', import.meta.url));
 const hasStrace = spawnSync('strace', ['-V']).status === 0;
 const isRoot = process.getuid?.() === 0;
 const ackOf = ({ commit, stream, firstVersion }: RecordedCommit) => `ack ${commit} ${stream} ${firstVersion}`;
@@ -26,7 +27,7 @@ const openReader = (directory: string) =>
 
 /** Runs `log-editions-process.ts` and returns its output. strace attaches once the log is open. */
 async function runWriter(directory: string, { strace, rewrites = 1 }: { strace?: string[]; rewrites?: number } = {}): Promise<string[]> {
-  const child = spawn(process.execPath, ['--import', 'tsx', 'test/system/log-editions-process.ts', directory, String(rewrites)], {
+  const child = spawn(process.execPath, [writerProgram, directory, String(rewrites)], {
     stdio: ['pipe', 'pipe', 'inherit'],
     // strace counts the calls of each thread separately.
     env: { ...process.env, ...(strace && { UV_THREADPOOL_SIZE: '1' }) },
@@ -89,8 +90,8 @@ describe.skipIf(!hasStrace || !isRoot)('a switch of the embedded log (strace)', 
     const log = await createFollowedLog();
     // Appends call fdatasync too, so there are too many to try each.
     const next = (nth: number) => (call === 'fdatasync' ? nth + Math.ceil(nth / 4) : nth + 1);
-    let [index, nth] = [0, 1];
-    while (!isSampled(index++) || !(await log.inject(call, 'signal=KILL', nth)).includes('rewritten')) nth = next(nth);
+    let nth = 1;
+    while (!(await log.inject(call, 'signal=KILL', nth)).includes('rewritten')) nth = next(nth);
     expect(nth).toBeGreaterThan(1);
     await log.expectNextRunCompletes();
   });
