@@ -2,7 +2,7 @@ import type { StateTableSql } from '../../../projections/migrate.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 
 // A node of version 0.3.0 writes legacy rows until it notices that the last 0.2.0 node has left, which can be after this node has started.
-// It holds a lock on this row while it does, and stops for good once the row is frozen.
+// It holds a lock on this row while it does, and stops permanently once the row is frozen.
 
 export const rowMigrationTable: StateTableSql = {
   name: 'migration of legacy rows',
