@@ -18,8 +18,29 @@ export interface GraphqlResponse<Data> {
 // oxlint-disable-next-line typescript/no-explicit-any -- the shape of the response depends on the query
 export type AnyData = any;
 
-/** Sends an operation and returns the whole response, including errors. `url` may omit `/graphql`. */
+const admissionAttemptsMax = 20;
+
+/**
+ * Sends an operation and returns the whole response, including errors. `url` may omit `/graphql`.
+ *
+ * Admission control sheds a request that has waited for a second, so whether all requests of a burst get in depends on the machine. A shed
+ * request never started, and is sent again as a real client would send it. Every other error is returned.
+ */
 export async function gqlResponse<Data = AnyData>(
+  url: string,
+  query: string,
+  variables?: object,
+  token?: string,
+  signal?: AbortSignal,
+): Promise<GraphqlResponse<Data>> {
+  for (let attempt = 1; ; attempt += 1) {
+    const response = await sendOnce<Data>(url, query, variables, token, signal);
+    const isShed = response.status === 503 && response.errors[0]?.extensions?.['messageId'] === 'error.overloaded';
+    if (!isShed || attempt === admissionAttemptsMax) return response;
+  }
+}
+
+async function sendOnce<Data>(
   url: string,
   query: string,
   variables?: object,
