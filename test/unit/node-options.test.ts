@@ -6,5 +6,6 @@ const file = (name: string) => readFile(new URL(`../../${name}`, import.meta.url
 
 test('npm start uses the same Node.js options as other processes that build read models', async () => {
   const { scripts } = JSON.parse(await file('package.json')) as { scripts: Record<string, string> };
-  expect(scripts['start']).toBe(`node ${nodeOptions.join(' ')} bin/starling.js start`);
+  // Without `exec`, a SIGTERM for npm would stop only the shell between it and the server.
+  expect(scripts['start']).toBe(`exec node ${nodeOptions.join(' ')} bin/starling.js start`);
 });
