@@ -18,7 +18,11 @@ const cpuSecondsPerFile = { unit: 3, core: 15 };
 
 const globalSetup = 'test/support/postgres-template.ts';
 
+/** A timeout only ends a test that hangs. On a busy machine, a test can take three times as long as usual, and must still pass. */
+const hangTimeoutMs = 400_000;
+
 interface ProjectOptions {
+  readonly testTimeout?: number;
   readonly exclude?: readonly string[];
   readonly globalSetup?: string;
   readonly env?: Record<string, string>;
@@ -26,7 +30,7 @@ interface ProjectOptions {
   readonly sequence?: { readonly groupOrder: number };
 }
 
-const project = (name: string, include: string | string[], testTimeout: number, { exclude = [], ...rest }: ProjectOptions = {}) => ({
+const project = (name: string, include: string | string[], { exclude = [], testTimeout = hangTimeoutMs, ...rest }: ProjectOptions) => ({
   test: {
     name,
     include: [include].flat(),
@@ -55,28 +59,28 @@ export default defineConfig({
     maxWorkers: 3,
     reporters: ['default', new SkipReporter(), new TimeReporter(cpuSecondsPerFile)],
     projects: [
-      project('unit', ['test/unit/**/*.test.ts', deciders], 30_000, { exclude: [slow] }),
-      project('core', ['test/{network,api}/**/*.test.ts', quickIntegration], 120_000, { globalSetup, exclude: [deciders, slow] }),
+      project('unit', ['test/unit/**/*.test.ts', deciders], { exclude: [slow], testTimeout: 60_000 }),
+      project('core', ['test/{network,api}/**/*.test.ts', quickIntegration], { globalSetup, exclude: [deciders, slow] }),
       // Everything that no other project claims, so that no file can be forgotten.
-      project('slow', 'test/**/*.test.ts', 120_000, {
+      project('slow', 'test/**/*.test.ts', {
         globalSetup,
         exclude: ['test/{system,browser,cluster,lab}/**', 'test/{unit,network,api}/**/!(*.slow).test.ts', quickIntegration],
       }),
-      project('system', 'test/system/**/*.test.ts', 120_000, { globalSetup }),
+      project('system', 'test/system/**/*.test.ts', { globalSetup }),
       // From three cores on, a node runs as several processes by default, so the main user journeys are repeated that way.
-      project('four-cores', 'test/system/{clients,first-hour,operators,ended-sessions}.test.ts', 120_000, {
+      project('four-cores', 'test/system/{clients,first-hour,operators,ended-sessions}.test.ts', {
         globalSetup,
         env: { STARLING_CORES: '4' },
       }),
-      project('browser', 'test/browser/**/*.test.ts', 120_000, { globalSetup }),
-      project('cluster', 'test/cluster/**/*.test.ts', 120_000, {
+      project('browser', 'test/browser/**/*.test.ts', { globalSetup }),
+      project('cluster', 'test/cluster/**/*.test.ts', {
         globalSetup,
         exclude: [failover],
         maxWorkers: 2,
         sequence: { groupOrder: 1 },
       }),
-      project('failover', failover, 120_000, alone(2)),
-      project('lab', 'test/lab/**/*.test.ts', 120_000, alone(3)),
+      project('failover', failover, alone(2)),
+      project('lab', 'test/lab/**/*.test.ts', alone(3)),
     ],
   },
 });

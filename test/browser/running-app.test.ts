@@ -44,7 +44,7 @@ async function expectTexts(window: Window, selector: string, ...texts: string[])
   await expect.poll(() => window.locator(selector).allTextContents(), { timeout: 20_000 }).toEqual(texts);
 }
 
-describe.skipIf(chromium === undefined)('the running app (skipped without Chromium)', { timeout: 120_000 }, () => {
+describe.skipIf(chromium === undefined)('the running app (skipped without Chromium)', () => {
   let directory: TempDir;
   let windows: Windows;
   let app: Awaited<ReturnType<typeof startApp>>;

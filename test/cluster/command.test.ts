@@ -37,60 +37,52 @@ async function runningOf(pids: Readonly<Record<string, number>>): Promise<string
   return found.flat();
 }
 
-test(
-  'stops all child processes on Ctrl-C, immediately on a second Ctrl-C, and at the next start after kill -9',
-  { timeout: 180_000 },
-  async () => {
-    const directory = await tempDir('cluster');
-    onTestFinished(() => endOrphans(directory));
-    const first = await startCluster(directory);
-    process.kill(first.pids['actors-1']!, 'SIGSTOP');
-    first.child.kill('SIGINT');
-    await eventually(() => first.output().includes('The cluster is stopping'), 'it stops');
-    await eventually(
-      () => {
-        first.child.kill('SIGINT');
-        return first.output().includes('forced to stop');
-      },
-      'the second signal forces an exit',
-      10_000,
-      200,
-    );
-    expect(await first.ended).toBe(130);
-    // PostgreSQL keeps running, and the next start adopts it.
-    await eventually(async () => (await runningOf(first.pids)).every((name) => name === 'postgresql'), 'the processes are gone');
+test('stops all child processes on Ctrl-C, immediately on a second Ctrl-C, and at the next start after kill -9', async () => {
+  const directory = await tempDir('cluster');
+  onTestFinished(() => endOrphans(directory));
+  const first = await startCluster(directory);
+  process.kill(first.pids['actors-1']!, 'SIGSTOP');
+  first.child.kill('SIGINT');
+  await eventually(() => first.output().includes('The cluster is stopping'), 'it stops');
+  await eventually(
+    () => {
+      first.child.kill('SIGINT');
+      return first.output().includes('forced to stop');
+    },
+    'the second signal forces an exit',
+    10_000,
+    200,
+  );
+  expect(await first.ended).toBe(130);
+  // PostgreSQL keeps running, and the next start adopts it.
+  await eventually(async () => (await runningOf(first.pids)).every((name) => name === 'postgresql'), 'the processes are gone');
 
-    const second = await startCluster(directory);
-    second.child.kill('SIGKILL');
-    await second.ended;
+  const second = await startCluster(directory);
+  second.child.kill('SIGKILL');
+  await second.ended;
 
-    const third = await startCluster(directory);
-    expect(await runningOf(second.pids)).toEqual([]);
-    third.child.kill('SIGINT');
-    expect(await third.ended, third.output()).toBe(0);
-    expect(await runningOf(third.pids)).toEqual([]);
-  },
-);
+  const third = await startCluster(directory);
+  expect(await runningOf(second.pids)).toEqual([]);
+  third.child.kill('SIGINT');
+  expect(await third.ended, third.output()).toBe(0);
+  expect(await runningOf(third.pids)).toEqual([]);
+});
 
-test(
-  'runs with a single NATS server, shares images between gateways, and rejects a change to three servers',
-  { timeout: 120_000 },
-  async () => {
-    const directory = await tempDir('cluster');
-    const { child, output, ended } = launchStarling(['cluster', '--data', directory, '--nats-servers', '1', ...small.with(1, '2')]);
-    onTestFinished(() => endOrphans(directory));
-    onTestFinished(async () => void (child.kill('SIGINT') && (await ended)));
-    await eventually(() => output().includes('Ctrl-C stops it.'), 'the cluster is ready', 60_000);
-    expect(output()).not.toContain('nats-2');
-    const [, one = '', other = ''] = /Gateways +(\S+) +(\S+)/.exec(output())!;
-    const { token } = await register(one, 'ada');
-    const { post } = await postImages(other, token, [{ id: (await upload(one, token)).id }]);
-    expect((await download(post.media[0].url)).status).toBe(200);
-    child.kill('SIGINT');
-    expect(await ended, output()).toBe(0);
+test('runs with a single NATS server, shares images between gateways, and rejects a change to three servers', async () => {
+  const directory = await tempDir('cluster');
+  const { child, output, ended } = launchStarling(['cluster', '--data', directory, '--nats-servers', '1', ...small.with(1, '2')]);
+  onTestFinished(() => endOrphans(directory));
+  onTestFinished(async () => void (child.kill('SIGINT') && (await ended)));
+  await eventually(() => output().includes('Ctrl-C stops it.'), 'the cluster is ready', 60_000);
+  expect(output()).not.toContain('nats-2');
+  const [, one = '', other = ''] = /Gateways +(\S+) +(\S+)/.exec(output())!;
+  const { token } = await register(one, 'ada');
+  const { post } = await postImages(other, token, [{ id: (await upload(one, token)).id }]);
+  expect((await download(post.media[0].url)).status).toBe(200);
+  child.kill('SIGINT');
+  expect(await ended, output()).toBe(0);
 
-    const three = await runStarling(['cluster', '--data', directory, '--nats-servers', '3', ...small]);
-    expect(three.exitCode).toBe(2);
-    expect(three.output).toContain(`--nats-servers: the cluster in ${directory} was created with 1, which cannot be changed`);
-  },
-);
+  const three = await runStarling(['cluster', '--data', directory, '--nats-servers', '3', ...small]);
+  expect(three.exitCode).toBe(2);
+  expect(three.output).toContain(`--nats-servers: the cluster in ${directory} was created with 1, which cannot be changed`);
+});

@@ -39,7 +39,7 @@ beforeAll(async () => {
   };
   erasing = await startErasingNode({ dataDirectory: join(folder.path, 'erasing'), env });
   other = await startErasingNode({ dataDirectory: join(folder.path, 'other'), env });
-}, 240_000);
+});
 
 afterAll(async () => {
   await Promise.all([erasing?.remove(), other?.remove()]);
@@ -68,7 +68,7 @@ async function waitUntilPossible(): Promise<void> {
   await eventually(() => hasNoObstacle().then(() => true), 'an erasure can start', 90_000, 500);
 }
 
-describe('an erasure on replicated JetStream', { timeout: 300_000 }, () => {
+describe('an erasure on replicated JetStream', () => {
   test('is completed by another node after kill -9 in the main phases', async () => {
     const scenario = await begin();
     for (const phase of ['copying the log', 'switching to the copy', 'deleting the old log']) {

@@ -7,7 +7,7 @@ import { startStarling } from '../support/starling-process.ts';
 import { ensureSiteKey } from '../../src/platform/disk/site-key-file.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 
-test('an erasure under load leaves no deleted content in the files of any node or replica', { timeout: 400_000 }, async () => {
+test('an erasure under load leaves no deleted content in the files of any node or replica', async () => {
   const services = await startSiteServices();
   const cluster = await startCluster({ gateways: 1, actors: 2, projections: 1, 'nats-servers': 3 }, services.env);
   onTestFinished(async () => void (await cluster.stop()));

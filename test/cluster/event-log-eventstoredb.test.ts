@@ -1,4 +1,4 @@
-import { describe, vi } from 'vitest';
+import { describe } from 'vitest';
 import { systemClock } from '../../src/platform/clock.ts';
 import { openEventStoreDbLog } from '../../src/events/eventstoredb/log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
@@ -7,9 +7,6 @@ import { startEsdbDouble } from '../support/esdb-protocol-double/server.ts';
 import { eventLogContract } from '../contracts/event-log-contract.ts';
 import type { LogUnderTest } from '../contracts/event-log-contract.ts';
 import { eventTypes } from '../../src/network/events.ts';
-
-// The client and server share this process, and each event crosses a socket, which is slow on a busy machine.
-vi.setConfig({ testTimeout: 120_000 });
 
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
 

@@ -92,7 +92,7 @@ describe('an append to EventStoreDB', () => {
     double.always = undefined;
   });
 
-  it("goes to the new leader within seconds after the old leader's machine becomes unreachable", { timeout: 60_000 }, async () => {
+  it("goes to the new leader within seconds after the old leader's machine becomes unreachable", async () => {
     const next = await start(double.store);
     const wire = await startCuttableProxy({ host: '127.0.0.1', port: double.port });
     onTestFinished(() => wire.close());
@@ -245,7 +245,7 @@ describe('an append to EventStoreDB', () => {
 });
 
 describe('a subscription to EventStoreDB', () => {
-  it('resumes after each disconnect without gaps or duplicates', { timeout: 120_000 }, async () => {
+  it('resumes after each disconnect without gaps or duplicates', async () => {
     const log = await open();
     const { seen, following } = subscribe(log);
     let head: ExpectedVersion = 'no-stream';
@@ -301,7 +301,7 @@ describe('a subscription to EventStoreDB', () => {
     await eventually(() => double.openReads === 0, 'nothing is open on the server');
   });
 
-  it('that is not consumed blocks neither appends nor other subscriptions', { timeout: 120_000 }, async () => {
+  it('that is not consumed blocks neither appends nor other subscriptions', async () => {
     const log = await open();
     const big = 'x'.repeat(limits.postBytesMax);
     const slow = log.subscribe('start', controller.signal)[Symbol.asyncIterator]();
@@ -439,7 +439,7 @@ describe('a log in EventStoreDB', () => {
     await leaks.expectNone();
   });
 
-  it('neither loses nor duplicates commits when the server restarts under load', { timeout: 120_000 }, async () => {
+  it('neither loses nor duplicates commits when the server restarts under load', async () => {
     const log = await open();
     const { seen } = subscribe(log);
     const acknowledged: StreamHead[] = [];

@@ -43,4 +43,4 @@ test('actors need no extension, and a running gateway without it refuses posts u
   await extended.stop();
   expect(await remove()).toEqual({ exitCode: 0, output: expect.stringContaining('Dropped the tables') });
   await eventually(() => atPlain.post('Casino'), 'the gateway accepts posts again');
-}, 240_000);
+});

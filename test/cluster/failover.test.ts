@@ -50,7 +50,7 @@ beforeAll(async () => {
   running = { cluster, load, cut, bare: await startLeaderProbe(cluster.natsUrls, 'starling') };
   cleanups.push(() => running.bare.stop());
   await eventually(() => load.answered() > 100, 'the load runs', 60_000);
-}, 180_000);
+});
 
 afterAll(async () => {
   // Run every cleanup even if one fails, because a leftover cluster would run forever.
@@ -58,7 +58,7 @@ afterAll(async () => {
   for (const close of cleanups.toReversed()) await close().catch((cause: unknown) => failures.push(cause));
   console.log(`STARLING_SEED=${seed}; longest waits for a response:\n${waitReport.join('\n')}`);
   if (failures.length > 0) throw new AggregateError(failures, 'not everything could be stopped');
-}, 120_000);
+});
 
 /** Injects a fault, keeps the load running until latency is back to normal, and records how long clients waited. */
 async function survive(
@@ -207,7 +207,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     ]);
   });
 
-  test.each(['actors-1', 'projections-1', 'projections-2', 'gateway-1'])('kill -9 of %s', { timeout: 120_000 }, async (name) => {
+  test.each(['actors-1', 'projections-1', 'projections-2', 'gateway-1'])('kill -9 of %s', async (name) => {
     const { cluster } = running;
     const before = cluster.pidOf(name);
     const { waitedMs } = await survive(`kill -9 of ${name}`, () => cluster.kill(name), 4_000);
@@ -215,7 +215,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     await cluster.restarted(name, before);
   });
 
-  test('kill -9 of the NATS server that leads the log', { timeout: 180_000 }, async () => {
+  test('kill -9 of the NATS server that leads the log', async () => {
     const { cluster, bare } = running;
     const leader = await bare.leader();
     const before = cluster.pidOf(leader);
@@ -224,21 +224,17 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     await cluster.restarted(leader, before);
   });
 
-  test.runIf(natsServers > 1)(
-    'kill -9 of a NATS server that does not lead the log, to which nodes are connected',
-    { timeout: 180_000 },
-    async () => {
-      const { cluster, bare } = running;
-      const leader = await bare.leader();
-      const follower = ['nats-1', 'nats-2', 'nats-3'].find((name) => name !== leader)!;
-      const before = cluster.pidOf(follower);
-      const { waitedMs } = await survive(`kill -9 of ${follower}, which does not lead`, () => cluster.kill(follower));
-      expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
-      await cluster.restarted(follower, before);
-    },
-  );
+  test.runIf(natsServers > 1)('kill -9 of a NATS server that does not lead the log, to which nodes are connected', async () => {
+    const { cluster, bare } = running;
+    const leader = await bare.leader();
+    const follower = ['nats-1', 'nats-2', 'nats-3'].find((name) => name !== leader)!;
+    const before = cluster.pidOf(follower);
+    const { waitedMs } = await survive(`kill -9 of ${follower}, which does not lead`, () => cluster.kill(follower));
+    expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
+    await cluster.restarted(follower, before);
+  });
 
-  test.runIf(natsServers > 1)('the NATS leader freezes, and status reports it', { timeout: 180_000 }, async () => {
+  test.runIf(natsServers > 1)('the NATS leader freezes, and status reports it', async () => {
     const { cluster, bare } = running;
     const leader = await bare.leader();
     const { waitedMs, bareMs } = await survive(`SIGSTOP of ${leader}, the leader`, async () => {
@@ -256,7 +252,6 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
 
   test.runIf(natsServers > 1)(
     'two of three NATS servers freeze: commands get a response before clients time out, and soon fail fast',
-    { timeout: 180_000 },
     async () => {
       const { cluster, bare } = running;
       const { token } = await register(cluster.url, `hurried_${seed}`);
@@ -280,12 +275,12 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     },
   );
 
-  test('kill -9 of PostgreSQL', { timeout: 120_000 }, async () => {
+  test('kill -9 of PostgreSQL', async () => {
     const { cluster } = running;
     await survive('kill -9 of PostgreSQL', () => cluster.kill('postgresql'));
   });
 
-  test('an actor node freezes while its shards move, and then resumes', { timeout: 120_000 }, async () => {
+  test('an actor node freezes while its shards move, and then resumes', async () => {
     const { cluster, load } = running;
     const { waitedMs } = await survive('SIGSTOP of actors-2', async () => {
       cluster.signal('actors-2', 'SIGSTOP');
@@ -297,16 +292,12 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
   });
 
-  test.each(['to-server', 'to-client', 'both'] as const)(
-    'a network partition between an actor node and NATS: %s',
-    { timeout: 120_000 },
-    async (direction) => {
-      const { waitedMs } = await survivePartition(`network cut ${direction}`, ['actors'], direction);
-      expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
-    },
-  );
+  test.each(['to-server', 'to-client', 'both'] as const)('a network partition between an actor node and NATS: %s', async (direction) => {
+    const { waitedMs } = await survivePartition(`network cut ${direction}`, ['actors'], direction);
+    expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
+  });
 
-  test('a network partition between an active projection node and NATS', { timeout: 180_000 }, async () => {
+  test('a network partition between an active projection node and NATS', async () => {
     const { cluster } = running;
     const name = 'network cut of an active projection node';
     const { waitedMs } = await survivePartition(name, ['start', '--roles', 'projections'], 'both', async (node) => {
@@ -319,7 +310,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
   });
 
-  test('a network partition between a gateway and NATS', { timeout: 180_000 }, async () => {
+  test('a network partition between a gateway and NATS', async () => {
     const { cluster } = running;
     const { hostname: host, port } = new URL(cluster.natsUrls[0]!);
     const proxy = await startCuttableProxy({ host, port: Number(port) });
@@ -361,7 +352,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     }
   });
 
-  test('nodes repeatedly join and leave', { timeout: 240_000 }, async () => {
+  test('nodes repeatedly join and leave', async () => {
     const { cluster } = running;
     const { waitedMs } = await survive('nodes join and leave', async () => {
       const nodes: ReturnType<typeof launchStarling>[] = [];
@@ -384,7 +375,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
   });
 
-  describe.runIf(soakMinutes > 0)('storms', { timeout: 300_000 }, () => {
+  describe.runIf(soakMinutes > 0)('storms', () => {
     test.runIf(natsServers > 1)('two leaders of the log fall silent in a row: all authors post again within 10 s', async () => {
       const { bare } = running;
       const injectFault = async () => {
@@ -410,7 +401,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     });
   });
 
-  test('a random sequence of kills', { timeout: 240_000 + soakMinutes * 120_000 }, async () => {
+  test('a random sequence of kills', { timeout: 400_000 + soakMinutes * 120_000 }, async () => {
     const { cluster } = running;
     const random = seededRandom(seed);
     const names = [
@@ -433,7 +424,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     }
   });
 
-  test('after all faults, nothing is missing, duplicated or out of order', { timeout: 180_000 }, async () => {
+  test('after all faults, nothing is missing, duplicated or out of order', async () => {
     const { cluster, load, cut } = running;
     for (const each of [load, cut]) {
       await each.finish().catch((cause: unknown) => {
@@ -454,7 +445,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     console.log(`${responses.length} responses, ${loads.flatMap((each) => each.pushRecords()).length} subscription records\n${output}`);
   });
 
-  test("after all faults, the gateways' in-memory home timelines match PostgreSQL", { timeout: 120_000 }, async () => {
+  test("after all faults, the gateways' in-memory home timelines match PostgreSQL", async () => {
     const { cluster } = running;
     const uncached = await startStarling({
       dataDirectory: await tempDir('gateway'),

@@ -45,7 +45,7 @@ async function expectSound(args: readonly string[], env = {}): Promise<void> {
   expect(exitCode, output).toBe(0);
 }
 
-test.skipIf(!hasSnac)('a conversation with snac2', { timeout: 300_000 }, async () => {
+test.skipIf(!hasSnac)('a conversation with snac2', async () => {
   const snac = await startSnac(snacOrigin);
   onTestFinished(() => snac.stop());
   await snac.command('follow', `${origin}/users/ada`);
@@ -86,7 +86,7 @@ test.skipIf(!hasSnac)('a conversation with snac2', { timeout: 300_000 }, async (
   await expectSound([], cluster.env);
 });
 
-test('a conversation with another Starling', { timeout: 300_000 }, async () => {
+test('a conversation with another Starling', async () => {
   const directory = await createTempDir('federation');
   onTestFinished(() => directory.remove());
   const other = await startStarling({ dataDirectory: directory.path, args: [...federationArgs(otherOrigin, [origin]), '--cores', '4'] });

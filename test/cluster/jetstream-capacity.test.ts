@@ -61,7 +61,7 @@ async function fill(log: EventLog, commit = large): Promise<{ readonly head: Exp
   }
 }
 
-it('warns before a log reaches max_bytes, and then rejects appends but still serves reads', { timeout: 60_000 }, async () => {
+it('warns before a log reaches max_bytes, and then rejects appends but still serves reads', async () => {
   const { nats, warnings, open } = await setUp('', true);
   await (await open()).close();
   await edit(nats.url, { max_bytes: 2_000_000 });
@@ -89,14 +89,14 @@ it('rejects a log that drops old messages when it reaches max_bytes', async () =
   await expect(open()).rejects.toThrow('is configured to drop old messages');
 });
 
-it('names max_file_store when a server has reached it', { timeout: 60_000 }, async () => {
+it('names max_file_store when a server has reached it', async () => {
   const { nats, open } = await setUp('');
   await nats.restart({ config: `jetstream { store_dir: "${nats.store}", max_file_store: 2MB }` });
   const { error } = await fill(await open());
   expect(error).toMatchObject({ code: 'LOG_UNAVAILABLE', message: expect.stringContaining('max_file_store') });
 });
 
-it('names max_store when the account is full', { timeout: 60_000 }, async () => {
+it('names max_store when the account is full', async () => {
   const { nats, open } = await setUp('accounts { A { users: [{ user: a, password: a }], jetstream: { max_store: 2000000 } } }', true);
   const { error } = await fill(await open(nats.url.replace('nats://', 'nats://a:a@')));
   expect(error).toMatchObject({ code: 'LOG_UNAVAILABLE', message: expect.stringContaining('max_store of the NATS account') });

@@ -26,7 +26,7 @@ async function expectErased(nats: NatsCluster): Promise<void> {
 
 const allowUnavailable = (error: unknown) => expect(error).toBeInstanceOf(LogUnavailable);
 
-describe('a runner that stops', { timeout: 120_000 }, () => {
+describe('a runner that stops', () => {
   let nats: NatsCluster;
   beforeAll(async () => {
     nats = await startNatsCluster();
@@ -63,7 +63,7 @@ describe('a runner that stops', { timeout: 120_000 }, () => {
   );
 });
 
-describe('a NATS server that fails', { timeout: 180_000 }, () => {
+describe('a NATS server that fails', () => {
   async function setUp(options: Parameters<typeof startNatsCluster>[1] = {}) {
     const nats = await startNatsCluster(3, options);
     onTestFinished(() => nats.remove());

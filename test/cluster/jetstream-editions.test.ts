@@ -145,7 +145,7 @@ it('needs only the documented permissions', async () => {
   expect(await appendPost(log, 0, 'new')).toMatchObject({ version: 1 });
 });
 
-it("keeps the operator's settings, including those that change during the copy", { timeout: 90_000 }, async () => {
+it("keeps the operator's settings, including those that change during the copy", async () => {
   const nats = await startNatsCluster();
   onTestFinished(() => nats.remove());
   const { space, streams, open } = await setUp(nats.urls);
@@ -169,7 +169,7 @@ describe('no empty log replaces the first stream', () => {
     expect(await editionNames()).not.toContain(natsStreamOf(space));
   });
 
-  it.for(['0.1.0', '0.2.0'] as const)('if a node of version %s starts', { timeout: 240_000 }, async (release, { skip }) => {
+  it.for(['0.1.0', '0.2.0'] as const)('if a node of version %s starts', async (release, { skip }) => {
     const released = await releasedProgram(release);
     if ('missing' in released) return skip(released.missing);
     const { log, space, editions, editionNames } = await setUp();

@@ -120,7 +120,7 @@ function expectIntact(seen: readonly RecordedCommit[], streams: number, each: nu
   for (const text of refused) expect(places.has(text)).toBe(false);
 }
 
-it('loses no acknowledged commit when the leader is killed repeatedly', { timeout: 180_000 }, async () => {
+it('loses no acknowledged commit when the leader is killed repeatedly', async () => {
   const nats = await cluster();
   const log = await open(nats.urls, 3);
   const seen = collectCommits(log);
@@ -136,7 +136,7 @@ it('loses no acknowledged commit when the leader is killed repeatedly', { timeou
   expectIntact(seen, streams, each, outcomes);
 });
 
-it('never returns a stale head from a partitioned leader', { timeout: 120_000 }, async () => {
+it('never returns a stale head from a partitioned leader', async () => {
   const nats = await cluster({ cuttable: true });
   const setUp = await open(nats.urls, 3);
   const first = await setUp.append(streamOf(1), 'no-stream', commitOf('first'));
@@ -173,7 +173,7 @@ it('never returns a stale head from a partitioned leader', { timeout: 120_000 },
   for (const head of heads) expect(head).toEqual(second);
 });
 
-it('reads streams and heads while one of three servers is frozen', { timeout: 60_000 }, async () => {
+it('reads streams and heads while one of three servers is frozen', async () => {
   const nats = await cluster();
   const log = await open(nats.urls.slice(0, 1), 3);
   let head: ExpectedVersion = 'no-stream';
@@ -190,7 +190,7 @@ it('reads streams and heads while one of three servers is frozen', { timeout: 60
   for (let n = 0; n < 5; n += 1) expect(await eventually(() => log.head(streamOf(1)), 'an answer', 20_000)).toEqual(head);
 });
 
-it('skips the leader check when a stale head is allowed', { timeout: 60_000 }, async () => {
+it('skips the leader check when a stale head is allowed', async () => {
   const nats = await cluster();
   const log = await open(nats.urls, 3);
   const head = await log.append(streamOf(1), 'no-stream', commitOf('first'));
@@ -205,7 +205,7 @@ it('skips the leader check when a stale head is allowed', { timeout: 60_000 }, a
   await eventually(() => leaderChecks > 0, 'the leader check was requested');
 });
 
-it('resumes appends, subscriptions and reads after a server restart', { timeout: 60_000 }, async () => {
+it('resumes appends, subscriptions and reads after a server restart', async () => {
   const nats = await server();
   const log = await open([nats.url], 1);
   const seen = collectCommits(log);
@@ -233,7 +233,7 @@ it('fails in-flight appends immediately on a disconnect, and rejects operations 
   await expect(log.head(streamOf(1))).rejects.toThrow(LogUnavailable);
 });
 
-it('recreates a deleted or stalled consumer, and delivers every commit once', { timeout: 60_000 }, async () => {
+it('recreates a deleted or stalled consumer, and delivers every commit once', async () => {
   const nats = await cluster();
   // Connect to the first server, so that another one can be frozen.
   const log = await open(nats.urls.slice(0, 1), 3);

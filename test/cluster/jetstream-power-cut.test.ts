@@ -57,7 +57,7 @@ async function recreateReplicas(nats: NatsCluster): Promise<void> {
 it(
   'rejects a log whose replicas diverged in a power failure, until they are recreated from the leader',
   // Occasionally the two servers elect no leader after the simulated failure, so the replicas cannot diverge.
-  { timeout: 180_000, retry: { count: 1, condition: /the two others go on/ } },
+  { retry: { count: 1, condition: /the two others go on/ } },
   async () => {
     const nats = await startNatsCluster();
     onTestFinished(() => nats.remove());

@@ -109,7 +109,7 @@ test('reads the bucket of an earlier version, and refuses saves for it once it i
   await expect.poll(() => findMarkers([server.store], [secret])).toEqual({});
 });
 
-test('erases all replicas, and fences a node that missed the erasure', { timeout: 90_000 }, async () => {
+test('erases all replicas, and fences a node that missed the erasure', async () => {
   const cluster = await startNatsCluster();
   cleanups.push(() => cluster.remove());
   const stores = await Promise.all(cluster.servers.map((server) => openStore(server, 'test', 3)));

@@ -92,7 +92,7 @@ async function expectFastFailover(what: string, done: Promise<unknown>): Promise
   expectTiming(tookMs).toBeLessThan(failoverMsMax);
 }
 
-test('a lease holder that freezes inside a transaction is replaced, and its late write is rejected', { timeout: 90_000 }, async () => {
+test('a lease holder that freezes inside a transaction is replaced, and its late write is rejected', async () => {
   await using nodes = await startTwoNodes();
   const { writer, first, second } = nodes;
   first.child.kill('SIGUSR2');
@@ -109,7 +109,7 @@ test('a lease holder that freezes inside a transaction is replaced, and its late
   expect(await nodes.status()).toMatchObject({ heldBy: 'second', lagEvents: 0, stoppedBy: null, position: { commit: 3 } });
 });
 
-test('a lease holder that is killed is replaced', { timeout: 90_000 }, async () => {
+test('a lease holder that is killed is replaced', async () => {
   await using nodes = await startTwoNodes();
   const { writer, first, second } = nodes;
   first.child.kill('SIGKILL');
@@ -119,7 +119,7 @@ test('a lease holder that is killed is replaced', { timeout: 90_000 }, async () 
   expect(await nodes.posts()).toBe(1);
 });
 
-test('a lease holder hands over on SIGTERM', { timeout: 90_000 }, async () => {
+test('a lease holder hands over on SIGTERM', async () => {
   await using nodes = await startTwoNodes();
   nodes.first.child.kill('SIGTERM');
   await expectFastFailover('received SIGTERM', nodes.second.waitForOutput('leads at 1'));

@@ -21,7 +21,7 @@ async function lastSequenceOf({ url }: NatsServer): Promise<number> {
   return state.last_seq;
 }
 
-test('rejects commands and is not ready while the newest part of the log is missing', { timeout: 120_000 }, async () => {
+test('rejects commands and is not ready while the newest part of the log is missing', async () => {
   const nats = await startNatsServer({ jetStream: true });
   onTestFinished(() => nats.remove());
   const dataDirectory = await freshData('end');

@@ -31,7 +31,7 @@ beforeAll(async () => {
   [folder, nats, postgres] = await Promise.all([createTempDir('move'), startNatsCluster(), startTestPostgres()]);
   const node = await startStarling({ dataDirectory: await createFreshData(at('data')) });
   site = await fillSmallSite(node.url, at('data')).finally(() => node.stop());
-}, 120_000);
+});
 
 afterAll(async () => {
   await Promise.all([nats.remove(), postgres.stop(), endOrphans(folder.path)]);

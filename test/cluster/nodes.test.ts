@@ -99,7 +99,7 @@ const memberIds = (node: { membership: { members(): readonly { id: string }[] } 
     .map(({ id }) => id)
     .toSorted();
 
-test('routes every command to its shard owner while nodes join and leave', { timeout: 60_000 }, async () => {
+test('routes every command to its shard owner while nodes join and leave', async () => {
   const { log, start, userOf, registerCommand } = await startCluster();
   const first = await start('a');
   let sent = 0;
@@ -137,7 +137,7 @@ test('two clusters on one NATS do not see each other', async () => {
   expect([memberIds(one), memberIds(other)]).toEqual([['a'], ['b']]);
 });
 
-test('uses new events and commands only once every node supports them', { timeout: 60_000 }, async () => {
+test('uses new events and commands only once every node supports them', async () => {
   const { log, start, userOf, registerCommand, nameOn } = await startCluster();
   const newer = await start('young', nextVersion);
   await eventually(

@@ -60,7 +60,7 @@ async function startNodes() {
 }
 
 // A gateway would not send to a node that it considers dead. This test does, with long deadlines, before, while and after the node resumes.
-test('an actor node that was frozen during a failover never replies from stale state', { timeout: 120_000 }, async () => {
+test('an actor node that was frozen during a failover never replies from stale state', async () => {
   const { transport, membership, log, nodes, commands } = await startNodes();
   const owner = (userId: UserId) => nodes.find(({ id }) => membership.ownerOf(shardOf(userId))?.id === id);
   await eventually(() => new Set(Array.from({ length: 256 }, (_, shard) => membership.ownerOf(shard)?.id)).size === 2, 'both serve users');

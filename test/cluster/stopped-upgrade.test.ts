@@ -33,7 +33,7 @@ async function readAccount(url: string, token: string): Promise<unknown> {
   return withoutKeywordIds({ ...(await gql(url, query, {}, token)), ...(await readSettings(url, token)) });
 }
 
-test('a cluster of 0.2.0 cannot be joined, and keeps its data when it is stopped and upgraded', { timeout: 300_000 }, async ({ skip }) => {
+test('a cluster of 0.2.0 cannot be joined, and keeps its data when it is stopped and upgraded', async ({ skip }) => {
   const released = await releasedProgram('0.2.0');
   if ('missing' in released) return skip(released.missing);
   const [nats, postgres, smtp] = await Promise.all([startNatsServer({ jetStream: true }), startTestPostgres(), startSmtpServer()]);

@@ -15,7 +15,7 @@ let postgres: TestPostgres;
 let collector: TraceCollector;
 beforeAll(async () => {
   [nats, postgres, collector] = await Promise.all([startNatsServer({ jetStream: true }), startTestPostgres(), startTraceCollector()]);
-}, 300_000);
+});
 afterAll(() => Promise.all([nats?.remove(), postgres?.stop(), collector?.stop()]));
 
 /** Starts one node for each role. */

@@ -44,7 +44,7 @@ const followersOfAda = 'query ($atLeast: Position) { user(handle: "ada", atLeast
 const post = 'mutation ($input: CreatePostInput!) { createPost(input: $input) { post { id } position userErrors { code } } }';
 
 // The next version is simulated by patching the current program when it starts.
-test('during a rolling upgrade, no node receives anything that it cannot read', { timeout: 180_000 }, async () => {
+test('during a rolling upgrade, no node receives anything that it cannot read', async () => {
   const env = await startServers();
   const oldGateway = await startGateway(env);
   const stopOldActors = await startActors(env);

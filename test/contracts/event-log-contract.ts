@@ -121,40 +121,36 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
         expect(versionsOf(await readAll(log, streamA))).toEqual(numbersTo(40));
       });
 
-      it(
-        'acknowledges no version twice when two writers race, and subscribers see exactly what was acknowledged',
-        { timeout: 120_000 },
-        async () => {
-          const logs = [log, (await fixture.another?.()) ?? log];
-          const streams = numbersTo(16).map(streamOf);
-          const acknowledged: [commit: number, stream: StreamName, version: number, text: string][] = [];
-          const race = async (writer: EventLog, stream: StreamName, writerNumber: number) => {
-            let head: ExpectedVersion = 'no-stream';
-            for (let n = 0; acknowledged.length < raceAppends; n += 1) {
-              const text = `${writerNumber} ${n}`;
-              try {
-                head = await writer.append(stream, head, commitOf(1, text));
-                acknowledged.push([head.position.commit, stream, head.version, text]);
-              } catch (error) {
-                expect(error).toBeInstanceOf(WrongExpectedVersion);
-                head = await writer.head(stream);
-              }
+      it('acknowledges no version twice when two writers race, and subscribers see exactly what was acknowledged', async () => {
+        const logs = [log, (await fixture.another?.()) ?? log];
+        const streams = numbersTo(16).map(streamOf);
+        const acknowledged: [commit: number, stream: StreamName, version: number, text: string][] = [];
+        const race = async (writer: EventLog, stream: StreamName, writerNumber: number) => {
+          let head: ExpectedVersion = 'no-stream';
+          for (let n = 0; acknowledged.length < raceAppends; n += 1) {
+            const text = `${writerNumber} ${n}`;
+            try {
+              head = await writer.append(stream, head, commitOf(1, text));
+              acknowledged.push([head.position.commit, stream, head.version, text]);
+            } catch (error) {
+              expect(error).toBeInstanceOf(WrongExpectedVersion);
+              head = await writer.head(stream);
             }
-          };
-          await Promise.all(streams.flatMap((stream) => logs.map((writer, number) => race(writer, stream, number))));
-          acknowledged.sort(([a], [b]) => a - b);
-          const reported = await firstOf(log, acknowledged.length);
-          expect((await log.tail())?.position.commit).toBe(reported.at(-1)?.commit);
-          expect(
-            reported.map(({ commit, stream, firstVersion, events: [event] }) => [commit, stream, firstVersion, textOf(event)]),
-          ).toEqual(acknowledged);
-          for (const stream of streams) {
-            const commits = await readAll(log, stream);
-            expect(versionsOf(commits)).toEqual(numbersTo(commits.length));
-            for (const [at, commit] of commits.entries()) expect(commit.predecessor).toBe(commits[at - 1]?.commit ?? null);
           }
-        },
-      );
+        };
+        await Promise.all(streams.flatMap((stream) => logs.map((writer, number) => race(writer, stream, number))));
+        acknowledged.sort(([a], [b]) => a - b);
+        const reported = await firstOf(log, acknowledged.length);
+        expect((await log.tail())?.position.commit).toBe(reported.at(-1)?.commit);
+        expect(reported.map(({ commit, stream, firstVersion, events: [event] }) => [commit, stream, firstVersion, textOf(event)])).toEqual(
+          acknowledged,
+        );
+        for (const stream of streams) {
+          const commits = await readAll(log, stream);
+          expect(versionsOf(commits)).toEqual(numbersTo(commits.length));
+          for (const [at, commit] of commits.entries()) expect(commit.predecessor).toBe(commits[at - 1]?.commit ?? null);
+        }
+      });
     });
 
     it('implements appendAll only if its capabilities say so', () => {

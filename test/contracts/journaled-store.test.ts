@@ -122,7 +122,7 @@ const digestsOf = (stored: readonly Uint8Array[]) => stored.map((bytes) => hash(
 const numbersOf = (stored: readonly Uint8Array[]) => stored.map((bytes, index) => decodeStored(index + 1, bytes, eventTypes).commit);
 
 describe('a journaled store', () => {
-  it('loses no acknowledged commit across any sequence of writes, failures and crashes', { timeout: 120_000 }, async () => {
+  it('loses no acknowledged commit across any sequence of writes, failures and crashes', async () => {
     const half = journalAreaBytes / 2;
     const size = fc.oneof(fc.integer({ min: 0, max: 9_000 }), fc.constantFrom(half / 2, half - 1_000, half, 3 * half));
     const step = fc.oneof(

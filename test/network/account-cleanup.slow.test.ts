@@ -83,18 +83,14 @@ async function writeHistory(writer: Writer, steps: number) {
   return writer.register(userCount);
 }
 
-test(
-  `deleting an account removes all its rows and counts, both live and in a replay (STARLING_SEED=${seed})`,
-  { timeout: 120_000 },
-  async () => {
-    const writer = createWriter();
-    const projected = await postgres.project(writer.log);
-    await projected.reach(await writeHistory(writer, 1_500));
-    await expectConsistent(writer, projected);
-  },
-);
+test(`deleting an account removes all its rows and counts, both live and in a replay (STARLING_SEED=${seed})`, async () => {
+  const writer = createWriter();
+  const projected = await postgres.project(writer.log);
+  await projected.reach(await writeHistory(writer, 1_500));
+  await expectConsistent(writer, projected);
+});
 
-test('the reactions to a popular post are deleted in small batches', { timeout: 120_000 }, async () => {
+test('the reactions to a popular post are deleted in small batches', async () => {
   const writer = createWriter();
   const [count, famous] = [250, 0];
   await writer.register(famous);
@@ -130,7 +126,7 @@ test('the reactions to a popular post are deleted in small batches', { timeout: 
   expect(before).toBe(0);
 });
 
-test('a large deleted account is hidden immediately, and its cleanup does not block other writes', { timeout: 120_000 }, async () => {
+test('a large deleted account is hidden immediately, and its cleanup does not block other writes', async () => {
   const writer = createWriter();
   const [count, famous] = [3_000, 0];
   for (let user = 0; user <= count; user += 1) await writer.register(user);

@@ -174,7 +174,7 @@ describe('login', () => {
     expect((await logIn('phoned')).errors).toMatchObject([{ extensions: { code: 'RATE_LIMITED' } }]);
   });
 
-  test('accepts 150 concurrent logins from one IP address without locking anyone out', { timeout: 120_000 }, async () => {
+  test('accepts 150 concurrent logins from one IP address without locking anyone out', async () => {
     await system.register('teacher');
     const logIn = () => system.request(loginDocument, { input: { handle: 'teacher', password: 'correct horse' } });
     const responses = await Promise.all(Array.from({ length: 150 }, logIn));

@@ -114,7 +114,7 @@ test('data from every feature stays consistent through a backup, a restore and l
     async () => (await sql('select from starling.invitations')).length === 0,
     'the cleanup job deletes the expired invitation',
   );
-}, 90_000);
+});
 
 async function inspect(system: WholeSystem, token: string | undefined) {
   await system.caughtUp();

@@ -24,5 +24,5 @@ test(
     const replayed = await system.runJob({ job: 'replay', arguments: {} }, quiet);
     expect(replayed).toMatchObject({ projections: [{ outcome: 'equal' }, { outcome: 'equal' }, { outcome: 'equal' }] });
   },
-  operations * 400 + 60_000,
+  operations * 400 + 400_000,
 );

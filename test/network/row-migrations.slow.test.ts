@@ -194,4 +194,4 @@ test('new and migrated settings survive the loss of the database, including thos
   await expect
     .poll(() => gql(url, retry, {}, fay.token), patient)
     .toEqual({ launchTracker: { tracker: { id: users[0].trackerId, amount: 1 } } });
-}, 120_000);
+});

@@ -14,7 +14,7 @@ afterEach(() => {
 
 test(
   `acknowledged commands take effect exactly once under faults, and every command gets a reply after the faults end: seeds from ${seeds[0]}`,
-  { timeout: 120_000 + 1_000 * seeds.length },
+  { timeout: 400_000 + 1_000 * seeds.length },
   async () => {
     await allPass('test/simulation/actors.test.ts', seeds, (seed) => simulate(seed));
   },

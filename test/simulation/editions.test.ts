@@ -14,7 +14,7 @@ afterEach(() => {
 
 test(
   `switching editions under crashes loses no commit and restores no erased text: seeds from ${seeds[0]}`,
-  { timeout: 120_000 + 1_000 * seeds.length },
+  { timeout: 400_000 + 1_000 * seeds.length },
   () => allPass('test/simulation/editions.test.ts', seeds, simulateEditions),
 );
 

@@ -51,7 +51,7 @@ test(`returns the same responses as graphql-js for ${written.length} fixed opera
 const seeds = seedsToRun(200);
 test(
   `returns the same responses as graphql-js for random operations: seeds from ${seeds[0]}`,
-  { timeout: 120_000 + 1_000 * seeds.length },
+  { timeout: 400_000 + 1_000 * seeds.length },
   async () => {
     let tried = 0;
     const tooComplex: number[] = [];

@@ -14,7 +14,7 @@ afterEach(() => {
 
 test(
   `acknowledged commands take effect exactly once under node, network and clock faults, views converge, and a dead node is replaced: seeds from ${seeds[0]}`,
-  { timeout: 120_000 + 1_000 * seeds.length },
+  { timeout: 400_000 + 1_000 * seeds.length },
   async () => {
     await allPass('test/simulation/nodes.test.ts', seeds, (seed) => simulateCluster(seed));
   },

@@ -10,8 +10,6 @@ import { neutralEnvironment } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
-const timeout = 180_000;
-
 /** Starts the benchmark, and waits until its output contains `text`. */
 async function runUntil(text: string, ...scenarios: readonly string[]) {
   const [temporary, out] = [await tempDir('bench'), await tempDir('bench-out')];
@@ -25,7 +23,7 @@ async function runUntil(text: string, ...scenarios: readonly string[]) {
   });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (chunk: string) => (output += chunk));
-  await eventually(() => output.includes(text) || child.exitCode !== null, text, timeout);
+  await eventually(() => output.includes(text) || child.exitCode !== null, text, 180_000);
   const started = descendantsOf(child.pid!);
   expect(
     started.map(({ name }) => name),
@@ -51,7 +49,7 @@ test.each([
   ['SIGINT', 130, 'redis-server', 'peers', 'peers: plain-sql'],
   ['SIGTERM', 143, 'nats-server', 'cluster', 'cluster: one actor node'],
   ['SIGHUP', 129, 'postgres', 'home', 'import took'],
-] as const)('on %s, exits with %i, stops %s and keeps the results so far', { timeout }, async (signal, code, server, scenario, text) => {
+] as const)('on %s, exits with %i, stops %s and keeps the results so far', async (signal, code, server, scenario, text) => {
   const run = await runUntil(text, 'import', scenario);
   expect(run.started.map(({ name }) => name)).toContain(server);
   run.child.kill(signal);
@@ -60,13 +58,13 @@ test.each([
   expect(await run.savedScenarios()).toContain('import');
 });
 
-test('stops all servers when its output is closed', { timeout }, async () => {
+test('stops all servers when its output is closed', async () => {
   const run = await runUntil('import took', 'import', 'search', 'posts');
   run.child.stdout.destroy();
   await run.expectCleanExit(141);
 });
 
-test('continues after Starling crashes in one scenario, and stops its orphaned PostgreSQL', { timeout }, async () => {
+test('continues after Starling crashes in one scenario, and stops its orphaned PostgreSQL', async () => {
   const run = await runUntil('import took', 'import', 'home', 'apps');
   process.kill(run.started.find(({ name }) => name === 'postgres')!.parent, 'SIGKILL');
   await run.expectCleanExit(1);

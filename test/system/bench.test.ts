@@ -8,28 +8,25 @@ if (peers.length === 0) console.warn('Skipping the peers benchmark: it needs red
 
 test('runs a scenario at a small scale and reports its result and target', () => expectFigures('import'));
 
-test.runIf(soakMinutes > 0)(
-  'every single-machine scenario runs at a small scale and reports its result and target',
-  { timeout: 240_000 },
-  () =>
-    expectFigures(
-      'import',
-      'replay',
-      'restore',
-      'events',
-      'home',
-      'apps',
-      'search',
-      ...peers,
-      'pictures',
-      'posts',
-      'latency',
-      'fan-out',
-      'federation',
-      'social',
-      'memory',
-      'scaling',
-    ),
+test.runIf(soakMinutes > 0)('every single-machine scenario runs at a small scale and reports its result and target', () =>
+  expectFigures(
+    'import',
+    'replay',
+    'restore',
+    'events',
+    'home',
+    'apps',
+    'search',
+    ...peers,
+    'pictures',
+    'posts',
+    'latency',
+    'fan-out',
+    'federation',
+    'social',
+    'memory',
+    'scaling',
+  ),
 );
 
 test('rejects an unknown scenario and lists the valid names', async () => {

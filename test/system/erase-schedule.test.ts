@@ -9,7 +9,7 @@ import { skipInterval, withSkippableInterval } from '../support/skip-interval.ts
 import { signUp } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
 
-test('a server with workers erases on schedule after a crash, and honors the grace period', { timeout: 300_000 }, async () => {
+test('a server with workers erases on schedule after a crash, and honors the grace period', async () => {
   const node = await startErasingNode({ dataDirectory: await freshData('schedule'), env: { STARLING_CORES: '4' } });
   onTestFinished(() => node.remove());
   // A writer's retry would arrive a week late, when its command id has expired.

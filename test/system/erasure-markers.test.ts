@@ -5,7 +5,7 @@ import { startSiteServices } from '../support/marked-site/site.ts';
 import { runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
-test('an erasure under load leaves no deleted content in the files of a server or in its next backup', { timeout: 300_000 }, async () => {
+test('an erasure under load leaves no deleted content in the files of a server or in its next backup', async () => {
   const services = await startSiteServices();
   const directory = await tempDir('marked');
   const server = await startStarling({ dataDirectory: directory, args: ['--cores', '4'], env: services.env });

@@ -41,7 +41,7 @@ afterEach(async () => {
 });
 
 describe('durability of the LMDB log', () => {
-  it('keeps every acknowledged append, and no partial one, after kill -9', { timeout: 60_000 }, async () => {
+  it('keeps every acknowledged append, and no partial one, after kill -9', async () => {
     const directory = await tempDir('log');
     const acknowledged = new Map<string, string>();
     for (const acksBeforeKill of [1, 500, 3_000]) {
@@ -73,63 +73,59 @@ describe('durability of the LMDB log', () => {
     // Each append uses one journal page, so 800 overflow both journal areas.
     { streams: 1, appends: 800, thread: 'a worker thread' },
     { streams: 2 * mainThreadCommitsMin, appends: 20, thread: 'the main thread' },
-  ])(
-    'syncs appends before acknowledging them: $streams concurrent, from $thread (strace)',
-    { timeout: 60_000 },
-    async ({ streams, appends, thread }) => {
-      const directory = await tempDir('log');
-      const trace = join(directory, 'trace');
-      const calls = 'trace=write,pwrite64,pwritev,writev,fdatasync,fsync,msync';
-      const writer = writerArguments(join(directory, 'log'), String(streams), String(appends));
-      await run('strace', ['-f', '-y', '-e', calls, '-o', trace, process.execPath, ...writer]);
-      // Each group must be written to the journal, then synced, then acknowledged.
-      let state: 'acknowledged' | 'written' | 'synced' = 'written';
-      const syncing = new Set<string>();
-      const pendingMetaWrites = new Set<string>();
-      let acks = 0;
-      // A journal area is reused only after LMDB has durably committed its contents, which takes one transaction per rotation.
-      let turns = 0;
-      let transactions = 0;
-      let begun = false;
-      const writers = new Set<string>();
-      const ackThreads = new Set<string>();
-      for (const line of (await readFile(trace, 'utf8')).split('\n')) {
-        if (/write\(1[<,].*"open/.test(line)) begun = true;
-        if (!begun) continue;
-        const pid = line.split(' ')[0]!;
-        const isJournal = line.includes(`/${journalFileName}>`);
-        const metaPageWrite = /\/log\.mdb>, .*, (?:40|4136)(?:\)| <)/.exec(line);
-        if (metaPageWrite !== null && line.includes(' = ')) transactions += 1;
-        if (metaPageWrite !== null && line.includes('<unfinished')) pendingMetaWrites.add(pid);
-        if (pendingMetaWrites.has(pid) && line.includes('pwrite64 resumed')) transactions += pendingMetaWrites.delete(pid) ? 1 : 0;
-        if (isJournal && /pwrite64\([^<]*<[^>]*>, .*, (?:0|1048576)(?:\)| <)/.test(line)) {
-          turns += 1;
-          expect(transactions, `turn ${turns}`).toBeGreaterThanOrEqual(turns - 2);
-        }
-        if (isJournal && line.includes('pwrite')) {
-          state = 'written';
-          writers.add(pid);
-        }
-        // When another thread interrupts a call, strace prints its result on a later line.
-        if (isJournal && line.includes('fdatasync(')) syncing.add(pid);
-        if (syncing.has(pid) && line.endsWith(' = 0')) {
-          syncing.delete(pid);
-          state = 'synced';
-        }
-        if (/write\(1[<,].*"stream-/.test(line)) {
-          expect(state, `before acknowledgment ${acks}`).toMatch(streams === 1 ? 'synced' : /synced|acknowledged/);
-          state = 'acknowledged';
-          acks += 1;
-          ackThreads.add(pid);
-        }
+  ])('syncs appends before acknowledging them: $streams concurrent, from $thread (strace)', async ({ streams, appends, thread }) => {
+    const directory = await tempDir('log');
+    const trace = join(directory, 'trace');
+    const calls = 'trace=write,pwrite64,pwritev,writev,fdatasync,fsync,msync';
+    const writer = writerArguments(join(directory, 'log'), String(streams), String(appends));
+    await run('strace', ['-f', '-y', '-e', calls, '-o', trace, process.execPath, ...writer]);
+    // Each group must be written to the journal, then synced, then acknowledged.
+    let state: 'acknowledged' | 'written' | 'synced' = 'written';
+    const syncing = new Set<string>();
+    const pendingMetaWrites = new Set<string>();
+    let acks = 0;
+    // A journal area is reused only after LMDB has durably committed its contents, which takes one transaction per rotation.
+    let turns = 0;
+    let transactions = 0;
+    let begun = false;
+    const writers = new Set<string>();
+    const ackThreads = new Set<string>();
+    for (const line of (await readFile(trace, 'utf8')).split('\n')) {
+      if (/write\(1[<,].*"open/.test(line)) begun = true;
+      if (!begun) continue;
+      const pid = line.split(' ')[0]!;
+      const isJournal = line.includes(`/${journalFileName}>`);
+      const metaPageWrite = /\/log\.mdb>, .*, (?:40|4136)(?:\)| <)/.exec(line);
+      if (metaPageWrite !== null && line.includes(' = ')) transactions += 1;
+      if (metaPageWrite !== null && line.includes('<unfinished')) pendingMetaWrites.add(pid);
+      if (pendingMetaWrites.has(pid) && line.includes('pwrite64 resumed')) transactions += pendingMetaWrites.delete(pid) ? 1 : 0;
+      if (isJournal && /pwrite64\([^<]*<[^>]*>, .*, (?:0|1048576)(?:\)| <)/.test(line)) {
+        turns += 1;
+        expect(transactions, `turn ${turns}`).toBeGreaterThanOrEqual(turns - 2);
       }
-      expect(acks).toBe(appends * streams);
-      if (streams === 1) expect(turns).toBeGreaterThan(2);
-      expect([...writers].some((pid) => ackThreads.has(pid))).toBe(thread === 'the main thread');
-    },
-  );
+      if (isJournal && line.includes('pwrite')) {
+        state = 'written';
+        writers.add(pid);
+      }
+      // When another thread interrupts a call, strace prints its result on a later line.
+      if (isJournal && line.includes('fdatasync(')) syncing.add(pid);
+      if (syncing.has(pid) && line.endsWith(' = 0')) {
+        syncing.delete(pid);
+        state = 'synced';
+      }
+      if (/write\(1[<,].*"stream-/.test(line)) {
+        expect(state, `before acknowledgment ${acks}`).toMatch(streams === 1 ? 'synced' : /synced|acknowledged/);
+        state = 'acknowledged';
+        acks += 1;
+        ackThreads.add(pid);
+      }
+    }
+    expect(acks).toBe(appends * streams);
+    if (streams === 1) expect(turns).toBeGreaterThan(2);
+    expect([...writers].some((pid) => ackThreads.has(pid))).toBe(thread === 'the main thread');
+  });
 
-  it('recovers commits that were not indexed before a crash', { timeout: 60_000 }, async () => {
+  it('recovers commits that were not indexed before a crash', async () => {
     const directory = await tempDir('log');
     const copy = await tempDir('log');
     const log = await openAt(directory);
@@ -218,7 +214,7 @@ describe('durability of the LMDB log', () => {
     expect(turns).toBeGreaterThanOrEqual(40);
   });
 
-  it('grows beyond its initial size', { timeout: 60_000 }, async () => {
+  it('grows beyond its initial size', async () => {
     const directory = await tempDir('log');
     const log = await openAt(directory);
     const text = 'x'.repeat(limits.postBytesMax);
@@ -251,7 +247,6 @@ describe('failures of the LMDB log', () => {
 
   it.skipIf(!isRoot).each([1, mainThreadCommitsMin])(
     'rejects appends (%d at once) on a full disk without losing data, and recovers when space is freed',
-    { timeout: 60_000 },
     async (batchSize) => {
       const directory = await tempDir('full');
       await run('mount', ['-t', 'tmpfs', '-o', 'size=12m', 'tmpfs', directory]);
@@ -398,7 +393,7 @@ describe('failures of the LMDB log', () => {
 });
 
 describe('concurrent access to the LMDB log', () => {
-  it("a read-only process can subscribe to another process's appends", { timeout: 60_000 }, async () => {
+  it("a read-only process can subscribe to another process's appends", async () => {
     const directory = await tempDir('log');
     await (await openAt(directory)).close();
     const reader = await openAt(directory, { readOnly: true });
@@ -419,7 +414,7 @@ describe('concurrent access to the LMDB log', () => {
     await following;
   });
 
-  it('a backup during writes is a consistent snapshot', { timeout: 60_000 }, async () => {
+  it('a backup during writes is a consistent snapshot', async () => {
     const log = await openAt(await tempDir('log'));
     const copy = await tempDir('copy');
     let stopped = false;

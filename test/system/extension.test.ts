@@ -49,7 +49,7 @@ test('the extension of the manual works with --cores 4, is missed when it is lef
   await plain.stop();
   const again = await runStarling(['extension', 'remove', '--data', dataDirectory], { env: { STARLING_EXTENSION: path } });
   expect(again).toEqual({ exitCode: 0, output: 'There is no extension to remove.\n' });
-}, 240_000);
+});
 
 test.for([
   ['\nexport default {,};', /broken\.mjs: the import failed: .*\(broken\.mjs:2\)/],

@@ -61,7 +61,7 @@ test('the types need no other package, and reject wrong options', async () => {
   expect(await typeErrors(folder, 'types.ts')).toBe('');
 });
 
-test('the installed program starts and accepts a post', { timeout: 120_000 }, async () => {
+test('the installed program starts and accepts a post', async () => {
   const named = (await readFile(join(installed, 'README.md'), 'utf8')).match(/examples\/[^\s)]+/g) ?? [];
   expect(named).toContain('examples/follows.csv');
   for (const file of named) await access(join(installed, file));
@@ -94,11 +94,11 @@ test('the installed program starts and accepts a post', { timeout: 120_000 }, as
   }
 });
 
-test('the installed program imports the sample files and serves them', { timeout: 240_000 }, async () => {
+test('the installed program imports the sample files and serves them', async () => {
   await expectToServeSamples(installed, join(folder, 'samples'));
 });
 
-test.each([1, 4])('a program embeds Starling with cores: %i, and exits after stopping it', { timeout: 120_000 }, async (cores) => {
+test.each([1, 4])('a program embeds Starling with cores: %i, and exits after stopping it', async (cores) => {
   const program = `import { startStarling } from 'starling';
     const starling = await startStarling({ data: 'embedded', cores: ${cores}, orgins: '*' });
     starling.failed.then(console.log);

@@ -22,101 +22,97 @@ const postLines = sized(1_000, { soak: 2_000 });
 const killsOfRunningNodes = sized(2, { soak: 5 });
 const clientCount = 3;
 
-test(
-  `every acknowledged write is stored exactly once after kill -9 (STARLING_SEED=${seed})`,
-  { timeout: 240_000 },
-  async ({ onTestFinished }) => {
-    const folder = await tempDir('kill');
-    const data = join(folder, 'data');
-    const random = seededRandom(seed);
-    const input = await takeSlice(folder);
-    const importArgs = () => ['import', '--data', data, '--follows', input.follows, '--posts', input.posts];
+test(`every acknowledged write is stored exactly once after kill -9 (STARLING_SEED=${seed})`, async ({ onTestFinished }) => {
+  const folder = await tempDir('kill');
+  const data = join(folder, 'data');
+  const random = seededRandom(seed);
+  const input = await takeSlice(folder);
+  const importArgs = () => ['import', '--data', data, '--follows', input.follows, '--posts', input.posts];
 
-    // First kill an import that runs its own node, possibly before PostgreSQL is initialized.
-    const reached = ['event log open', 'node started', 'users: ', 'follows: '][Math.floor(random.float() * 4)]!;
-    const first = launchStarling(importArgs());
-    await Promise.race([eventually(() => first.output().includes(reached), `the import prints "${reached}"`, 60_000, 5), first.ended]);
-    first.child.kill('SIGKILL');
-    expect(await first.ended, first.output()).toBe('SIGKILL');
+  // First kill an import that runs its own node, possibly before PostgreSQL is initialized.
+  const reached = ['event log open', 'node started', 'users: ', 'follows: '][Math.floor(random.float() * 4)]!;
+  const first = launchStarling(importArgs());
+  await Promise.race([eventually(() => first.output().includes(reached), `the import prints "${reached}"`, 60_000, 5), first.ended]);
+  first.child.kill('SIGKILL');
+  expect(await first.ended, first.output()).toBe('SIGKILL');
 
-    let running: Promise<StarlingProcess> = startStarling({ dataDirectory: data });
-    let isDone = false;
-    onTestFinished(async () => {
-      isDone = true;
-      await (await running.catch(() => undefined))?.kill();
-      await endOrphans(data);
-    });
-    const url = async () => (await running).url;
-    const clients = Array.from({ length: clientCount }, (_, index) => createRetryingClient({ handle: `client_${index}`, url }));
-    const simulations = clients.map((client, index) => simulateUser(client, seededRandom(seed + index + 1), input.handles, () => isDone));
-    const failed = new Promise<never>((_, reject) => {
-      for (const simulation of simulations) simulation.catch(reject);
-    });
-    failed.catch(() => undefined);
-
-    const sum = () => clients.reduce((total, { acknowledged }) => total + acknowledged.length, 0);
-    for (let kill = 1; kill <= killsOfRunningNodes; kill += 1) {
-      const node = await running;
-      const before = sum();
-      const importing = runStarling(importArgs(), { timeoutMs: 120_000 });
-      let importIsOver = false;
-      void importing.then(() => (importIsOver = true));
-      // Each import first repeats the earlier ones' commands, so the target grows with each kill, but stays below the total.
-      const target = Math.floor((input.commands * (kill - random.float())) / (killsOfRunningNodes + 1));
-      await Promise.race([
-        eventually(async () => (await countAccepted(node)) >= target, `${target} commands are accepted`, 60_000, 5),
-        importing.then(({ output }) => Promise.reject(new Error(`the import ended first: ${output}`))),
-      ]);
-      await Promise.race([eventually(() => sum() > before, 'a client got a response', 30_000), failed]);
-      // On a busy machine, the import may finish before a client gets its response.
-      const expectedCode = importIsOver ? 0 : 1;
-      await node.kill();
-      // Every second restart is killed during startup.
-      const killedStart = kill % 2 === 0 ? killDuringStartup(data, 100 + random.float() * 900) : Promise.resolve();
-      running = killedStart.then(() => startStarling({ dataDirectory: data }));
-      const interrupted = await importing;
-      expect(interrupted.exitCode, interrupted.output).toBe(expectedCode);
-    }
-    await running;
-    const last = await runStarling(importArgs(), { timeoutMs: 120_000 });
-    expect(last.exitCode, last.output).toBe(0);
+  let running: Promise<StarlingProcess> = startStarling({ dataDirectory: data });
+  let isDone = false;
+  onTestFinished(async () => {
     isDone = true;
-    const expected = await Promise.all(simulations);
-    for (const [index, client] of clients.entries()) expect(await fetchProfile(await url(), client)).toEqual(expected[index]);
-    expect(await (await running).stop()).toBe(0);
+    await (await running.catch(() => undefined))?.kill();
+    await endOrphans(data);
+  });
+  const url = async () => (await running).url;
+  const clients = Array.from({ length: clientCount }, (_, index) => createRetryingClient({ handle: `client_${index}`, url }));
+  const simulations = clients.map((client, index) => simulateUser(client, seededRandom(seed + index + 1), input.handles, () => isDone));
+  const failed = new Promise<never>((_, reject) => {
+    for (const simulation of simulations) simulation.catch(reject);
+  });
+  failed.catch(() => undefined);
 
-    const log = await readWholeLog(data);
-    const commands = log.byCommand();
-    for (const client of clients) {
-      for (const ack of client.acknowledged) {
-        const commit = commands.get(ack.commandId);
-        expect(parsePosition(ack.position), `${ack.field} ${ack.commandId}`).toEqual({ logId: log.id, commit: commit?.commit, index: 0 });
-        if (ack.postId !== undefined) expect(commit!.events[0]).toMatchObject({ postId: ack.postId });
-      }
+  const sum = () => clients.reduce((total, { acknowledged }) => total + acknowledged.length, 0);
+  for (let kill = 1; kill <= killsOfRunningNodes; kill += 1) {
+    const node = await running;
+    const before = sum();
+    const importing = runStarling(importArgs(), { timeoutMs: 120_000 });
+    let importIsOver = false;
+    void importing.then(() => (importIsOver = true));
+    // Each import first repeats the earlier ones' commands, so the target grows with each kill, but stays below the total.
+    const target = Math.floor((input.commands * (kill - random.float())) / (killsOfRunningNodes + 1));
+    await Promise.race([
+      eventually(async () => (await countAccepted(node)) >= target, `${target} commands are accepted`, 60_000, 5),
+      importing.then(({ output }) => Promise.reject(new Error(`the import ended first: ${output}`))),
+    ]);
+    await Promise.race([eventually(() => sum() > before, 'a client got a response', 30_000), failed]);
+    // On a busy machine, the import may finish before a client gets its response.
+    const expectedCode = importIsOver ? 0 : 1;
+    await node.kill();
+    // Every second restart is killed during startup.
+    const killedStart = kill % 2 === 0 ? killDuringStartup(data, 100 + random.float() * 900) : Promise.resolve();
+    running = killedStart.then(() => startStarling({ dataDirectory: data }));
+    const interrupted = await importing;
+    expect(interrupted.exitCode, interrupted.output).toBe(expectedCode);
+  }
+  await running;
+  const last = await runStarling(importArgs(), { timeoutMs: 120_000 });
+  expect(last.exitCode, last.output).toBe(0);
+  isDone = true;
+  const expected = await Promise.all(simulations);
+  for (const [index, client] of clients.entries()) expect(await fetchProfile(await url(), client)).toEqual(expected[index]);
+  expect(await (await running).stop()).toBe(0);
+
+  const log = await readWholeLog(data);
+  const commands = log.byCommand();
+  for (const client of clients) {
+    for (const ack of client.acknowledged) {
+      const commit = commands.get(ack.commandId);
+      expect(parsePosition(ack.position), `${ack.field} ${ack.commandId}`).toEqual({ logId: log.id, commit: commit?.commit, index: 0 });
+      if (ack.postId !== undefined) expect(commit!.events[0]).toMatchObject({ postId: ack.postId });
     }
-    // The log contains no client command that was not acknowledged.
-    const acknowledged = new Set(clients.flatMap((client) => client.acknowledged.map(({ commandId }) => commandId)));
-    expect([...commands.keys()].filter((id) => id.startsWith('test-') && !acknowledged.has(id))).toEqual([]);
-    expect(log.events('RunStarted').length).toBeGreaterThanOrEqual(killsOfRunningNodes + 1);
-    expect(log.events('RunEnded').length).toBe(log.events('RunStarted').length);
+  }
+  // The log contains no client command that was not acknowledged.
+  const acknowledged = new Set(clients.flatMap((client) => client.acknowledged.map(({ commandId }) => commandId)));
+  expect([...commands.keys()].filter((id) => id.startsWith('test-') && !acknowledged.has(id))).toEqual([]);
+  expect(log.events('RunStarted').length).toBeGreaterThanOrEqual(killsOfRunningNodes + 1);
+  expect(log.events('RunEnded').length).toBe(log.events('RunStarted').length);
 
-    const registered = log.events('UserRegistered').map(({ handle }) => handle);
-    expect(registered.toSorted()).toEqual([...input.handles, ...clients.map(({ handle }) => handle)].toSorted());
-    const isImported = (commit: { metadata?: { commandId: string } }) => commit.metadata?.commandId.startsWith('import:') ?? false;
-    const importedEvents = log.commits.filter(isImported).flatMap(({ events }) => events);
-    expect(importedEvents.filter(({ type }) => type === 'UserFollowed')).toHaveLength(followLines);
-    const texts = importedEvents.flatMap((event) => (event.type === 'PostCreated' ? [event.text] : []));
-    expect(texts.toSorted()).toEqual(input.texts.toSorted());
+  const registered = log.events('UserRegistered').map(({ handle }) => handle);
+  expect(registered.toSorted()).toEqual([...input.handles, ...clients.map(({ handle }) => handle)].toSorted());
+  const isImported = (commit: { metadata?: { commandId: string } }) => commit.metadata?.commandId.startsWith('import:') ?? false;
+  const importedEvents = log.commits.filter(isImported).flatMap(({ events }) => events);
+  expect(importedEvents.filter(({ type }) => type === 'UserFollowed')).toHaveLength(followLines);
+  const texts = importedEvents.flatMap((event) => (event.type === 'PostCreated' ? [event.text] : []));
+  expect(texts.toSorted()).toEqual(input.texts.toSorted());
 
-    const replayed = await runStarling(['replay', '--data', data]);
-    expect(replayed.output).toMatch(/network: the rows are equal[\s\S]*statistics: the rows are equal/);
-    expect(replayed.exitCode, replayed.output).toBe(0);
-    const repeated = clients.flatMap((client) => client.acknowledged.filter((ack) => ack.tries > 1)).length;
-    console.log(
-      `STARLING_SEED=${seed}: ${acknowledged.size} acknowledged, ${repeated} of them after a retry, and ${input.commands} imported`,
-    );
-  },
-);
+  const replayed = await runStarling(['replay', '--data', data]);
+  expect(replayed.output).toMatch(/network: the rows are equal[\s\S]*statistics: the rows are equal/);
+  expect(replayed.exitCode, replayed.output).toBe(0);
+  const repeated = clients.flatMap((client) => client.acknowledged.filter((ack) => ack.tries > 1)).length;
+  console.log(
+    `STARLING_SEED=${seed}: ${acknowledged.size} acknowledged, ${repeated} of them after a retry, and ${input.commands} imported`,
+  );
+});
 
 /** Writes the first lines of both data files, and returns the expected result of importing them. */
 async function takeSlice(folder: string) {

@@ -85,7 +85,7 @@ async function createFollowedLog() {
   };
 }
 
-describe.skipIf(!hasStrace || !isRoot)('a switch of the embedded log (strace)', { timeout: 240_000 }, () => {
+describe.skipIf(!hasStrace || !isRoot)('a switch of the embedded log (strace)', () => {
   test.each(['mkdir', 'ftruncate', 'fdatasync', 'fsync', 'rename', 'unlink', 'rmdir'])('survives kill -9 at each %s', async (call) => {
     const log = await createFollowedLog();
     // Appends call fdatasync too, so there are too many to try each.
@@ -163,7 +163,7 @@ describe.skipIf(!hasStrace || !isRoot)('a switch of the embedded log (strace)', 
   });
 });
 
-test('readers that start during switches never see the log shrink', { timeout: 120_000 }, async () => {
+test('readers that start during switches never see the log shrink', async () => {
   const directory = await tempDir('log');
   await runWriter(directory);
   let [isWriting, last] = [true, 0];

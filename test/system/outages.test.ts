@@ -70,7 +70,7 @@ async function homeOf(url: string, token: string): Promise<string[]> {
   }
 }
 
-test('recovers from a PostgreSQL crash under load without losing or duplicating posts', { timeout: 120_000 }, async () => {
+test('recovers from a PostgreSQL crash under load without losing or duplicating posts', async () => {
   const data = await livedInData('pg');
   const node = await startNode(data);
   const { reader, writers } = await startWriters(node, 3);
@@ -113,7 +113,7 @@ test('recovers from a PostgreSQL crash under load without losing or duplicating 
   expect(replayed.exitCode, replayed.output).toBe(0);
 });
 
-test('preserves read-your-writes after a PostgreSQL crash on an idle site', { timeout: 60_000 }, async () => {
+test('preserves read-your-writes after a PostgreSQL crash on an idle site', async () => {
   const data = await livedInData('crash');
   const node = await startNode(data);
   const alma = createRetryingClient({ handle: 'alma', url: () => node.url });
@@ -138,7 +138,7 @@ test('preserves read-your-writes after a PostgreSQL crash on an idle site', { ti
   }
 });
 
-test('SIGTERM under load keeps all acknowledged writes and stops PostgreSQL', { timeout: 60_000 }, async () => {
+test('SIGTERM under load keeps all acknowledged writes and stops PostgreSQL', async () => {
   const data = await livedInData('term');
   const node = await startNode(data);
   const postgres = (await postgresPidOf(data))!;
@@ -169,7 +169,7 @@ test('SIGTERM under load keeps all acknowledged writes and stops PostgreSQL', { 
   expect(log.commits.at(-1)!.events).toMatchObject([{ type: 'RunEnded' }]);
 });
 
-test('a thousand subscribers catch up after a restart without reading the log', { timeout: 120_000 }, async () => {
+test('a thousand subscribers catch up after a restart without reading the log', async () => {
   const data = await livedInData('back');
   const first = await startNode(data);
   const token = await tokenOf(first.url, 'ada');
@@ -209,7 +209,6 @@ async function commitsRead(node: StarlingProcess): Promise<number> {
 
 test.skipIf(!canMount())(
   'reports a full disk, loses no acknowledged write, and resumes when space is freed (needs to mount a tmpfs)',
-  { timeout: 120_000 },
   async () => {
     const disk = await mountDisk('size=160m');
     const data = join(disk, 'data');

@@ -47,30 +47,26 @@ async function isLimited({ urls: [url] }: WholeSystem, handle: string): Promise<
   return responses.some(({ errors }) => errors[0]?.extensions?.code === 'RATE_LIMITED');
 }
 
-test(
-  'accounts that predate rate limits stay exempt through a backup and the loss of the database, until --rates is set',
-  { timeout: 240_000 },
-  async () => {
-    const upgraded = await restore(pathOf('../released/backup-v2.tar.gz'));
-    const backup = join(await tempDir('rates-backup'), 'backup.tar.gz');
-    await withSystem({ data: upgraded }, async (system) => {
-      await system.runJob({ job: 'password', arguments: { handle: 'ada', password } }, quietJob);
-      for (const handle of ['newcomer', 'bot']) await register(system.urls[0], handle, password);
-      expect([await isLimited(system, 'ada'), await isLimited(system, 'newcomer')]).toEqual([false, true]);
-      await starling('user', 'exempt', 'bot', '--data', upgraded);
-      expect(await starling('status', '--data', upgraded)).toMatch(/Exempt from rate limits.*bot.*accounts created before.*--rates/s);
-      await starling('backup', backup, '--data', upgraded);
-    });
-    const data = await restore(backup);
-    const whoIsLimited = (system: WholeSystem) => Promise.all(['ada', 'newcomer', 'bot'].map((handle) => isLimited(system, handle)));
-    expect(await withSystem({ data }, whoIsLimited)).toEqual([false, true, false]);
-    await loseDatabase(data);
-    expect(await withSystem({ data }, whoIsLimited)).toEqual([false, true, false]);
-    expect(await withSystem({ data, rates: 'on' }, whoIsLimited)).toEqual([true, true, false]);
-    await loseDatabase(data);
-    expect(await withSystem({ data }, whoIsLimited)).toEqual([true, true, false]);
-  },
-);
+test('accounts that predate rate limits stay exempt through a backup and the loss of the database, until --rates is set', async () => {
+  const upgraded = await restore(pathOf('../released/backup-v2.tar.gz'));
+  const backup = join(await tempDir('rates-backup'), 'backup.tar.gz');
+  await withSystem({ data: upgraded }, async (system) => {
+    await system.runJob({ job: 'password', arguments: { handle: 'ada', password } }, quietJob);
+    for (const handle of ['newcomer', 'bot']) await register(system.urls[0], handle, password);
+    expect([await isLimited(system, 'ada'), await isLimited(system, 'newcomer')]).toEqual([false, true]);
+    await starling('user', 'exempt', 'bot', '--data', upgraded);
+    expect(await starling('status', '--data', upgraded)).toMatch(/Exempt from rate limits.*bot.*accounts created before.*--rates/s);
+    await starling('backup', backup, '--data', upgraded);
+  });
+  const data = await restore(backup);
+  const whoIsLimited = (system: WholeSystem) => Promise.all(['ada', 'newcomer', 'bot'].map((handle) => isLimited(system, handle)));
+  expect(await withSystem({ data }, whoIsLimited)).toEqual([false, true, false]);
+  await loseDatabase(data);
+  expect(await withSystem({ data }, whoIsLimited)).toEqual([false, true, false]);
+  expect(await withSystem({ data, rates: 'on' }, whoIsLimited)).toEqual([true, true, false]);
+  await loseDatabase(data);
+  expect(await withSystem({ data }, whoIsLimited)).toEqual([true, true, false]);
+});
 
 test('data of a release with rate limits exempts nobody', async () => {
   const data = await restore(pathOf('../released/backup-v4.tar.gz'));

@@ -25,7 +25,7 @@ beforeAll(async () => {
   folder = await createTempDir('recover');
   const node = await startStarling({ dataDirectory: await createFreshData(at('data')) });
   history = await writeHistory(node.url).finally(() => node.stop());
-}, 120_000);
+});
 
 afterAll(() => folder.remove());
 

@@ -10,7 +10,7 @@ import type { CommandField, RetryingClient } from '../support/retrying-client.ts
 // npm's PostgreSQL, which is the only one that the released version supports.
 
 let released: Awaited<ReturnType<typeof releasedProgram>>;
-beforeAll(async () => void (released = await releasedProgram('0.1.0')), 300_000);
+beforeAll(async () => void (released = await releasedProgram('0.1.0')));
 beforeEach((context) => ('missing' in released ? context.skip(released.missing) : undefined));
 
 const everything = `query ($atLeast: Position) {

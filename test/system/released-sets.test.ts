@@ -25,73 +25,64 @@ const archives = releasedSets.flatMap((set): [file: string, set: ReleasedSet, av
   [`backup-${set.name}.tar.gz`, set, ['provider', 'database', 'session']],
 ]);
 
-test.for(archives)(
-  '%s gives the responses of its release, before and after an erasure',
-  { timeout: 300_000 },
-  async ([file, set, available]) => {
-    const { url, provider, starling, dataDirectory, clock, recording } = await startOn(file, set);
-    const tokens = { ...recording.tokens, ...(!available.includes('session') && (await logInAll(url, recording))) };
-    const isPossible = ({ needs = [] }: { needs?: readonly Need[] }) => needs.every((need) => available.includes(need));
-    const normalize = createNormalizer(recording, available);
-    const expected = ({ answer, error }: Step) => normalize(error ? { error } : { answer });
-    const actual = async (step: Step) => normalize(await repeatStep(step, { ...recording, url, provider, tokens }));
+test.for(archives)('%s gives the responses of its release, before and after an erasure', async ([file, set, available]) => {
+  const { url, provider, starling, dataDirectory, clock, recording } = await startOn(file, set);
+  const tokens = { ...recording.tokens, ...(!available.includes('session') && (await logInAll(url, recording))) };
+  const isPossible = ({ needs = [] }: { needs?: readonly Need[] }) => needs.every((need) => available.includes(need));
+  const normalize = createNormalizer(recording, available);
+  const expected = ({ answer, error }: Step) => normalize(error ? { error } : { answer });
+  const actual = async (step: Step) => normalize(await repeatStep(step, { ...recording, url, provider, tokens }));
 
-    async function expectReads(): Promise<void> {
-      const reads = recording.steps.filter((step) => isPossible(step) && !step.once);
-      expect(reads.length).toBeGreaterThan(120);
-      // Counts settle shortly after the read models are built, as the rows of deleted accounts are removed.
-      for (const step of reads) await expect.poll(() => actual(step), { message: step.name }).toMatchObject(expected(step));
-      for (const { args, answer } of recording.commands.filter(isPossible))
-        expect(JSON.parse(await starling(...args))).toMatchObject(answer);
-    }
-    const verify = () => starling('verify', ...(available.includes('database') ? ['--media'] : []));
+  async function expectReads(): Promise<void> {
+    const reads = recording.steps.filter((step) => isPossible(step) && !step.once);
+    expect(reads.length).toBeGreaterThan(120);
+    // Counts settle shortly after the read models are built, as the rows of deleted accounts are removed.
+    for (const step of reads) await expect.poll(() => actual(step), { message: step.name }).toMatchObject(expected(step));
+    for (const { args, answer } of recording.commands.filter(isPossible)) expect(JSON.parse(await starling(...args))).toMatchObject(answer);
+  }
+  const verify = () => starling('verify', ...(available.includes('database') ? ['--media'] : []));
 
-    set.correct?.(recording, available);
-    await expectReads();
-    await verify();
+  set.correct?.(recording, available);
+  await expectReads();
+  await verify();
 
-    await eraseUpgraded(dataDirectory, clock, set);
-    set.erase?.(recording, available);
-    await expectReads();
-    for (const step of recording.steps.filter((each) => isPossible(each) && each.once))
-      expect(await actual(step), step.name).toMatchObject(expected(step));
-    await verify();
-  },
-);
+  await eraseUpgraded(dataDirectory, clock, set);
+  set.erase?.(recording, available);
+  await expectReads();
+  for (const step of recording.steps.filter((each) => isPossible(each) && each.once))
+    expect(await actual(step), step.name).toMatchObject(expected(step));
+  await verify();
+});
 
 // v4 is the last set whose settings are in tables, from which the upgrade moves them into the log.
-test.for(['data-v4.txz', 'backup-v4.tar.gz'])(
-  'the settings in %s survive kill -9 and the loss of the database',
-  { timeout: 240_000 },
-  async (file) => {
-    const patient = { timeout: 90_000, interval: 500 };
-    const v4 = releasedSets.find(({ name }) => name === 'v4')!;
-    const { node, start, starling, dataDirectory, provider, smtp, recording } = await startOn(file, v4);
-    // The migration begins as the node becomes ready.
-    await node.kill();
-    const resumed = await start();
-    const before = await readAllSettings(resumed.url, await logInAll(resumed.url, recording));
-    expect(JSON.stringify(before)).toMatch(/ada@new\.example.*"track".*sleet/);
-    await expect.poll(() => starling('status', '--json'), patient).not.toContain('not in the event log yet');
-    const invitations = await starling('invitation', 'list', '--json');
-    await resumed.stop();
+test.for(['data-v4.txz', 'backup-v4.tar.gz'])('the settings in %s survive kill -9 and the loss of the database', async (file) => {
+  const patient = { timeout: 90_000, interval: 500 };
+  const v4 = releasedSets.find(({ name }) => name === 'v4')!;
+  const { node, start, starling, dataDirectory, provider, smtp, recording } = await startOn(file, v4);
+  // The migration begins as the node becomes ready.
+  await node.kill();
+  const resumed = await start();
+  const before = await readAllSettings(resumed.url, await logInAll(resumed.url, recording));
+  expect(JSON.stringify(before)).toMatch(/ada@new\.example.*"track".*sleet/);
+  await expect.poll(() => starling('status', '--json'), patient).not.toContain('not in the event log yet');
+  const invitations = await starling('invitation', 'list', '--json');
+  await resumed.stop();
 
-    await loseDatabase(dataDirectory);
-    const { url } = await start();
-    const tokens = await logInAll(url, recording);
-    await expect.poll(() => readAllSettings(url, tokens), patient).toEqual(before);
-    expect(await starling('invitation', 'list', '--json')).toEqual(invitations);
-    const steps = recording.steps.filter(({ name }) =>
-      /^(?:email for|invitationValid|join by an old invitation|the secret of an app)/.test(name),
-    );
-    expect(steps).toHaveLength(11);
-    for (const step of steps)
-      expect(await repeatStep(step, { ...recording, url, provider, tokens }), step.name).toMatchObject({ answer: step.answer });
-    await gql(url, 'mutation { requestPasswordReset(input: { account: "bo" }) { userErrors { code } } }');
-    expect((await smtp.next('bo@mail.example')).links[0]).toContain('/reset#');
-    await starling('verify');
-  },
-);
+  await loseDatabase(dataDirectory);
+  const { url } = await start();
+  const tokens = await logInAll(url, recording);
+  await expect.poll(() => readAllSettings(url, tokens), patient).toEqual(before);
+  expect(await starling('invitation', 'list', '--json')).toEqual(invitations);
+  const steps = recording.steps.filter(({ name }) =>
+    /^(?:email for|invitationValid|join by an old invitation|the secret of an app)/.test(name),
+  );
+  expect(steps).toHaveLength(11);
+  for (const step of steps)
+    expect(await repeatStep(step, { ...recording, url, provider, tokens }), step.name).toMatchObject({ answer: step.answer });
+  await gql(url, 'mutation { requestPasswordReset(input: { account: "bo" }) { userErrors { code } } }');
+  expect((await smtp.next('bo@mail.example')).links[0]).toContain('/reset#');
+  await starling('verify');
+});
 
 function readAllSettings(url: string, tokens: Record<string, string>): Promise<unknown[]> {
   const read = async (token: string) => [

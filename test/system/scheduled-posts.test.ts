@@ -6,7 +6,7 @@ import { endOrphans, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
-test('each scheduled post is published once although the server is killed midway', { timeout: 180_000 }, async () => {
+test('each scheduled post is published once although the server is killed midway', async () => {
   const dataDirectory = await createFreshData(join(await tempDir('scheduled'), 'data'));
   let node = await startStarling({ dataDirectory });
   onTestFinished(async () => {

@@ -7,7 +7,7 @@ import { eventually } from '../support/wait-for.ts';
 
 const post = 'mutation($input: CreatePostInput!) { createPost(input: $input) { post { id text } userErrors { code } } }';
 
-it('a node that uses NATS recovers after the NATS server is killed and restarted', { timeout: 120_000 }, async () => {
+it('a node that uses NATS recovers after the NATS server is killed and restarted', async () => {
   const directory = await createTempDir('nats-run');
   onTestFinished(() => endOrphans(directory.path).then(() => directory.remove()));
   const nats = await startNatsServer({ user: 'starling', pass: 'secret' });

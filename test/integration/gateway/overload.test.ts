@@ -39,7 +39,7 @@ async function startSlowGateway() {
   return { gateway, url: (await gateway.listen({ host: '127.0.0.1', port: 0 })).url };
 }
 
-test('at three times the capacity of the database, the gateway sheds load and keeps responding', { timeout: 60_000 }, async () => {
+test('at three times the capacity of the database, the gateway sheds load and keeps responding', async () => {
   await system.register('ada');
   const { gateway, url } = await startSlowGateway();
   const body = JSON.stringify({ query: '{ user(handle: "ada") { name } }' });

@@ -61,7 +61,7 @@ describe('a replay after a failure', () => {
     log.resume();
     await expect(replaying).rejects.toMatchObject({ code: 'DATABASE_UNAVAILABLE' });
     expect(await schemas(database)).toEqual([]);
-  }, 60_000);
+  });
 
   it('does not keep rows for a rollback if they are ahead of the log', async () => {
     const before = createWriter();

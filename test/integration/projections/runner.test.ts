@@ -255,7 +255,7 @@ describe('a projection', () => {
     const rows = await readModel.usersById([0, 1, 2, 3, 4].map((user) => writer.userId(user)));
     expect(rows.reduce((sum, row) => sum + row!.postCount, 0)).toBe(2_400);
     expect((await readModel.statistics()).amount).toBe(0); // no run was started
-  }, 90_000);
+  });
 
   it('reapplies events lost in a PostgreSQL crash, even if no new events arrive', async () => {
     const writer = createWriter();
@@ -270,7 +270,7 @@ describe('a projection', () => {
     await eventually(() => postgres.server.restarts() > restarts, 'PostgreSQL is back', 20_000);
     await reach(last);
     expect((await readModel.usersById([writer.userId(1)]))[0]).not.toBeNull();
-  }, 90_000);
+  });
 
   it('recreates its tables if the database comes back empty', async () => {
     const writer = createWriter();

@@ -10,7 +10,6 @@ import { erase, job, logOf } from './erase.ts';
 import { writeRandomHistory } from './random-history.ts';
 
 const postgres = usePostgres();
-const timeout = 120_000;
 const samplesPerField = 3;
 
 /** A report that is closed on both sides of the cutoff looks open in the tables, which stops that one run. It takes a race to cause that. */
@@ -28,7 +27,7 @@ function closingReportsOnce(commits: readonly RecordedCommit[]): RecordedCommit[
 async function projectHistory(commits: readonly RecordedCommit[]) {
   const original = await logOf(commits);
   const { database, reach } = await postgres.project(original);
-  await reach((await original.tail())!.position, timeout);
+  await reach((await original.tail())!.position, 120_000);
   const check = async (copy: readonly RecordedCommit[], scope = { cutoff: commits.length, now: commits.at(-1)!.time }) =>
     compareLiveData({
       original,
@@ -43,7 +42,7 @@ async function projectHistory(commits: readonly RecordedCommit[]) {
 
 test.each(seedsToRun(2))(
   'the live data check accepts a correct copy while the tables are past the cutoff (seed %i)',
-  { timeout },
+
   async (seed) => {
     const { commits, check } = await projectHistory(closingReportsOnce((await writeRandomHistory(seed)).commits));
     const { pick, below } = createChoices(seed);
@@ -57,7 +56,7 @@ test.each(seedsToRun(2))(
 );
 
 // The comparison of tables notices the loss of any text that they contain, so this check has to cover all other text.
-test.each(seedsToRun(2))('the live data check rejects the loss of live text that no table has (seed %i)', { timeout }, async (seed) => {
+test.each(seedsToRun(2))('the live data check rejects the loss of live text that no table has (seed %i)', async (seed) => {
   const { commits, check } = await projectHistory((await writeRandomHistory(seed)).commits);
   const { redacted, plan } = await erase(commits, { now: commits.at(-1)!.time });
   await check(redacted);

@@ -25,7 +25,6 @@ import { live as liveSchema } from '../../../src/network/model/live-schema.ts';
 
 const postgres = usePostgres();
 const seedCount = 3;
-const timeout = 120_000;
 
 type Commits = readonly RecordedCommit[];
 
@@ -45,7 +44,7 @@ test('the random histories use every command and every personal field', async ()
   expect(new Set([...marked, ...unmarkable])).toEqual(new Set(personal));
 });
 
-test.each(seedsToRun(seedCount))('erasure removes all deleted text and changes nothing else (seed %i)', { timeout }, async (seed) => {
+test.each(seedsToRun(seedCount))('erasure removes all deleted text and changes nothing else (seed %i)', async (seed) => {
   const { commits } = await writeRandomHistory(seed);
   const { below, pick } = createChoices(seed);
   const database = await postgres.createDatabase();
@@ -69,7 +68,7 @@ test.each(seedsToRun(seedCount))('erasure removes all deleted text and changes n
 
 test.each(['v2', ...releasedSets.map(({ name }) => name)])(
   'erasure changes no rows or actors of the released data set %s',
-  { timeout },
+
   async (set) => {
     const directory = await tempDir('released');
     await promisify(execFile)('tar', ['xzf', releasedPath(`data-${set}.tgz`), '-C', directory]);

@@ -139,4 +139,4 @@ test('an erasure leaves nothing of expired and deleted content, and the system s
   expect(await statuses()).toEqual([404, 404, 200]);
   const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 10, seed: 1 }, media }, job);
   expect(faults.flatMap(({ examples }) => examples)).toEqual([]);
-}, 120_000);
+});

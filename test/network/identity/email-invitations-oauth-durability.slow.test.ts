@@ -165,7 +165,7 @@ describe('rows of an earlier release', () => {
     expect([await isValid(codes.revoked), await isValid(codes.raced)]).toEqual([false, false]);
   });
 
-  test('are recorded and deleted at the next start, also for a suspended account', { timeout: 120_000 }, async () => {
+  test('are recorded and deleted at the next start, also for a suspended account', async () => {
     await system.stop();
     await start();
     await expect.poll(pending, { timeout: 30_000 }).toEqual([]);
@@ -187,7 +187,7 @@ describe('after the database is lost', () => {
     await rename(join(await createFreshData(join(folder.path, 'empty')), postgresFolder), join(data(), postgresFolder));
     await start();
     await system.caughtUp();
-  }, 120_000);
+  });
 
   test('a password can be reset by email, and a removed address stays removed', async () => {
     await requestReset('cyd@new.example');
@@ -221,7 +221,7 @@ describe('after the database is lost', () => {
     expect(faults.flatMap(({ examples }) => examples)).toEqual([]);
   });
 
-  test('a read model that is only partly rebuilt opens nothing', { timeout: 60_000 }, async () => {
+  test('a read model that is only partly rebuilt opens nothing', async () => {
     const [code, token, lateApp] = [await invite(1), await logIn('ada'), await newApp(url())];
     // This produces the state of a rebuild: the log has changes that are neither in the read model nor in an outbox.
     await system.caughtUp();

@@ -35,7 +35,7 @@ beforeAll(async () => {
   const projected = await postgres.project(log, [networkProjection]);
   await observeWhileRunning(projected);
   await observeAfterReplay(projected);
-}, 180_000);
+});
 
 test.each(Object.entries(cases))('%s', (name, { steps, visible, live }) => {
   // Imported posts are never in the index, and never delivered to subscribers.

@@ -7,9 +7,11 @@ import { tempDir } from '../../support/temp-dir.ts';
 
 test('the feature tutorial works when followed step by step in a copy of the checkout', async () => {
   const cwd = await copyCheckout();
+  // One seed shows that the tutorial's command takes part in the random histories.
+  const env = { STARLING_SEED: '1' };
   let output = '';
   for (const { introduction, language, code } of codeBlocksOf(readPage('docs/contributing/adding-a-feature.md'))) {
-    if (language === 'sh') output = await runShell(code, { cwd });
+    if (language === 'sh') output = await runShell(code, { cwd, env });
     else if (language === 'text') expect(output).toContain(code);
     else {
       const path = /^(?:Create|In) `(.+?)`/.exec(introduction)?.[1];
@@ -21,7 +23,7 @@ test('the feature tutorial works when followed step by step in a copy of the che
   expect(output).toContain('Test Files  5 passed (5)');
   // These tests enforce the conventions that every feature must follow.
   await runShell('npx vitest run network/features.test schema-descriptions unit/architecture', { cwd });
-}, 400_000);
+}, 900_000);
 
 async function copyCheckout(): Promise<string> {
   const copy = await tempDir('feature');

@@ -202,7 +202,7 @@ describe('the embedded PostgreSQL', () => {
     expect(await isAlive(server.pid()!)).toBe(false);
   });
 
-  it('backs off after repeated crashes, but restarts immediately after a healthy period', { timeout: 60_000 }, async () => {
+  it('backs off after repeated crashes, but restarts immediately after a healthy period', async () => {
     let ahead = 0;
     const pauses: number[] = [];
     const clock = {

@@ -91,7 +91,7 @@ test.for(['no', 'the wrong'])('a node with %s media store erases the alt text, a
   expect(await isStored(id)).toBe(false);
 });
 
-test('deletes images from S3', { timeout: 120_000 }, async ({ skip }) => {
+test('deletes images from S3', async ({ skip }) => {
   if (s3Missing) skip(s3Missing);
   const server = await startS3Server();
   onTestFinished(() => server.remove());

@@ -54,7 +54,7 @@ async function expectScrubbed(node: Node): Promise<void> {
   expect(await markersIn(node.directory.path)).toEqual(new Set([live]));
 }
 
-describe('the embedded server', { timeout: 120_000 }, () => {
+describe('the embedded server', () => {
   let system: WholeSystem;
   beforeAll(async () => void (system = await startWholeSystem()));
   afterAll(() => system.stop());
@@ -117,7 +117,7 @@ describe('the embedded server', { timeout: 120_000 }, () => {
     }));
 });
 
-test('an ordinary owner of an external database cleans only its own tables, and reports the rest', { timeout: 120_000 }, async () => {
+test('an ordinary owner of an external database cleans only its own tables, and reports the rest', async () => {
   const postgres = await startTestPostgres({ own: true });
   onTestFinished(() => postgres.stop());
   const superuser = withoutTimeouts(postgres.database);

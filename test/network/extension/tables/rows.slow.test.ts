@@ -132,7 +132,7 @@ async function writeSteps(steps: readonly Step[]) {
   return history.log;
 }
 
-test('rows depend neither on batch boundaries nor on content that "log copy --forget" erases', { timeout: 120_000 }, async () => {
+test('rows depend neither on batch boundaries nor on content that "log copy --forget" erases', async () => {
   const database = await postgres.createDatabase();
   const tables: typeof running = {
     ...running,

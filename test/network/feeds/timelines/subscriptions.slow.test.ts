@@ -140,19 +140,15 @@ test('omits posts that were deleted while the client was disconnected', async ()
   expect(subscription.texts).toEqual(['kept', 'also kept']);
 });
 
-test(
-  'fails with NOT_CAUGHT_UP after a timeout if the position is beyond the end of the log',
-  { timeout: limits.caughtUpTimeoutMs + 5_000 },
-  async () => {
-    const ann = name('ann');
-    const { commit, logId } = await system.register(ann);
-    const subscription = collect(system.client(gateway.url, ann), home, {
-      since: formatPosition({ logId, commit: commit + 1_000_000, index: 0 }),
-    });
-    await eventually(() => subscription.errors.length > 0, 'an error', limits.caughtUpTimeoutMs + 2_000);
-    expect(subscription.errors).toMatchObject([{ extensions: { code: 'NOT_CAUGHT_UP' } }]);
-  },
-);
+test('fails with NOT_CAUGHT_UP after a timeout if the position is beyond the end of the log', async () => {
+  const ann = name('ann');
+  const { commit, logId } = await system.register(ann);
+  const subscription = collect(system.client(gateway.url, ann), home, {
+    since: formatPosition({ logId, commit: commit + 1_000_000, index: 0 }),
+  });
+  await eventually(() => subscription.errors.length > 0, 'an error', limits.caughtUpTimeoutMs + 2_000);
+  expect(subscription.errors).toMatchObject([{ extensions: { code: 'NOT_CAUGHT_UP' } }]);
+});
 
 test('resumes after 1,000 missed entries, and fails with CURSOR_TOO_OLD after more', async () => {
   const ann = name('ann');
@@ -207,35 +203,31 @@ test('resumes without gaps or duplicates across three gateway restarts while pos
   await temporary.close();
 });
 
-test(
-  'a thousand clients resume at once without reading the log, and with a limited number of concurrent snapshots',
-  { timeout: 60_000 },
-  async () => {
-    const count = 1_000;
-    const star = name('star');
-    await system.register(star);
-    const viewers = Array.from({ length: count }, (_, index) => name(`v${index}`));
-    let from = await system.register(viewers[0]!);
-    for (const viewer of viewers) from = await system.follow(viewer, star);
-    for (let post = 0; post < 5; post += 1) await system.post(star, `missed ${post}`);
-    await system.waitForReadModel();
-    const before = { ...system.counts };
-    system.counts.catchUpsAtOnceMax = 0;
-    const startedAt = performance.now();
-    const all = viewers.map((viewer) => collect(system.client(gateway.url, viewer), home, { since: formatPosition(from) }));
-    await system.post(star, 'live');
-    await eventually(() => all.every(({ texts }) => texts.length >= 6), 'every client has all posts', 50_000);
-    const tookMs = performance.now() - startedAt;
-    for (const { texts, errors } of all)
-      expect([texts, errors]).toEqual([['missed 0', 'missed 1', 'missed 2', 'missed 3', 'missed 4', 'live'], []]);
-    expect(system.counts).toMatchObject({ reads: before.reads, subscribes: before.subscribes });
-    expect(system.counts.catchUps - before.catchUps).toBe(count);
-    expect(system.counts.catchUpsAtOnceMax).toBeLessThanOrEqual(catchUpsMax);
-    expectTiming(tookMs).toBeLessThan(30_000);
-  },
-);
+test('a thousand clients resume at once without reading the log, and with a limited number of concurrent snapshots', async () => {
+  const count = 1_000;
+  const star = name('star');
+  await system.register(star);
+  const viewers = Array.from({ length: count }, (_, index) => name(`v${index}`));
+  let from = await system.register(viewers[0]!);
+  for (const viewer of viewers) from = await system.follow(viewer, star);
+  for (let post = 0; post < 5; post += 1) await system.post(star, `missed ${post}`);
+  await system.waitForReadModel();
+  const before = { ...system.counts };
+  system.counts.catchUpsAtOnceMax = 0;
+  const startedAt = performance.now();
+  const all = viewers.map((viewer) => collect(system.client(gateway.url, viewer), home, { since: formatPosition(from) }));
+  await system.post(star, 'live');
+  await eventually(() => all.every(({ texts }) => texts.length >= 6), 'every client has all posts', 50_000);
+  const tookMs = performance.now() - startedAt;
+  for (const { texts, errors } of all)
+    expect([texts, errors]).toEqual([['missed 0', 'missed 1', 'missed 2', 'missed 3', 'missed 4', 'live'], []]);
+  expect(system.counts).toMatchObject({ reads: before.reads, subscribes: before.subscribes });
+  expect(system.counts.catchUps - before.catchUps).toBe(count);
+  expect(system.counts.catchUpsAtOnceMax).toBeLessThanOrEqual(catchUpsMax);
+  expectTiming(tookMs).toBeLessThan(30_000);
+});
 
-test('loses and duplicates nothing when PostgreSQL crashes and restarts', { timeout: 60_000 }, async () => {
+test('loses and duplicates nothing when PostgreSQL crashes and restarts', async () => {
   const ann = name('ann');
   await system.register(ann);
   const subscription = await subscribed(system.client(gateway.url, ann));
@@ -279,7 +271,7 @@ async function openBareSocket(handle: string, documents: Readonly<Record<string,
   return { socket, messages, connection: connections[0]! };
 }
 
-test('a slow client does not receive items that became hidden while they were queued', { timeout: 60_000 }, async () => {
+test('a slow client does not receive items that became hidden while they were queued', async () => {
   const ann = name('ann');
   const others = ['friend', 'unfollowed', 'muted', 'blocked', 'blocking', 'suspended', 'deleted'];
   const tag = `slow_${ann}`;
@@ -333,7 +325,7 @@ test('a slow client does not receive items that became hidden while they were qu
   socket.terminate();
 });
 
-test('a client that stops reading has a bounded buffer, and is disconnected with CONSUMER_TOO_SLOW', { timeout: 60_000 }, async () => {
+test('a client that stops reading has a bounded buffer, and is disconnected with CONSUMER_TOO_SLOW', async () => {
   const [ann, ben] = [name('ann'), name('ben')];
   await system.register(ann);
   await system.register(ben);

@@ -40,7 +40,7 @@ test('a user token keeps its restrictions and its lifetime through a restore, a 
     remaining.push((await database.query({ text: 'select from starling.sessions' })).length);
   }
   expect(remaining).toEqual([2, 1, 1]);
-}, 90_000);
+});
 
 async function createBackup(file: string): Promise<{ token: string; expiresAt: string }> {
   const system = await startWholeSystem({ serverKeys: serverKey });

@@ -64,7 +64,7 @@ describe('server keys', () => {
       expect(response).toMatchObject(error('UNAUTHENTICATED', 'Starling-User'));
   });
 
-  test('failed logins count per account, and not against the IP address of the server', { timeout: 120_000 }, async () => {
+  test('failed logins count per account, and not against the IP address of the server', async () => {
     const logIn = (handle: string) => userClient(url, '', serverKey).act('login', `handle: "${handle}", password: "correct horse"`);
     for (let index = 0; index < limits.logInAttemptsPerAddressMax; index++)
       await logIn(`unknown${Math.floor(index / limits.logInAttemptsPerHandleMax)}`);

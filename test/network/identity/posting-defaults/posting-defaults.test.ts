@@ -14,4 +14,4 @@ test('a post uses the latest default visibility while the read model is behind',
     await appAt(system.urls[0], token).patch('accounts/update_credentials', { source: { privacy: 'private' } });
     expect(await appAt(system.urls[1], token).post('statuses', { status: 'hello' })).toMatchObject({ visibility: 'private' });
   });
-}, 60_000);
+});

@@ -151,7 +151,7 @@ describe('reset links and invitations', () => {
     });
   });
 
-  test('follow changes of --operators, but survive a start without the flag', { timeout: 120_000 }, async () => {
+  test('follow changes of --operators, but survive a start without the flag', async () => {
     const deputy = await createUser('deputy');
     await signUp('member');
     const links = [(await withUndoLink('heir')).link, await resetLink('heir', boss), await resetLink('member', deputy)];

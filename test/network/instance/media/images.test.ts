@@ -122,16 +122,12 @@ describe('an upload is rejected', () => {
     ['a form truncated in a field', 400, 'form-invalid', 'complete', part('name="focus"\r\n\r\nabc')],
     ['a form truncated in a header', 400, 'form-invalid', 'complete', part('na')],
     ['a form with an unterminated header', 422, 'file-missing', '"file"', part('name="file"\r\n--b--\r\n')],
-  ])(
-    'for %s, with status %i',
-    async (_, status, code, hint, form) => {
-      expect(await ada.upload(await form())).toMatchObject({
-        status,
-        error: { code: `media-${code}`, message: expect.stringContaining(hint) },
-      });
-    },
-    20_000,
-  );
+  ])('for %s, with status %i', async (_, status, code, hint, form) => {
+    expect(await ada.upload(await form())).toMatchObject({
+      status,
+      error: { code: `media-${code}`, message: expect.stringContaining(hint) },
+    });
+  });
 
   test('while the user has too many unused uploads', async () => {
     const hoarder = await system.createUser('hoarder');

@@ -47,7 +47,7 @@ beforeAll(async () => {
   await addSenders(0, 200);
   small = await measure('user_2');
   await addSenders(200, 2_000);
-}, 240_000);
+});
 afterAll(() => system?.stop());
 
 const idOf = (handle: string) => userIdOf(handle as Handle, system.node.log.namespace);
@@ -55,7 +55,7 @@ const sql = (text: string, ...values: unknown[]) => system.node.readSide!.databa
 const newMessageId = () => postIdOf(++messages) as string as MessageId;
 const messageTo = (user: UserId): DomainEvent => ({ type: 'MessageSent', messageId: newMessageId(), to: [user], text: 'hello' });
 
-test('reads and writes cost about the same with 200 and 2,000 conversations', { timeout: 120_000 }, async () => {
+test('reads and writes cost about the same with 200 and 2,000 conversations', async () => {
   for (const [name, large] of await measure('user_0')) {
     for (const unit of ['statements', 'buffers', 'rows'] as const)
       expect

@@ -20,7 +20,7 @@ const isActive = (id: string): boolean => copy.users.get(id)?.suspended === fals
 const isWithheld = (author: string, viewer: string): boolean =>
   copy.users.get(author)!.limited && author !== viewer && !copy.follows.has(`${viewer} ${author}`);
 
-it(`a consumer's copy agrees with the API (seed ${seed})`, { timeout: 240_000 }, async () => {
+it(`a consumer's copy agrees with the API (seed ${seed})`, async () => {
   const { users, posts, runRound } = createRandomActions(fixture, seed);
   const seenTypes = new Set<string>();
   let after: string | undefined;

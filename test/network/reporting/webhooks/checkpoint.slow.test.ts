@@ -61,7 +61,7 @@ test('a new webhook starts at the end, ignores a replay, and resumes at a new UR
   await system.runJob({ job: 'seek-webhook', arguments: { to: 'start' } }, quiet);
   await system.delivered();
   expect(moved.texts()).toEqual(['paused', 'history', 'first', 'second', 'paused']);
-}, 90_000);
+});
 
 test('a backup and a copy of the log continue with the first undelivered event', async () => {
   const [folder, receiver] = [await tempDir('webhook'), await startReceiver()];
@@ -89,7 +89,7 @@ test('a backup and a copy of the log continue with the first undelivered event',
   await receiver.restart();
   await start({ data: copy, ...receiver.settings });
   expect(await receiver.until('copied')).toEqual(['delivered', 'waiting', 'copied']);
-}, 90_000);
+});
 
 test('a lost or invalid checkpoint repeats recent events, and never skips any', async () => {
   const [data, receiver] = [await freshData('webhook'), await startReceiver()];
@@ -121,7 +121,7 @@ test('a lost or invalid checkpoint repeats recent events, and never skips any', 
   await system.sql(moveAheadOfLog);
   await system.post('last');
   expect(await receiver.until('last')).toEqual(['waiting', 'recent', 'recent', 'recent', 'last']);
-}, 90_000);
+});
 
 test('asks for a seek if no checkpoint matches the log', async () => {
   const [data, receiver] = [await freshData('webhook'), await startReceiver()];
@@ -138,4 +138,4 @@ test('asks for a seek if no checkpoint matches the log', async () => {
   await system.runJob({ job: 'seek-webhook', arguments: { to: 'now' } }, quiet);
   await system.post('resumed');
   await receiver.until('resumed');
-}, 90_000);
+});

@@ -37,16 +37,12 @@ afterEach(() => world?.feed.close());
 
 const seeds = seedsToRun(200);
 
-test(
-  'delivers an entry exactly once to continuous followers, never to non-followers, and at most once otherwise',
-  { timeout: 60_000 },
-  async () => {
-    let delivered = 0;
-    for (const seed of seeds) delivered += await check(seed);
-    // Guard against a vacuous pass, in which nothing was delivered.
-    expect(delivered).toBeGreaterThan(seeds.length * 5);
-  },
-);
+test('delivers an entry exactly once to continuous followers, never to non-followers, and at most once otherwise', async () => {
+  let delivered = 0;
+  for (const seed of seeds) delivered += await check(seed);
+  // Guard against a vacuous pass, in which nothing was delivered.
+  expect(delivered).toBeGreaterThan(seeds.length * 5);
+});
 
 async function check(seed: number): Promise<number> {
   const random = seededRandom(seed);
