@@ -25,7 +25,7 @@ const archives = releasedSets.flatMap((set): [file: string, set: ReleasedSet, av
   [`backup-${set.name}.tar.gz`, set, ['provider', 'database', 'session']],
 ]);
 
-test.for(archives)('%s gives the responses of its release, before and after an erasure', async ([file, set, available]) => {
+test.for(archives)('%s gives the responses of its release', async ([file, set, available]) => {
   const { url, provider, starling, dataDirectory, clock, recording } = await startOn(file, set);
   const tokens = { ...recording.tokens, ...(!available.includes('session') && (await logInAll(url, recording))) };
   const isPossible = ({ needs = [] }: { needs?: readonly Need[] }) => needs.every((need) => available.includes(need));
@@ -44,11 +44,14 @@ test.for(archives)('%s gives the responses of its release, before and after an e
 
   set.correct?.(recording, available);
   await expectReads();
-  await verify();
 
-  await eraseUpgraded(dataDirectory, clock, set);
-  set.erase?.(recording, available);
-  await expectReads();
+  // An erasure is costly, so it covers every set once, and every kind of archive once.
+  if (file.endsWith('.txz') || set === releasedSets.at(-1)) {
+    await verify();
+    await eraseUpgraded(dataDirectory, clock, set);
+    set.erase?.(recording, available);
+    await expectReads();
+  }
   for (const step of recording.steps.filter((each) => isPossible(each) && each.once))
     expect(await actual(step), step.name).toMatchObject(expected(step));
   await verify();
