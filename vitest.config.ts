@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module';
 import { configDefaults, defineConfig } from 'vitest/config';
+import { LongFilesFirst } from './test/support/long-files-first.ts';
 import { shortLived } from './test/support/short-lived.ts';
 import { SkipReporter } from './test/support/skip-reporter.ts';
 import { TimeReporter } from './test/support/time-reporter.ts';
@@ -57,6 +58,7 @@ const alone = (groupOrder: number): ProjectOptions => ({ maxWorkers: 1, sequence
 export default defineConfig({
   test: {
     maxWorkers: 3,
+    sequence: { sequencer: LongFilesFirst },
     reporters: ['default', new SkipReporter(), new TimeReporter(cpuSecondsPerFile)],
     projects: [
       project('unit', ['test/unit/**/*.test.ts', deciders], { exclude: [slow], testTimeout: 60_000 }),

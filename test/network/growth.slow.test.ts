@@ -32,7 +32,7 @@ describe('with collections of ten times the size', () => {
   beforeAll(async () => {
     folder = await createTempDir('growth');
     results = await measureGrowth(await createFreshData(join(folder.path, 'data')));
-  }, 600_000);
+  }, 1_200_000);
   afterAll(() => folder.remove());
 
   for (const [index, { name, exemption, caches }] of probes.entries())

@@ -1,0 +1,17 @@
+import { BaseSequencer } from 'vitest/node';
+import type { TestSpecification } from 'vitest/node';
+
+/** Files that are short in lines but take minutes. */
+const longFiles = ['network/growth.slow', 'network/privacy-canary.slow', 'media/clips.slow', 'browser/features'];
+
+const isLong = ({ moduleId }: TestSpecification): boolean => longFiles.some((name) => moduleId.endsWith(`/${name}.test.ts`));
+
+/** In a fresh clone, Vitest starts the largest files first. A long file that starts last would leave the other workers idle. */
+export class LongFilesFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const sorted = await super.sort(files);
+    return [...new Set(sorted.map(({ project }) => project))].flatMap((project) =>
+      sorted.filter((file) => file.project === project).toSorted((a, b) => Number(isLong(b)) - Number(isLong(a))),
+    );
+  }
+}
