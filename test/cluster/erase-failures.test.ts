@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { stateSubjectOf } from '../../src/events/jetstream/editions/state.ts';
 import { editionOf } from '../../src/events/jetstream/message.ts';
 import { startErasingNode } from '../support/erasure/erasing-node.ts';
@@ -16,6 +16,7 @@ import { newDatabaseUrl } from '../support/small-site.ts';
 import { createTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
+import { sweep } from '../support/sweep.ts';
 
 // Two nodes share a log on three NATS servers, and both receive writes. PostgreSQL is external, so its files are not searched.
 
@@ -68,8 +69,8 @@ async function waitUntilPossible(): Promise<void> {
   await eventually(() => hasNoObstacle().then(() => true), 'an erasure can start', 90_000, 500);
 }
 
-describe('an erasure on replicated JetStream', () => {
-  test('is completed by another node after kill -9 in the main phases', async () => {
+const failures = {
+  async 'is completed by another node after kill -9 in the main phases'() {
     const scenario = await begin();
     for (const phase of ['copying the log', 'switching to the copy', 'deleting the old log']) {
       expect(await erasing.interrupt(phase, () => erasing.process.kill())).toMatchObject({ code: 'CONNECTION_LOST' });
@@ -79,9 +80,9 @@ describe('an erasure on replicated JetStream', () => {
     }
     await other.succeed('erase', '--grace', '0');
     await scenario.expectErased();
-  });
+  },
 
-  test('loses nothing if the leader is killed during the switch', async () => {
+  async 'loses nothing if the leader is killed during the switch'() {
     const scenario = await begin();
     const leader = await findServer('leader');
     // The switch starts when the node publishes this state, and cannot be canceled from then on.
@@ -101,9 +102,9 @@ describe('an erasure on replicated JetStream', () => {
     expect({ exitCode, output }).toEqual({ exitCode: 1, output: expect.stringContaining('NATS') });
     await waitUntilPossible();
     await scenario.eraseAndCheck();
-  });
+  },
 
-  test('does not report success while a replica that has the content is absent', async () => {
+  async 'does not report success while a replica that has the content is absent'() {
     const scenario = await begin();
     const [follower, { lastRun }] = [await findServer('follower'), await erasing.status()];
     const absence = expect.stringContaining(`responding and up to date (n${nats.servers.indexOf(follower)})`);
@@ -122,5 +123,7 @@ describe('an erasure on replicated JetStream', () => {
     expect(error).toMatchObject({ code: 'LOG_UNAVAILABLE' });
     await waitUntilPossible();
     await scenario.eraseAndCheck();
-  });
-});
+  },
+};
+
+test.for(sweep(Object.entries(failures)))('an erasure on replicated JetStream %s', ([, expectSurvived]) => expectSurvived());

@@ -17,6 +17,7 @@ import { eventually } from '../support/wait-for.ts';
 import { sized, soakMinutes } from '../support/soak.ts';
 import { seed } from '../support/seeds.ts';
 import { expectTiming } from '../support/timing.ts';
+import { sweep } from '../support/sweep.ts';
 
 // Injects one fault after another into a cluster of real processes, while clients record every response and subscription event. At the end,
 // the records are compared with the log and the read models. STARLING_SEED=n reproduces the random choices. STARLING_SOAK_MINUTES makes the
@@ -207,7 +208,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     ]);
   });
 
-  test.each(['actors-1', 'projections-1', 'projections-2', 'gateway-1'])('kill -9 of %s', async (name) => {
+  test.each(sweep(['actors-1', 'projections-1', 'gateway-1', 'projections-2']))('kill -9 of %s', async (name) => {
     const { cluster } = running;
     const before = cluster.pidOf(name);
     const { waitedMs } = await survive(`kill -9 of ${name}`, () => cluster.kill(name), 4_000);
@@ -292,10 +293,13 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
   });
 
-  test.each(['to-server', 'to-client', 'both'] as const)('a network partition between an actor node and NATS: %s', async (direction) => {
-    const { waitedMs } = await survivePartition(`network cut ${direction}`, ['actors'], direction);
-    expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
-  });
+  test.each(sweep(['to-server', 'to-client', 'both'] as const))(
+    'a network partition between an actor node and NATS: %s',
+    async (direction) => {
+      const { waitedMs } = await survivePartition(`network cut ${direction}`, ['actors'], direction);
+      expectTiming(waitedMs).toBeLessThan(nodeFailoverMsMax);
+    },
+  );
 
   test('a network partition between an active projection node and NATS', async () => {
     const { cluster } = running;

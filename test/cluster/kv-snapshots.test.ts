@@ -119,7 +119,10 @@ test('erases all replicas, and fences a node that missed the erasure', async () 
   const erase = () => eraseSnapshots({ openSnapshots: async () => eraser }, new AbortController().signal);
   const folders = cluster.servers.map(({ store }) => store);
   const { epoch } = unaware;
-  await unaware.save(stream, 1, Buffer.from(secret), epoch);
+  // A save gives up quickly, which is before a new bucket has a leader on a busy machine.
+  const save = (text: string, into: string) =>
+    expect.poll(() => unaware.save(stream, 1, Buffer.from(text), into), { timeout: 30_000 }).toBeUndefined();
+  await save(secret, epoch);
   await expect.poll(() => findMarkers([absent.store], [secret]), { timeout: 10_000 }).not.toEqual({});
 
   await absent.kill();
@@ -127,10 +130,10 @@ test('erases all replicas, and fences a node that missed the erasure', async () 
   await absent.restart();
   await expect.poll(erase, { timeout: 30_000 }).toBeUndefined();
 
-  await unaware.save(stream, 2, Buffer.from(secret), epoch);
+  await save(secret, epoch);
   expect(unaware.epoch).toBe(eraser.epoch);
   expect(await eraser.load(stream, eraser.epoch)).toBeUndefined();
   await expect.poll(() => findMarkers(folders, [secret]), { timeout: 10_000 }).toEqual({});
-  await unaware.save(stream, 3, Buffer.from('new'), unaware.epoch);
+  await save('new', unaware.epoch);
   await expect.poll(() => eraser.load(stream, eraser.epoch)).toHaveLength(3);
 });

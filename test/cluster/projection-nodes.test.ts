@@ -8,6 +8,7 @@ import { tempDir } from '../support/temp-dir.ts';
 import { signUp } from '../support/user-client.ts';
 import type { UserClient } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
+import { sweep } from '../support/sweep.ts';
 
 const pgBouncer = await findPgBouncer();
 
@@ -20,7 +21,7 @@ async function readOwnWrite(user: UserClient, word: string, isFailingOver: boole
   expect(search.edges).toEqual([{ node: { text: word } }]);
 }
 
-test.for(['PostgreSQL', 'PgBouncer'])('projection nodes share the work and fail over, with %s', async (server, { skip }) => {
+test.for(sweep(['PostgreSQL', 'PgBouncer']))('projection nodes share the work and fail over, with %s', async (server, { skip }) => {
   if (server === 'PgBouncer' && pgBouncer === undefined) skip('install PgBouncer to run this test');
   const [nats, postgres] = await Promise.all([startNatsServer({ jetStream: true }), startTestPostgres()]);
   onTestFinished(async () => void (await Promise.all([nats.remove(), postgres.stop()])));

@@ -9,6 +9,8 @@ import { benchCommand } from '../support/bench-process.ts';
 import { neutralEnvironment } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
+import { soakMinutes } from '../support/soak.ts';
+import { sweep } from '../support/sweep.ts';
 
 /** Starts the benchmark, and waits until its output contains `text`. */
 async function runUntil(text: string, ...scenarios: readonly string[]) {
@@ -45,11 +47,13 @@ async function runUntil(text: string, ...scenarios: readonly string[]) {
   };
 }
 
-test.each([
-  ['SIGINT', 130, 'redis-server', 'peers', 'peers: plain-sql'],
-  ['SIGTERM', 143, 'nats-server', 'cluster', 'cluster: one actor node'],
-  ['SIGHUP', 129, 'postgres', 'home', 'import took'],
-] as const)('on %s, exits with %i, stops %s and keeps the results so far', async (signal, code, server, scenario, text) => {
+test.each(
+  sweep([
+    ['SIGINT', 130, 'redis-server', 'peers', 'peers: plain-sql'],
+    ['SIGTERM', 143, 'nats-server', 'cluster', 'cluster: one actor node'],
+    ['SIGHUP', 129, 'postgres', 'home', 'import took'],
+  ] as const),
+)('on %s, exits with %i, stops %s and keeps the results so far', async (signal, code, server, scenario, text) => {
   const run = await runUntil(text, 'import', scenario);
   expect(run.started.map(({ name }) => name)).toContain(server);
   run.child.kill(signal);
@@ -58,13 +62,13 @@ test.each([
   expect(await run.savedScenarios()).toContain('import');
 });
 
-test('stops all servers when its output is closed', async () => {
+test.runIf(soakMinutes > 0)('stops all servers when its output is closed', async () => {
   const run = await runUntil('import took', 'import', 'search', 'posts');
   run.child.stdout.destroy();
   await run.expectCleanExit(141);
 });
 
-test('continues after Starling crashes in one scenario, and stops its orphaned PostgreSQL', async () => {
+test.runIf(soakMinutes > 0)('continues after Starling crashes in one scenario, and stops its orphaned PostgreSQL', async () => {
   const run = await runUntil('import took', 'import', 'home', 'apps');
   process.kill(run.started.find(({ name }) => name === 'postgres')!.parent, 'SIGKILL');
   await run.expectCleanExit(1);

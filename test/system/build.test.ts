@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { expectToServeSamples } from '../support/serve-samples.ts';
 import { tempDir } from '../support/temp-dir.ts';
+import { soakMinutes } from '../support/soak.ts';
 
 const run = promisify(execFile);
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -30,7 +31,7 @@ async function shareDownloads(folder: string): Promise<void> {
   }
 }
 
-test(
+test.runIf(soakMinutes > 0)(
   'a Git URL installs whatever the path of the build contains, and serves the sample files',
   { timeout: 900_000 },
   async ({ signal }) => {

@@ -55,7 +55,7 @@ test('after kill -9 in any phase, nothing is lost and the next erasure completes
 test('if only PostgreSQL is killed, the erasure fails and says why, and the next one completes', { timeout }, async () => {
   const node = await start();
   const phases = await sized(async () => ['rebuilding the tables', 'deleting the old log'], { soak: () => node.listPhases() })();
-  for (const phase of phases) {
+  for (const phase of sweep(phases)) {
     const scenario = await beginScenario(node);
     const error = await node.interrupt(phase, () => killPostgres(node));
     expect(error?.message, phase).toMatch(/PostgreSQL.*again/);

@@ -15,6 +15,7 @@ import { runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { loseDatabase, readSettings } from '../support/user-settings.ts';
+import { sweep } from '../support/sweep.ts';
 
 // Opens the data of each release and repeats the requests that were recorded with it. See test/released/README.md.
 // A set's identity provider has a fixed port, so all tests of a set must be in this file, where they run one after another.
@@ -25,7 +26,8 @@ const archives = releasedSets.flatMap((set): [file: string, set: ReleasedSet, av
   [`backup-${set.name}.tar.gz`, set, ['provider', 'database', 'session']],
 ]);
 
-test.for(archives)('%s gives the responses of its release', async ([file, set, available]) => {
+// Each set has three archives, so every sample opens every set.
+test.for(sweep(archives))('%s gives the responses of its release', async ([file, set, available]) => {
   const { url, provider, starling, dataDirectory, clock, recording } = await startOn(file, set);
   const tokens = { ...recording.tokens, ...(!available.includes('session') && (await logInAll(url, recording))) };
   const isPossible = ({ needs = [] }: { needs?: readonly Need[] }) => needs.every((need) => available.includes(need));
@@ -58,7 +60,7 @@ test.for(archives)('%s gives the responses of its release', async ([file, set, a
 });
 
 // v4 is the last set whose settings are in tables, from which the upgrade moves them into the log.
-test.for(['data-v4.txz', 'backup-v4.tar.gz'])('the settings in %s survive kill -9 and the loss of the database', async (file) => {
+test.for(sweep(['data-v4.txz', 'backup-v4.tar.gz']))('the settings in %s survive kill -9 and the loss of the database', async (file) => {
   const patient = { timeout: 90_000, interval: 500 };
   const v4 = releasedSets.find(({ name }) => name === 'v4')!;
   const { node, start, starling, dataDirectory, provider, smtp, recording } = await startOn(file, v4);

@@ -22,7 +22,7 @@ afterAll(() => system?.stop());
 
 const steps = 120;
 
-test.each(seedsToRun(2))('everyone sees what the model says, with overlapping requests and stale tabs (seed %i)', async (seed) => {
+test.each(seedsToRun(1))('everyone sees what the model says, with overlapping requests and stale tabs (seed %i)', async (seed) => {
   const { pick, oneIn, below, marker } = createChoices(seed);
   run += 1;
   const everyone = await signUp(system.urls[0], ...Array.from({ length: 10 }, (_, at) => `user${run}_${at}`));

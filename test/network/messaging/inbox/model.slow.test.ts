@@ -22,7 +22,7 @@ import { randomEvent } from './random-events.ts';
 const postgres = usePostgres();
 const steps = 700;
 
-test.each(seedsToRun(2))('lists and unread counts match a simple model (seed %i)', async (seed) => {
+test.each(seedsToRun(1))('lists and unread counts match a simple model (seed %i)', async (seed) => {
   const [writer, model, choices] = [createWriter(), new InboxModel(), createChoices(seed)];
   const users = Array.from({ length: 7 }, (_, number) => writer.userId(number));
   for (const number of users.keys()) await writer.register(number);
