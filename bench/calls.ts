@@ -1,5 +1,4 @@
-import { fork } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
+import { fork, type ChildProcess } from 'node:child_process';
 import { stopSignals } from './workspace.ts';
 
 // RPC over Node's IPC channel between the benchmark and its child processes: the system under test, the load generator and the memory

@@ -1,5 +1,4 @@
-import { targetRatio } from './harness.ts';
-import type { Machine, Result } from './harness.ts';
+import { targetRatio, type Machine, type Result } from './harness.ts';
 import { figure } from './table.ts';
 
 // Draws one bar per result, relative to its target. Bars are capped at three times the target, because what matters is whether they reach

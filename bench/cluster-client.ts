@@ -1,5 +1,4 @@
-import { RetentionPolicy, StorageType, connect } from 'nats';
-import type { JetStreamClient, NatsConnection } from 'nats';
+import { RetentionPolicy, StorageType, connect, type JetStreamClient, type NatsConnection } from 'nats';
 import type { Membership } from '../src/actors/cluster/members.ts';
 import type { CommandClient } from '../src/actors/command-client.ts';
 import type { EventLog } from '../src/events/event-log.ts';

@@ -1,5 +1,4 @@
-import { connect } from 'nats';
-import type { NatsConnection } from 'nats';
+import { connect, type NatsConnection } from 'nats';
 import { serveCalls } from './calls.ts';
 
 // An echo responder for the baseline NATS round trip.

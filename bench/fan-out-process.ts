@@ -1,6 +1,5 @@
 import { serveCalls, reportProgress } from './calls.ts';
-import { measureFanOut } from './fan-out.ts';
-import type { FanOutOptions } from './fan-out.ts';
+import { measureFanOut, type FanOutOptions } from './fan-out.ts';
 
 // Runs the gateway in its own process, separate from its clients.
 const handlers = {

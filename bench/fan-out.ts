@@ -4,13 +4,11 @@ import { WebSocketServer } from 'ws';
 import { startSubscriptionSystem } from '../test/integration/live/subscription-system.ts';
 import { startTestPostgres } from '../test/support/postgres.ts';
 import { eventually } from '../test/support/wait-for.ts';
-import { startChild } from './calls.ts';
-import type { Child } from './calls.ts';
+import { startChild, type Child } from './calls.ts';
 import { cpuSecondsOf } from './cpu.ts';
 import type { ClientCalls } from './fan-out-clients.ts';
 import type { Server } from './measure/server.ts';
-import { measureSides, repeatFor } from './measure/sides.ts';
-import type { Measurement, Schedule, Side } from './measure/sides.ts';
+import { measureSides, repeatFor, type Measurement, type Schedule, type Side } from './measure/sides.ts';
 import { descendantsOf, readProcess } from './processes.ts';
 
 /** Starling and a plain `ws` broadcast, when the subscribers use the same document and when each uses a different one. */

@@ -2,15 +2,12 @@ import { openCopyTarget } from '../src/operations/log-copy/log-address.ts';
 import { systemClock } from '../src/platform/clock.ts';
 import type { RecordedCommit } from '../src/events/event-log.ts';
 import type { DomainEvent } from '../src/events/event-types.ts';
-import { newLogId, newNamespace, userIdOf, userStreamOf } from '../src/events/ids.ts';
-import type { CommandId, UserId } from '../src/events/ids.ts';
+import { newLogId, newNamespace, userIdOf, userStreamOf, type CommandId, type UserId } from '../src/events/ids.ts';
 import type { Handle } from '../src/platform/handle.ts';
 import { hashPassword } from '../src/gateway/sessions/passwords.ts';
 import { silentLogger } from '../src/platform/logger.ts';
-import { newPostId } from '../src/network/model/post-id.ts';
-import type { PostId } from '../src/network/model/post-id.ts';
-import { seededRandom } from '../src/platform/random.ts';
-import type { Random } from '../src/platform/random.ts';
+import { newPostId, type PostId } from '../src/network/model/post-id.ts';
+import { seededRandom, type Random } from '../src/platform/random.ts';
 
 // Generates a network's history directly into a log, without actors. Users are named p0, p1 and so on, in order of popularity. Half of them
 // follow p0.

@@ -1,8 +1,7 @@
 import type { LogId } from '../src/events/ids.ts';
 import { built } from './built.ts';
 import { serveCalls } from './calls.ts';
-import { createGeneratedFollows } from './generated-follows.ts';
-import type { FollowsSize } from './generated-follows.ts';
+import { createGeneratedFollows, type FollowsSize } from './generated-follows.ts';
 
 // Requires `--expose-gc` and a dedicated process.
 

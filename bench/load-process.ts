@@ -1,10 +1,7 @@
-import { runArrival } from './arrival-load.ts';
-import type { ArrivalPlan } from './arrival-load.ts';
+import { runArrival, type ArrivalPlan } from './arrival-load.ts';
 import { serveCalls } from './calls.ts';
-import { runLoad } from './load.ts';
-import type { LoadPlan } from './load.ts';
-import { runResumes } from './resume-load.ts';
-import type { ResumePlan } from './resume-load.ts';
+import { runLoad, type LoadPlan } from './load.ts';
+import { runResumes, type ResumePlan } from './resume-load.ts';
 
 // The load runs in a process of its own, so that it shares no event loop and no heap with the system it measures.
 const handlers = {

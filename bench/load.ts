@@ -1,7 +1,5 @@
-import { connect } from 'node:net';
-import type { Socket } from 'node:net';
-import { build } from 'hdr-histogram-js';
-import type { Histogram } from 'hdr-histogram-js';
+import { connect, type Socket } from 'node:net';
+import { build, type Histogram } from 'hdr-histogram-js';
 
 // An HTTP/1.1 load generator on raw keep-alive sockets. A general-purpose client costs more per request than the baseline gateway, so it
 // would be the bottleneck.

@@ -1,8 +1,6 @@
-import { measureActorMemory } from './actor-memory.ts';
-import type { ActorMemory } from './actor-memory.ts';
+import { measureActorMemory, type ActorMemory } from './actor-memory.ts';
 import { serveCalls } from './calls.ts';
-import { readLines } from './input.ts';
-import type { Input } from './input.ts';
+import { readLines, type Input } from './input.ts';
 import type { Sizes } from './sizes.ts';
 
 // Requires `--expose-gc` and a dedicated process.

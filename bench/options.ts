@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { scenarioNames, defaultScenarios } from './scenarios.ts';
-import type { ScenarioName } from './scenarios.ts';
+import { scenarioNames, defaultScenarios, type ScenarioName } from './scenarios.ts';
 
 export interface Options {
   readonly scenarios: readonly ScenarioName[];

@@ -5,8 +5,7 @@ import { hashtags, posts } from '../src/network/content/posts/tables.ts';
 import { searchSchema } from '../src/network/feeds/search/projection.ts';
 import { postWords, userWords } from '../src/network/feeds/search/tables.ts';
 import { inSchema } from '../src/projections/tables/table-sql.ts';
-import { toTableSql } from '../src/projections/tables/table.ts';
-import type { Table } from '../src/projections/tables/table.ts';
+import { toTableSql, type Table } from '../src/projections/tables/table.ts';
 
 // Seeds the tables for timelines and search directly with SQL. There is no event log, so commands, imports and replays cannot be measured
 // on this data.

@@ -10,8 +10,7 @@ import { startChild } from './calls.ts';
 import { cpuSecondsOf } from './cpu.ts';
 import type { Testbed } from './testbed.ts';
 import type { SystemCalls } from './system-process.ts';
-import { seedStatements } from './seeded-network.ts';
-import type { SeedSize } from './seeded-network.ts';
+import { seedStatements, type SeedSize } from './seeded-network.ts';
 
 const program = fileURLToPath(new URL('../bin/starling.js', import.meta.url));
 const loadedWithinMs = 15 * 60_000;

@@ -1,5 +1,4 @@
-import { targetRatio } from './harness.ts';
-import type { Machine, Rate, Result, Spread } from './harness.ts';
+import { targetRatio, type Machine, type Rate, type Result, type Spread } from './harness.ts';
 
 /** See https://no-color.org. */
 const useColor = process.stdout.isTTY === true && (process.env['NO_COLOR'] ?? '') === '';

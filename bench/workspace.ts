@@ -1,8 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { descendantsOf, listProcesses } from './processes.ts';
-import type { ProcessInfo } from './processes.ts';
+import { descendantsOf, listProcesses, type ProcessInfo } from './processes.ts';
 
 export const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 

@@ -6,20 +6,16 @@ import type { Figures } from '../src/operations/load/measurements.ts';
 import { settlesWithin, systemClock as clock } from '../src/platform/clock.ts';
 import { Semaphore } from '../src/platform/semaphore.ts';
 import { limitCpu } from './cpu-limit.ts';
-import { measureCpu } from './cpu-meter.ts';
-import type { CpuSecond } from './cpu-meter.ts';
-import { injectFault, placeFaults } from './faults.ts';
-import type { InjectedFault } from './faults.ts';
+import { measureCpu, type CpuSecond } from './cpu-meter.ts';
+import { injectFault, placeFaults, type InjectedFault } from './faults.ts';
 import type { LabProcess } from './lab-process.ts';
 import { delaysToLastSubscriber } from './last-subscribers.ts';
 import { mergeFigures, mergeResults } from './merge-results.ts';
 import type { LabHost, LabNetwork, Shape } from './network.ts';
 import type { LabOptions } from './options.ts';
 import type { LabScenario } from './scenarios.ts';
-import { starling } from './servers.ts';
-import type { LabServers } from './servers.ts';
-import { meanOfStages, readStages } from './stages.ts';
-import type { Stage } from './stages.ts';
+import { starling, type LabServers } from './servers.ts';
+import { meanOfStages, readStages, type Stage } from './stages.ts';
 
 /** Starting more client processes at once would only make them compete for the CPU. */
 const concurrentStarts = 12;

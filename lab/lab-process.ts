@@ -1,5 +1,4 @@
-import { spawn } from 'node:child_process';
-import type { ChildProcessWithoutNullStreams } from 'node:child_process';
+import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { endWithRunner } from '../test/support/end-with-runner.ts';
 import type { LabHost } from './network.ts';
 

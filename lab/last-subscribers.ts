@@ -1,7 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { Distribution } from '../src/operations/load/distribution.ts';
-import type { Latency } from '../src/operations/load/distribution.ts';
+import { Distribution, type Latency } from '../src/operations/load/distribution.ts';
 import type { PushRecord } from '../src/operations/verify/records.ts';
 
 /**

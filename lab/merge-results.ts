@@ -1,5 +1,4 @@
-import { Distribution, bucketCenterMs } from '../src/operations/load/distribution.ts';
-import type { Latency } from '../src/operations/load/distribution.ts';
+import { Distribution, bucketCenterMs, type Latency } from '../src/operations/load/distribution.ts';
 import type { Figures } from '../src/operations/load/measurements.ts';
 import type { LoadResult } from '../src/operations/load/run-load.ts';
 

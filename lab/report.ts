@@ -3,8 +3,7 @@ import { meanCpu } from './cpu-meter.ts';
 import { chartsOfRun } from './run-charts.ts';
 import type { LabResult } from './run.ts';
 import { drawStages } from './stage-chart.ts';
-import { stageDescriptions } from './stages.ts';
-import type { Stage } from './stages.ts';
+import { stageDescriptions, type Stage } from './stages.ts';
 import { drawTopology } from './topology-chart.ts';
 import { takenByOthers, verdictOf } from './verdict.ts';
 

@@ -2,17 +2,12 @@ import { execFileSync } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { cpus, totalmem } from 'node:os';
 import { join } from 'node:path';
-import { drive, recordsOf, unlessStopped } from './drive.ts';
-import type { RunMeasurements } from './drive.ts';
-import { measureNetwork } from './measure-network.ts';
-import type { MeasuredPath } from './measure-network.ts';
-import { startLoopback, startMininet } from './network.ts';
-import type { LabNetwork, NetworkPlan } from './network.ts';
+import { drive, recordsOf, unlessStopped, type RunMeasurements } from './drive.ts';
+import { measureNetwork, type MeasuredPath } from './measure-network.ts';
+import { startLoopback, startMininet, type LabNetwork, type NetworkPlan } from './network.ts';
 import type { LabOptions } from './options.ts';
-import { labScenarios } from './scenarios.ts';
-import type { LabScenario } from './scenarios.ts';
-import { starling, startServers } from './servers.ts';
-import type { LabServers } from './servers.ts';
+import { labScenarios, type LabScenario } from './scenarios.ts';
+import { starling, startServers, type LabServers } from './servers.ts';
 
 /** What `starling verify --json` prints. */
 export interface Verified {

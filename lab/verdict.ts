@@ -1,5 +1,4 @@
-import { meanCpu, otherPrograms } from './cpu-meter.ts';
-import type { CpuSecond } from './cpu-meter.ts';
+import { meanCpu, otherPrograms, type CpuSecond } from './cpu-meter.ts';
 import type { LabResult } from './run.ts';
 
 // Decides what a run proves. On a CPU-starved machine everything is late, which says little about Starling.

@@ -1,5 +1,4 @@
 // Builds the released versions ahead of the tests that need them, which would otherwise do it themselves.
-import { releasedProgram, releases } from '../test/support/released-version.ts';
-import type { Release } from '../test/support/released-version.ts';
+import { releasedProgram, releases, type Release } from '../test/support/released-version.ts';
 
 for (const release of Object.keys(releases)) await releasedProgram(release as Release);

@@ -12,8 +12,7 @@ import { findEmbeddedPostgres } from '../../src/projections/postgres/embedded/se
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { cpuSecondsOf } from '../cpu.ts';
 import { generateNetwork } from '../generated-network.ts';
-import { startNode, startProgram } from '../program.ts';
-import type { Program } from '../program.ts';
+import { startNode, startProgram, type Program } from '../program.ts';
 
 const prepareMs = 6 * 3_600_000;
 

@@ -1,6 +1,5 @@
 import type { Latency } from '../../src/operations/load/distribution.ts';
-import { spreadOf } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { spreadOf, type Result } from '../harness.ts';
 import { figure } from '../table.ts';
 import type { sumOf } from './load-generator.ts';
 

@@ -1,10 +1,8 @@
 import { once } from 'node:events';
-import { Agent, request } from 'node:http';
-import type { IncomingMessage } from 'node:http';
+import { Agent, request, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { startScriptedPeer } from '../../test/support/federation/scripted-peer.ts';
-import type { Json, ScriptedPeer, ScriptedUser } from '../../test/support/federation/scripted-peer.ts';
+import { startScriptedPeer, type Json, type ScriptedPeer, type ScriptedUser } from '../../test/support/federation/scripted-peer.ts';
 
 // The other servers run in the benchmark's own process, each on its own loopback port.
 

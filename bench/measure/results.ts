@@ -1,7 +1,5 @@
-import { median, ratioResult } from '../harness.ts';
-import type { RatioDescription, Rate, Result } from '../harness.ts';
-import { cpuMicrosOf, rateOf } from './sides.ts';
-import type { Measurement, Sample, Work } from './sides.ts';
+import { median, ratioResult, type RatioDescription, type Rate, type Result } from '../harness.ts';
+import { cpuMicrosOf, rateOf, type Measurement, type Sample, type Work } from './sides.ts';
 import { isSteady } from './steady.ts';
 
 /** Compares two sides round by round, by default by their rates. */

@@ -1,6 +1,5 @@
 import { tickSeconds } from '../processes.ts';
-import { untilIdle } from './server.ts';
-import type { Server } from './server.ts';
+import { untilIdle, type Server } from './server.ts';
 import { isSteady } from './steady.ts';
 
 /** What a load achieved in one round. */

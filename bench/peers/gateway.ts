@@ -1,5 +1,4 @@
-import { fastify } from 'fastify';
-import type { FastifyRequest } from 'fastify';
+import { fastify, type FastifyRequest } from 'fastify';
 import mercurius from 'mercurius';
 import { limits } from '../../src/config/limits.ts';
 import type { Peer, Post } from './peer.ts';

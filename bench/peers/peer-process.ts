@@ -2,8 +2,7 @@ import { serveCalls } from '../calls.ts';
 import type { UserSession } from '../testbed.ts';
 import type { DatabaseAddress } from '../system-process.ts';
 import { servePeer } from './gateway.ts';
-import { readNetwork } from './peer.ts';
-import type { Peer } from './peer.ts';
+import { readNetwork, type Peer } from './peer.ts';
 import { startPlainSql } from './plain-sql.ts';
 import { startRedisFanOut } from './redis-fan-out.ts';
 

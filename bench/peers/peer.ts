@@ -1,5 +1,4 @@
-import { Client } from 'pg';
-import type { ClientConfig } from 'pg';
+import { Client, type ClientConfig } from 'pg';
 import { live } from '../../src/network/model/live-schema.ts';
 import type { UserSession } from '../testbed.ts';
 

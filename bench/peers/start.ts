@@ -1,8 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { nodeOptions } from '../../src/operations/cluster/node-options.ts';
-import { startChild } from '../calls.ts';
-import type { Child } from '../calls.ts';
+import { startChild, type Child } from '../calls.ts';
 import { cpuSecondsOf } from '../cpu.ts';
 import type { HttpServer } from '../measure/server.ts';
 import type { UserSession, Testbed } from '../testbed.ts';

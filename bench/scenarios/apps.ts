@@ -1,5 +1,4 @@
-import { atLeast } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { atLeast, type Result } from '../harness.ts';
 import { httpSide } from '../measure/http-side.ts';
 import { comparisonResult } from '../measure/results.ts';
 import { measureSides } from '../measure/sides.ts';

@@ -1,15 +1,11 @@
 import { eventually } from '../../test/support/wait-for.ts';
-import { startActorNode } from '../actor-node.ts';
-import type { ActorNode } from '../actor-node.ts';
-import { startChild } from '../calls.ts';
-import type { Child } from '../calls.ts';
+import { startActorNode, type ActorNode } from '../actor-node.ts';
+import { startChild, type Child } from '../calls.ts';
 import type { ClusterClientCalls } from '../cluster-client.ts';
 import { cpuSecondsOf } from '../cpu.ts';
-import { atMost } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { atMost, type Result } from '../harness.ts';
 import { comparisonResult } from '../measure/results.ts';
-import { cpuMicrosOf, measureSides } from '../measure/sides.ts';
-import type { Side } from '../measure/sides.ts';
+import { cpuMicrosOf, measureSides, type Side } from '../measure/sides.ts';
 import type { Testbed } from '../testbed.ts';
 
 interface System {

@@ -1,5 +1,4 @@
-import { atMost } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { atMost, type Result } from '../harness.ts';
 import type { Testbed } from '../testbed.ts';
 import { compareReplay } from './replay.ts';
 

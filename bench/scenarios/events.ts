@@ -4,11 +4,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { FeedPage } from '../../client/src/events.ts';
 import { limits } from '../../src/config/limits.ts';
 import { generateNetwork } from '../generated-network.ts';
-import { atLeast, spreadOf } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { atLeast, spreadOf, type Result } from '../harness.ts';
 import { comparisonResult } from '../measure/results.ts';
-import { measureSides, repeatFor } from '../measure/sides.ts';
-import type { Schedule, Side } from '../measure/sides.ts';
+import { measureSides, repeatFor, type Schedule, type Side } from '../measure/sides.ts';
 import type { System, Testbed } from '../testbed.ts';
 
 const serverKey = 'benchmark-server-key-0123456789abcdef';

@@ -1,8 +1,6 @@
-import { startChild } from '../calls.ts';
-import type { Child } from '../calls.ts';
+import { startChild, type Child } from '../calls.ts';
 import type { FanOutCalls } from '../fan-out-process.ts';
-import { atLeast } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { atLeast, type Result } from '../harness.ts';
 import { comparisonResult } from '../measure/results.ts';
 import type { Testbed } from '../testbed.ts';
 

@@ -2,15 +2,12 @@ import { gql } from '../../test/support/graphql-client.ts';
 import { createPost, expected } from '../documents.ts';
 import { withCost, withMemory } from '../erasure/probes.ts';
 import { deliverAll, signActivity, startRemoteServers } from '../federation/remote-servers.ts';
-import { startFederatedSite } from '../federation/site.ts';
-import type { FederatedSite } from '../federation/site.ts';
-import { atMost, spreadOf } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { startFederatedSite, type FederatedSite } from '../federation/site.ts';
+import { atMost, spreadOf, type Result } from '../harness.ts';
 import { httpSide } from '../measure/http-side.ts';
 import { withLogCheck } from '../measure/log-check.ts';
 import { comparisonResult } from '../measure/results.ts';
-import { cpuMicrosOf, measureSides } from '../measure/sides.ts';
-import type { Side } from '../measure/sides.ts';
+import { cpuMicrosOf, measureSides, type Side } from '../measure/sides.ts';
 import type { Testbed } from '../testbed.ts';
 
 const scenario = 'federation';

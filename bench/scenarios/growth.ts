@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import { startChild } from '../calls.ts';
 import type { GrowthCalls } from '../growth-process.ts';
-import { atMost, spreadOf } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { atMost, spreadOf, type Result } from '../harness.ts';
 import type { Testbed } from '../testbed.ts';
 
 /** Reports the request whose buffer accesses grow the most when every collection is ten times as large. */

@@ -1,11 +1,8 @@
 import { expected, homeTimeline, publicTimeline, siteHome, userTimeline } from '../documents.ts';
-import { atLeast, atMost, median, spreadOf } from '../harness.ts';
-import type { Result } from '../harness.ts';
-import { httpSide } from '../measure/http-side.ts';
-import type { Requests } from '../measure/http-side.ts';
+import { atLeast, atMost, median, spreadOf, type Result } from '../harness.ts';
+import { httpSide, type Requests } from '../measure/http-side.ts';
 import { comparisonResult, costOf, warningsAbout } from '../measure/results.ts';
-import { cpuMicrosOf, measureSides, rateOf } from '../measure/sides.ts';
-import type { Work } from '../measure/sides.ts';
+import { cpuMicrosOf, measureSides, rateOf, type Work } from '../measure/sides.ts';
 import type { Testbed } from '../testbed.ts';
 
 /** Compares home timeline pages for all users with a constant page, and then other timelines with the home timeline. */

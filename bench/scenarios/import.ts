@@ -1,5 +1,4 @@
-import { atLeast } from '../harness.ts';
-import type { Result, Round } from '../harness.ts';
+import { atLeast, type Result, type Round } from '../harness.ts';
 import { comparisonResult } from '../measure/results.ts';
 import { untilIdle } from '../measure/server.ts';
 import type { Sample } from '../measure/sides.ts';

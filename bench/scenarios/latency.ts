@@ -1,6 +1,5 @@
 import { createPost, expected, homeTimeline } from '../documents.ts';
-import { median, spreadOf } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { median, spreadOf, type Result } from '../harness.ts';
 import { httpSide } from '../measure/http-side.ts';
 import { measureOpenLoop } from '../measure/open-loop.ts';
 import { warningsAbout } from '../measure/results.ts';

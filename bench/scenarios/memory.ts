@@ -1,8 +1,6 @@
-import { startChild } from '../calls.ts';
-import type { Child } from '../calls.ts';
+import { startChild, type Child } from '../calls.ts';
 import type { FollowsSize } from '../generated-follows.ts';
-import { atMost, spreadOf } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { atMost, spreadOf, type Result } from '../harness.ts';
 import type { IndexMemory, IndexMemoryCalls } from '../index-memory-process.ts';
 import type { MemoryCalls } from '../memory-process.ts';
 import type { Testbed } from '../testbed.ts';

@@ -1,13 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { cpuSecondsOf } from '../cpu.ts';
 import { expected, homeTimeline, siteHome } from '../documents.ts';
-import { atMost, spreadOf } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { atMost, spreadOf, type Result } from '../harness.ts';
 import { httpSide } from '../measure/http-side.ts';
 import { comparisonResult } from '../measure/results.ts';
 import { cpuMicrosOf, measureSides } from '../measure/sides.ts';
-import { startSeeded } from '../seeded-system.ts';
-import type { SeededSystem } from '../seeded-system.ts';
+import { startSeeded, type SeededSystem } from '../seeded-system.ts';
 import type { Testbed } from '../testbed.ts';
 
 const scenario = 'million';

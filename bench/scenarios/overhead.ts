@@ -2,12 +2,10 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { createPost, expected, homeTimeline } from '../documents.ts';
-import { atMost } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { atMost, type Result } from '../harness.ts';
 import { httpSide } from '../measure/http-side.ts';
 import { comparisonResult, warningsAbout } from '../measure/results.ts';
-import { cpuMicrosOf, measureSides } from '../measure/sides.ts';
-import type { Measurement, Side } from '../measure/sides.ts';
+import { cpuMicrosOf, measureSides, type Measurement, type Side } from '../measure/sides.ts';
 import type { System, Testbed } from '../testbed.ts';
 
 // Compares the CPU time per operation of two systems, including their PostgreSQL. Both get the same data and the same requests.

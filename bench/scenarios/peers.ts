@@ -2,14 +2,11 @@ import { randomUUID } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createPost, expected, homeTimeline } from '../documents.ts';
-import { atLeast, atMost } from '../harness.ts';
-import type { Result, Target } from '../harness.ts';
-import { httpSide } from '../measure/http-side.ts';
-import type { Requests } from '../measure/http-side.ts';
+import { atLeast, atMost, type Result, type Target } from '../harness.ts';
+import { httpSide, type Requests } from '../measure/http-side.ts';
 import { comparisonResult } from '../measure/results.ts';
 import type { HttpServer } from '../measure/server.ts';
-import { cpuMicrosOf, measureSides } from '../measure/sides.ts';
-import type { Measurement, Side } from '../measure/sides.ts';
+import { cpuMicrosOf, measureSides, type Measurement, type Side } from '../measure/sides.ts';
 import { startPeers } from '../peers/start.ts';
 import type { UserSession, Testbed } from '../testbed.ts';
 

@@ -1,11 +1,9 @@
 import { createAndReadPost, createPost, expected } from '../documents.ts';
-import { atLeast } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { atLeast, type Result } from '../harness.ts';
 import { httpSide } from '../measure/http-side.ts';
 import { withLogCheck } from '../measure/log-check.ts';
 import { comparisonResult } from '../measure/results.ts';
-import { measureSides } from '../measure/sides.ts';
-import type { Schedule } from '../measure/sides.ts';
+import { measureSides, type Schedule } from '../measure/sides.ts';
 import type { Testbed } from '../testbed.ts';
 
 /** Compares durable posts by all users with a gateway whose resolver returns a constant. */

@@ -1,5 +1,4 @@
-import { atMost, interleave, ratioResult } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { atMost, interleave, ratioResult, type Result } from '../harness.ts';
 import { untilIdle } from '../measure/server.ts';
 import type { System, Testbed } from '../testbed.ts';
 

@@ -1,11 +1,9 @@
 import { join } from 'node:path';
 import { createPost, expected, follow, homeTimeline, unfollow, userTimeline } from '../documents.ts';
-import { atMost } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { atMost, type Result } from '../harness.ts';
 import { httpSide } from '../measure/http-side.ts';
 import { comparisonResult } from '../measure/results.ts';
-import { measureSides, rateOf } from '../measure/sides.ts';
-import type { Side } from '../measure/sides.ts';
+import { measureSides, rateOf, type Side } from '../measure/sides.ts';
 import { writePopulationLog } from '../population.ts';
 import type { Testbed, System } from '../testbed.ts';
 

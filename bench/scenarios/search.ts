@@ -1,6 +1,5 @@
 import { searchPosts, expected } from '../documents.ts';
-import { atMost, spreadOf } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { atMost, spreadOf, type Result } from '../harness.ts';
 import { httpSide } from '../measure/http-side.ts';
 import { measureOpenLoop } from '../measure/open-loop.ts';
 import { warningsAbout } from '../measure/results.ts';

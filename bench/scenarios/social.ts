@@ -1,6 +1,5 @@
 import { createPost, expected, homeTimeline, like, repost } from '../documents.ts';
-import { atLeast, median, spreadOf } from '../harness.ts';
-import type { Result } from '../harness.ts';
+import { atLeast, median, spreadOf, type Result } from '../harness.ts';
 import { httpSide } from '../measure/http-side.ts';
 import { comparisonResult } from '../measure/results.ts';
 import { measureSides, rateOf } from '../measure/sides.ts';

@@ -1,6 +1,5 @@
 import type { ClientContext } from './context.ts';
-import { bearer, refreshingCredentials } from './credentials.ts';
-import type { AuthHeaders, Credentials } from './credentials.ts';
+import { bearer, refreshingCredentials, type AuthHeaders, type Credentials } from './credentials.ts';
 import { StarlingError } from './error.ts';
 import { iterate } from './iterate.ts';
 import { checkOptions, toGraphqlUrl } from './options.ts';
@@ -8,8 +7,7 @@ import { PositionTracker, isPosition } from './position.ts';
 import { printDocument } from './print.ts';
 import { readEvents } from './read-events.ts';
 import { request } from './request.ts';
-import { createSharedSocket } from './socket.ts';
-import type { OpenWebSocket } from './socket.ts';
+import { createSharedSocket, type OpenWebSocket } from './socket.ts';
 import { runSubscription } from './subscribe.ts';
 import type { Client, ClientOptions, CreateClient, EventsOptions, ServerClientOptions } from './types.ts';
 import { upload } from './upload.ts';

@@ -1,5 +1,4 @@
-import { StarlingError, fromGraphqlErrors } from './error.ts';
-import type { GraphqlError } from './error.ts';
+import { StarlingError, fromGraphqlErrors, type GraphqlError } from './error.ts';
 
 export const networkError = (url: string, cause: unknown): StarlingError =>
   new StarlingError('NETWORK_ERROR', `The connection to ${url} failed. Check that Starling is running and allows your origin.`, { cause });

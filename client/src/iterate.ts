@@ -1,7 +1,6 @@
 import { StarlingError } from './error.ts';
 import { bufferedEventsMax } from './limits.ts';
-import { onAbort } from './signals.ts';
-import type { Signals } from './signals.ts';
+import { onAbort, type Signals } from './signals.ts';
 import type { Subscriber } from './subscribe.ts';
 import type { SubscribeOptions, Subscription } from './types.ts';
 

@@ -1,7 +1,6 @@
 import type { ClientContext } from './context.ts';
 import type { AuthHeaders } from './credentials.ts';
-import { StarlingError, fromGraphqlErrors, hasCode, unsupportedServer } from './error.ts';
-import type { GraphqlError, UserError } from './error.ts';
+import { StarlingError, fromGraphqlErrors, hasCode, unsupportedServer, type GraphqlError, type UserError } from './error.ts';
 import { fetchJson } from './http.ts';
 import { withRetries } from './retry.ts';
 import type { RequestOptions } from './types.ts';

@@ -1,7 +1,6 @@
 import type { ClientContext } from './context.ts';
 import type { AuthHeaders } from './credentials.ts';
-import { hasCode, isTemporary } from './error.ts';
-import type { StarlingError } from './error.ts';
+import { hasCode, isTemporary, type StarlingError } from './error.ts';
 import { defaultRetries, defaultTimeoutMs, retryDelayMsMax, retryDelayMsMin } from './limits.ts';
 import { sleep, withTimeout } from './signals.ts';
 import type { RequestOptions } from './types.ts';

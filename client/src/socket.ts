@@ -1,7 +1,6 @@
 import type { ClientContext } from './context.ts';
 import type { AuthHeaders } from './credentials.ts';
-import { StarlingError, fromGraphqlErrors } from './error.ts';
-import type { GraphqlError } from './error.ts';
+import { StarlingError, fromGraphqlErrors, type GraphqlError } from './error.ts';
 import { networkError } from './http.ts';
 import { pingIntervalMs } from './limits.ts';
 

@@ -1,5 +1,4 @@
-import { accept, createDecider, parseString, reject } from '../../src/actors/decider.ts';
-import type { ActorState, CommandDefinition } from '../../src/actors/decider.ts';
+import { accept, createDecider, parseString, reject, type ActorState, type CommandDefinition } from '../../src/actors/decider.ts';
 import { defineIdEvent, engineEvents } from '../../src/events/event-types.ts';
 import { parseHandle, userIdOf } from '../../src/events/ids.ts';
 import { sendCommand } from '../../src/gateway/send-command.ts';

@@ -2,8 +2,7 @@ import { drawCharts } from '../chart.ts';
 import { mergeFigures, mergeLatencies } from '../merge-results.ts';
 import { throughputChart, latencyCharts, deliveryChart } from '../run-charts.ts';
 import type { LabResult } from '../run.ts';
-import { judge } from '../verdict.ts';
-import type { Verdict } from '../verdict.ts';
+import { judge, type Verdict } from '../verdict.ts';
 import { errorsOf, ms } from './figures.ts';
 import type { LabPage } from './page.ts';
 

@@ -10,17 +10,15 @@ import {
   isNonNullType,
   isScalarType,
   typeFromAST,
-} from 'graphql';
-import type {
-  FieldNode,
-  FragmentDefinitionNode,
-  GraphQLNamedType,
-  GraphQLObjectType,
-  GraphQLSchema,
-  GraphQLType,
-  NamedTypeNode,
-  OperationDefinitionNode,
-  SelectionSetNode,
+  type FieldNode,
+  type FragmentDefinitionNode,
+  type GraphQLNamedType,
+  type GraphQLObjectType,
+  type GraphQLSchema,
+  type GraphQLType,
+  type NamedTypeNode,
+  type OperationDefinitionNode,
+  type SelectionSetNode,
 } from 'graphql';
 
 /** The scalars as they appear in JSON. */

@@ -1,6 +1,18 @@
 import { posix } from 'node:path';
-import { Kind, NoUnusedFragmentsRule, Source, parse, print, specifiedRules, stripIgnoredCharacters, validate, visit } from 'graphql';
-import type { ExecutableDefinitionNode, FragmentDefinitionNode, GraphQLSchema } from 'graphql';
+import {
+  Kind,
+  NoUnusedFragmentsRule,
+  Source,
+  parse,
+  print,
+  specifiedRules,
+  stripIgnoredCharacters,
+  validate,
+  visit,
+  type ExecutableDefinitionNode,
+  type FragmentDefinitionNode,
+  type GraphQLSchema,
+} from 'graphql';
 import { OperationTypes } from './operation-types.ts';
 
 // GraphQL Code Generator needs Node 22, and Starling supports Node 20.
@@ -33,24 +45,31 @@ export function documentOf(operation: ExecutableDefinitionNode, all: Definitions
   return [operation, ...fragmentsOf(operation, all)].map(textOf).join('');
 }
 
+function importStatement([specifier, names]: [string, Set<string>]): string {
+  const list = [...names].toSorted();
+  return list.every((name) => name.startsWith('type '))
+    ? `import type { ${list.map((name) => name.slice('type '.length)).join(', ')} } from '${specifier}';`
+    : `import { ${list.join(', ')} } from '${specifier}';`;
+}
+
 function operationModule(schema: GraphQLSchema, all: Definitions, path: string): string {
-  const imports = new Set<string>();
-  const use = (keyword: 'import' | 'import type', name: string, from: string) => {
+  const imports = new Map<string, Set<string>>();
+  const use = (kind: 'value' | 'type', name: string, from: string) => {
     const specifier = posix.relative(posix.dirname(path), from).replace(/^(?!\.)/, './');
-    if (from !== path) imports.add(`${keyword} { ${name} } from '${specifier}';`);
+    if (from !== path) imports.set(specifier, (imports.get(specifier) ?? new Set<string>()).add(kind === 'type' ? `type ${name}` : name));
     return name;
   };
   const types = new OperationTypes(schema, (name) => {
     const fragment = all.get(name) as FragmentDefinitionNode;
-    use('import type', name, modulePathOf(fragment));
+    use('type', name, modulePathOf(fragment));
     return fragment;
   });
   const valueOf = (definition: ExecutableDefinitionNode) => {
     const text = JSON.stringify(textOf(definition));
     if (isFragment(definition)) return text;
     // Fragments are referenced rather than copied, so that the bundle contains each only once.
-    const fragments = [...fragmentsOf(definition, all)].map((each) => use('import', constantNameOf(each), modulePathOf(each)));
-    use('import type', 'Operation', 'web/base/operation.ts');
+    const fragments = [...fragmentsOf(definition, all)].map((each) => use('value', constantNameOf(each), modulePathOf(each)));
+    use('type', 'Operation', 'web/base/operation.ts');
     return `(\n  ${[text, ...fragments].join(' + ')}\n) as Operation<${typeNameOf(definition)}, ${types.variablesOf(definition)}>`;
   };
   const exports = [...all.values()]
@@ -58,7 +77,7 @@ function operationModule(schema: GraphQLSchema, all: Definitions, path: string):
     .toSorted((a, b) => Number(isFragment(b)) - Number(isFragment(a)))
     .map((each) => `export type ${typeNameOf(each)} = ${types.resultOf(each)};\nexport const ${constantNameOf(each)} = ${valueOf(each)};`);
   const header = `// Generated from ${posix.basename(path, '.generated.ts')}.graphql by \`npm run generate\`. Do not edit.`;
-  return `${[[header, ...[...imports].toSorted()].join('\n'), ...types.declarations(), ...exports].join('\n\n')}\n`;
+  return `${[[header, ...[...imports].map(importStatement).toSorted()].join('\n'), ...types.declarations(), ...exports].join('\n\n')}\n`;
 }
 
 /** Includes the fragments that are used by other fragments. */

@@ -1,5 +1,14 @@
-import { isAbstractType, isEnumType, isInputObjectType, isListType, isNonNullType, isObjectType, isScalarType } from 'graphql';
-import type { GraphQLSchema, GraphQLType } from 'graphql';
+import {
+  isAbstractType,
+  isEnumType,
+  isInputObjectType,
+  isListType,
+  isNonNullType,
+  isObjectType,
+  isScalarType,
+  type GraphQLSchema,
+  type GraphQLType,
+} from 'graphql';
 
 // GraphQL Code Generator would import every feature's row types into this one file, which all features import. Here the features register their
 // types in `Sources` instead, so that imports keep pointing one way.

@@ -1,6 +1,5 @@
 import { withOptionNames } from '../../src/config/options.ts';
-import { logEngines, settings } from '../../src/config/settings.ts';
-import type { Setting, SettingName } from '../../src/config/settings.ts';
+import { logEngines, settings, type Setting, type SettingName } from '../../src/config/settings.ts';
 import { logLevels } from '../../src/platform/logger.ts';
 import { capitalize } from '../reference/markdown.ts';
 

@@ -1,9 +1,7 @@
 import { commands } from '../../src/cli/command-line.ts';
 import { systemSettings } from '../../src/cli/command.ts';
-import { describeSetting, optionsOf, usageOf } from '../../src/cli/terminal/arguments.ts';
-import type { CommandSpec } from '../../src/cli/terminal/arguments.ts';
-import { settings } from '../../src/config/settings.ts';
-import type { Setting, SettingName } from '../../src/config/settings.ts';
+import { describeSetting, optionsOf, usageOf, type CommandSpec } from '../../src/cli/terminal/arguments.ts';
+import { settings, type Setting, type SettingName } from '../../src/config/settings.ts';
 import { anchorOf, code, codeBlock, fromHelpText, page, splitFirstSentence, table } from './markdown.ts';
 
 export async function commandsPage(): Promise<string> {

@@ -1,6 +1,5 @@
 import { limits } from '../../src/config/limits.ts';
-import { httpStatusOf } from '../../src/gateway/errors.ts';
-import type { ErrorCode } from '../../src/gateway/errors.ts';
+import { httpStatusOf, type ErrorCode } from '../../src/gateway/errors.ts';
 import { serverTexts, toServerMessage } from '../../src/i18n/server-message.ts';
 import { mediaErrors } from '../../src/media/image.ts';
 import { recordErrors } from '../../src/network/content/records/errors.ts';

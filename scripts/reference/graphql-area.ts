@@ -1,8 +1,18 @@
-import { getNamedType, isEnumType, isInterfaceType, isScalarType, isUnionType, print } from 'graphql';
-import type { GraphQLArgument, GraphQLField, GraphQLInputField, GraphQLNamedType, GraphQLType } from 'graphql';
+import {
+  getNamedType,
+  isEnumType,
+  isInterfaceType,
+  isScalarType,
+  isUnionType,
+  print,
+  type GraphQLArgument,
+  type GraphQLField,
+  type GraphQLInputField,
+  type GraphQLNamedType,
+  type GraphQLType,
+} from 'graphql';
 import { code, page, table } from './markdown.ts';
-import { areaOf, descriptionOf, linkTo, operations, roots, schema, types } from './schema.ts';
-import type { Area, Operation } from './schema.ts';
+import { areaOf, descriptionOf, linkTo, operations, roots, schema, types, type Area, type Operation } from './schema.ts';
 
 /** The schema explains these arguments once, on the root types. */
 const conventionalArguments: Readonly<Record<string, string>> = {

@@ -1,6 +1,5 @@
 import { capitalize, code, page, splitFirstSentence, table } from './markdown.ts';
-import { areaOf, areas, descriptionOf, linkTo, operations, roots } from './schema.ts';
-import type { Operation } from './schema.ts';
+import { areaOf, areas, descriptionOf, linkTo, operations, roots, type Operation } from './schema.ts';
 
 export function graphqlIndexPage(): string {
   return page(

@@ -1,7 +1,15 @@
 // Reads the GraphQL schema for the reference pages, and for the tests of its descriptions.
 import { readFileSync, readdirSync } from 'node:fs';
-import { Source, buildASTSchema, concatAST, parse } from 'graphql';
-import type { ASTNode, GraphQLField, GraphQLNamedType, GraphQLObjectType } from 'graphql';
+import {
+  Source,
+  buildASTSchema,
+  concatAST,
+  parse,
+  type ASTNode,
+  type GraphQLField,
+  type GraphQLNamedType,
+  type GraphQLObjectType,
+} from 'graphql';
 import { userErrorMessages } from '../../src/network/errors.ts';
 import { anchorOf } from './markdown.ts';
 

@@ -1,5 +1,4 @@
-import { settings } from '../../src/config/settings.ts';
-import type { Setting, SettingName } from '../../src/config/settings.ts';
+import { settings, type Setting, type SettingName } from '../../src/config/settings.ts';
 import { capitalize, code, codeBlock, fromHelpText, page, table } from './markdown.ts';
 
 const groups: Readonly<Record<string, readonly SettingName[]>> = {

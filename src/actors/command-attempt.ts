@@ -1,15 +1,13 @@
 import type { NonEmpty } from '../events/event-log.ts';
 import type { CommandId, UserId } from '../events/ids.ts';
 import type { Command, Decider } from './decider.ts';
-import type { CommandReply, CommandEnvelope } from './messages.ts';
-import { NoResponders, RequestTimeout, TransportClosed } from '../transport/transport.ts';
+import { NoResponders, RequestTimeout, TransportClosed, type Message, type Transport } from '../transport/transport.ts';
 import { commandSubject, shardOf } from '../transport/subjects.ts';
 import type { Clock } from '../platform/clock.ts';
 import type { Logger } from '../platform/logger.ts';
-import type { Message, Transport } from '../transport/transport.ts';
 import type { MembersView, Peer } from './cluster/members.ts';
 import { commandDriftMs } from './deadline.ts';
-import { commandMessage, requiredFormat, readReplyMessage } from './messages.ts';
+import { commandMessage, requiredFormat, readReplyMessage, type CommandReply, type CommandEnvelope } from './messages.ts';
 
 /** A command with its id. See `CommandEnvelope` for `clientChose`. */
 export interface CommandRequest {

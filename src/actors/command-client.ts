@@ -1,14 +1,12 @@
 import type { NonEmpty } from '../events/event-log.ts';
-import type { CommandId, UserId } from '../events/ids.ts';
 import type { Command } from './decider.ts';
 import type { CommandReply } from './messages.ts';
 import { settlesWithin } from '../platform/clock.ts';
-import { newCommandId } from '../events/ids.ts';
+import { newCommandId, type CommandId, type UserId } from '../events/ids.ts';
 import { limits } from '../config/limits.ts';
 import type { Random } from '../platform/random.ts';
 import { MessageTooLarge } from '../transport/transport.ts';
-import { createSendOnce } from './command-attempt.ts';
-import type { CommandRequest, Outcome, AttemptPorts } from './command-attempt.ts';
+import { createSendOnce, type CommandRequest, type Outcome, type AttemptPorts } from './command-attempt.ts';
 
 /** Sends commands to actors. Used by gateways, imports and background jobs. */
 export interface CommandClient {

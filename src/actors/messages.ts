@@ -1,11 +1,9 @@
-import type { CommandId, UserId } from '../events/ids.ts';
 import type { Position } from '../events/position.ts';
-import type { Command, CommandFormats, Decider, ReplyFields, Rejection } from './decider.ts';
 import type { NonEmpty } from '../events/event-log.ts';
-import { parseCommandId, parseUserId } from '../events/ids.ts';
+import { parseCommandId, parseUserId, type CommandId, type UserId } from '../events/ids.ts';
 import { limits } from '../config/limits.ts';
 import type { Message } from '../transport/transport.ts';
-import { definitionOf, parseString } from './decider.ts';
+import { definitionOf, parseString, type Command, type CommandFormats, type Decider, type ReplyFields, type Rejection } from './decider.ts';
 import { isRecord } from '../platform/json.ts';
 import { oldestSupported } from './cluster/oldest-supported.ts';
 import type { Deadline } from './deadline.ts';

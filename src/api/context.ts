@@ -1,5 +1,4 @@
-import { createContext } from '../gateway/context.ts';
-import type { ClientInfo } from '../gateway/context.ts';
+import { createContext, type ClientInfo } from '../gateway/context.ts';
 import type { Session } from '../gateway/sessions/sessions.ts';
 import type { Context, NetworkServices } from '../network/model/context.ts';
 

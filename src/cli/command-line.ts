@@ -6,8 +6,7 @@ import { helpText, parseArguments, section, unknownVariableText } from './termin
 import { hint } from '../text/spelling-hint.ts';
 import type { CommandContext, CommandGroup, CommandModule } from './command.ts';
 import { watchInterrupts } from './terminal/interrupts.ts';
-import type { Terminal } from './terminal/terminal.ts';
-import { openTerminal } from './terminal/terminal.ts';
+import { openTerminal, type Terminal } from './terminal/terminal.ts';
 import { sanitizeLines } from '../text/control-characters.ts';
 
 export const commands: Readonly<Record<string, { readonly summary: string; load(): Promise<CommandModule | CommandGroup> }>> = {

@@ -1,9 +1,7 @@
 import type { Clock } from '../platform/clock.ts';
-import { readConfig } from '../config/config.ts';
-import type { Config } from '../config/config.ts';
+import { readConfig, type Config } from '../config/config.ts';
 import { requireDataDirectory } from '../platform/disk/data-directory.ts';
-import { serverSettings } from '../config/settings.ts';
-import type { Role } from '../config/settings.ts';
+import { serverSettings, type Role } from '../config/settings.ts';
 import type { Job } from '../operations/jobs/job.ts';
 import type { ControlRequest } from '../operations/control/protocol.ts';
 import type { Arguments, CommandSpec } from './terminal/arguments.ts';

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
-import { readConfig } from '../config/config.ts';
-import type { Config } from '../config/config.ts';
+import { readConfig, type Config } from '../config/config.ts';
 import { DataDirectoryError } from '../platform/disk/data-directory-error.ts';
 import { logFolder, requireDataDirectory } from '../platform/disk/data-directory.ts';
 import { exists } from '../platform/disk/exists.ts';

@@ -1,5 +1,4 @@
-import { ConfigError } from './config.ts';
-import type { Config } from './config.ts';
+import { ConfigError, type Config } from './config.ts';
 import { roles as allRoles } from './settings.ts';
 
 /** @throws {ConfigError} if a node with only some roles lacks the settings to reach the rest of its cluster. */

@@ -6,23 +6,15 @@ import { limits } from './limits.ts';
 import type { LogLevel } from '../platform/logger.ts';
 import { defaultPostsMemoryMb, defaultTimelineMemoryMb } from '../platform/machine-memory.ts';
 import { completeDatabaseAddress } from './addresses/database.ts';
-import { parseProviderAddress } from './addresses/provider-address.ts';
-import type { ProviderAddress } from './addresses/provider-address.ts';
-import { parseRates } from './rate-settings.ts';
-import type { RateSettings } from './rate-settings.ts';
-import { roles, settings } from './settings.ts';
-import type { InternetFeature } from './internet-access.ts';
-import { internetFeatures, parseInternetAccess, parsePrivateOrigins } from './internet-access.ts';
+import { parseProviderAddress, type ProviderAddress } from './addresses/provider-address.ts';
+import { parseRates, type RateSettings } from './rate-settings.ts';
+import { roles, settings, type LogEngine, type Role, type Setting, type SettingName } from './settings.ts';
+import { internetFeatures, parseInternetAccess, parsePrivateOrigins, type InternetFeature } from './internet-access.ts';
 import { parseSiteKey } from '../platform/site-key.ts';
-import { parseExternalSources } from './addresses/sources.ts';
-import type { ExternalSource } from './addresses/sources.ts';
-import type { LogEngine, Role, Setting, SettingName } from './settings.ts';
-import { parseMailServer } from './addresses/mail-server.ts';
-import type { MailServer } from './addresses/mail-server.ts';
-import { parseStoreAddress } from './addresses/media-store.ts';
-import type { StoreAddress } from './addresses/media-store.ts';
-import { parseWebhookSecrets, parseWebhookUrl, webhookSecretAdvice } from './addresses/webhook.ts';
-import type { WebhookSettings } from './addresses/webhook.ts';
+import { parseExternalSources, type ExternalSource } from './addresses/sources.ts';
+import { parseMailServer, type MailServer } from './addresses/mail-server.ts';
+import { parseStoreAddress, type StoreAddress } from './addresses/media-store.ts';
+import { parseWebhookSecrets, parseWebhookUrl, webhookSecretAdvice, type WebhookSettings } from './addresses/webhook.ts';
 import {
   parseCores,
   parseCount,

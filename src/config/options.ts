@@ -1,9 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { hint } from '../text/spelling-hint.ts';
-import { ConfigError } from './config.ts';
-import type { RawSettings } from './config.ts';
-import { settings } from './settings.ts';
-import type { Setting, SettingName } from './settings.ts';
+import { ConfigError, type RawSettings } from './config.ts';
+import { settings, type Setting, type SettingName } from './settings.ts';
 
 // `startStarling` takes the settings as JavaScript values. They are converted to text, so that one parser validates them everywhere.
 

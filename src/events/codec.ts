@@ -1,7 +1,6 @@
 import { limits } from '../config/limits.ts';
 import type { DomainEvent, EventDefinition, EventType, EventTypes } from './event-types.ts';
-import { LogCorrupt } from './event-log.ts';
-import type { NewCommit, NonEmpty, RecordedCommit, StreamHead } from './event-log.ts';
+import { LogCorrupt, type NewCommit, type NonEmpty, type RecordedCommit, type StreamHead } from './event-log.ts';
 import type { CommandId, StreamName } from './ids.ts';
 
 // The storage format. A commit is encoded as compact UTF-8 JSON:

@@ -1,10 +1,8 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { assertSameLog, LogCorrupt, LogEndLost } from './event-log.ts';
-import type { RecordedCommit } from './event-log.ts';
+import { assertSameLog, LogCorrupt, LogEndLost, type RecordedCommit } from './event-log.ts';
 import type { LogId } from './ids.ts';
 import type { Position } from './position.ts';
-import { commitsPerReadMax } from './batches.ts';
-import type { SizedCommit } from './batches.ts';
+import { commitsPerReadMax, type SizedCommit } from './batches.ts';
 import { createNewestCommits } from './newest-commits.ts';
 
 export interface CommitFeed {

@@ -1,5 +1,4 @@
-import { LogCorrupt } from './event-log.ts';
-import type { EventLog } from './event-log.ts';
+import { LogCorrupt, type EventLog } from './event-log.ts';
 import { runsStream } from './ids.ts';
 
 type Ends = Pick<EventLog, 'head' | 'tail'>;

@@ -1,5 +1,4 @@
-import { LogCorrupt } from './event-log.ts';
-import type { EventLog, RecordedCommit } from './event-log.ts';
+import { LogCorrupt, type EventLog, type RecordedCommit } from './event-log.ts';
 
 // No storage engine reliably removes bytes in place, so erasure replaces the whole log with a redacted copy. An edition is one physical
 // copy of a log. All editions have the same id, and the same number, stream, versions and time for each commit.

@@ -1,6 +1,5 @@
 import { LogCorrupt, LogUnavailable } from './event-log.ts';
-import { parseLogId } from './ids.ts';
-import type { LogId } from './ids.ts';
+import { parseLogId, type LogId } from './ids.ts';
 
 /** The identity of a log, which is stored in the log itself. */
 export interface LogDescriptor {

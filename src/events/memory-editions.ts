@@ -1,8 +1,6 @@
 import type { SizedCommit } from './batches.ts';
-import { assertReplaces } from './editions.ts';
-import type { DraftEdition, LogEditions } from './editions.ts';
-import { LogUnavailable } from './event-log.ts';
-import type { EventLog, RecordedCommit } from './event-log.ts';
+import { assertReplaces, type DraftEdition, type LogEditions } from './editions.ts';
+import { LogUnavailable, type EventLog, type RecordedCommit } from './event-log.ts';
 
 interface MemoryStorage {
   readonly commits: readonly SizedCommit[];

@@ -1,14 +1,20 @@
 import type { Random } from '../platform/random.ts';
 import { createCommitFeed } from './commit-feed.ts';
-import { elementsFrom, takeBatch } from './batches.ts';
-import type { SizedCommit } from './batches.ts';
+import { elementsFrom, takeBatch, type SizedCommit } from './batches.ts';
 import { encodeCommit, toRecordedCommit } from './codec.ts';
 import { createMemoryEditions } from './memory-editions.ts';
-import { LogUnavailable, WrongExpectedVersion, assertSameLog } from './event-log.ts';
+import {
+  LogUnavailable,
+  WrongExpectedVersion,
+  assertSameLog,
+  type EventLog,
+  type ExpectedVersion,
+  type NewCommit,
+  type NonEmpty,
+  type StreamHead,
+} from './event-log.ts';
 import { assertSize, assertWellFormed, headAfter, headsOf, buildChain, isExpected } from './stream-chain.ts';
-import type { EventLog, ExpectedVersion, NewCommit, NonEmpty, StreamHead } from './event-log.ts';
-import { newLogId, newNamespace } from './ids.ts';
-import type { LogId, StreamName } from './ids.ts';
+import { newLogId, newNamespace, type LogId, type StreamName } from './ids.ts';
 import { lastPositionOf } from './position.ts';
 import type { EventTypes } from './event-types.ts';
 

@@ -1,6 +1,5 @@
 import type { RecordedCommit } from './event-log.ts';
-import { takeBatch } from './batches.ts';
-import type { SizedCommit } from './batches.ts';
+import { takeBatch, type SizedCommit } from './batches.ts';
 
 /** The number of decoded commits cached for up-to-date subscribers. This covers a few seconds on a busy site. */
 const newestCommitsMax = 2_048;

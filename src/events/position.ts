@@ -1,7 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { limits } from '../config/limits.ts';
-import { parseLogId } from './ids.ts';
-import type { LogId } from './ids.ts';
+import { parseLogId, type LogId } from './ids.ts';
 
 /** Locates an event in the total order of the log. Positions increase with every commit, but may have gaps. */
 export interface Position {

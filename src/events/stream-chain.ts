@@ -2,8 +2,7 @@ import assert from 'node:assert/strict';
 import type { LogId, StreamName } from './ids.ts';
 import { limits } from '../config/limits.ts';
 import { lastPositionOf } from './position.ts';
-import { LogCorrupt } from './event-log.ts';
-import type { NewCommit, RecordedCommit, StreamHead, ExpectedVersion, NonEmpty } from './event-log.ts';
+import { LogCorrupt, type NewCommit, type RecordedCommit, type StreamHead, type ExpectedVersion, type NonEmpty } from './event-log.ts';
 
 // Helpers shared by all log adapters for linking and validating the commits of a stream.
 

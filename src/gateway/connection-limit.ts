@@ -1,7 +1,6 @@
 import type { Duplex } from 'node:stream';
 import type { UserId } from '../events/ids.ts';
-import { createSlots } from './siblings.ts';
-import type { Siblings } from './siblings.ts';
+import { createSlots, type Siblings } from './siblings.ts';
 
 /** Counts a connection until `closed` resolves. Returns false, without counting it, if the user already has too many. */
 export type ConnectionLimit = (user: UserId, closed: Promise<unknown>) => Promise<boolean>;

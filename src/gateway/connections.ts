@@ -3,8 +3,7 @@ import type { Position } from '../events/position.ts';
 import { limits } from '../config/limits.ts';
 import type { Page, PageRange } from '../projections/pages.ts';
 import { badUserInput } from './errors.ts';
-import { formatCursor, parseCursor } from './cursors.ts';
-import type { CursorKind } from './cursors.ts';
+import { formatCursor, parseCursor, type CursorKind } from './cursors.ts';
 
 /** A Relay connection edge. The cursor is formatted lazily. */
 export class Edge<Node> {

@@ -1,5 +1,4 @@
-import { GraphQLError } from 'graphql';
-import type { GraphQLFormattedError } from 'graphql';
+import { GraphQLError, type GraphQLFormattedError } from 'graphql';
 import type { Clock } from '../platform/clock.ts';
 import { LogUnavailable } from '../events/event-log.ts';
 import type { Logger } from '../platform/logger.ts';
@@ -7,11 +6,10 @@ import type { Metrics } from '../platform/metrics.ts';
 import { DatabaseUnavailable } from '../projections/postgres/database.ts';
 import { isMissingTable } from '../projections/postgres/failures.ts';
 import type { Random } from '../platform/random.ts';
-import { apiError, badUserInput, isErrorCode, retryAfterMs } from './errors.ts';
+import { apiError, badUserInput, isErrorCode, retryAfterMs, type ErrorCode } from './errors.ts';
 import { toLimitError } from './graphql/query-limits.ts';
 import { createOutageLog } from './outage-log.ts';
 import { serverMessage } from '../i18n/server-message.ts';
-import type { ErrorCode } from './errors.ts';
 
 export type ErrorMask = (error: unknown) => GraphQLFormattedError;
 

@@ -1,8 +1,6 @@
-import { GraphQLError } from 'graphql';
-import type { GraphQLFormattedError } from 'graphql';
+import { GraphQLError, type GraphQLFormattedError } from 'graphql';
 import { limits } from '../config/limits.ts';
-import { serverMessage, toServerMessage } from '../i18n/server-message.ts';
-import type { ServerMessage } from '../i18n/server-message.ts';
+import { serverMessage, toServerMessage, type ServerMessage } from '../i18n/server-message.ts';
 
 /** The retry delay for OVERLOADED, unless an actor supplies its own. */
 export const retryAfterMs = 1_000;

@@ -1,6 +1,5 @@
 import type { Handle } from '../platform/handle.ts';
-import type { UserId } from '../events/ids.ts';
-import { userIdOf } from '../events/ids.ts';
+import { userIdOf, type UserId } from '../events/ids.ts';
 import { serverMessage } from '../i18n/server-message.ts';
 import { apiError } from './errors.ts';
 

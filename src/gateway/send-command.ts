@@ -1,11 +1,9 @@
-import type { CommandId, UserId } from '../events/ids.ts';
 import type { Command } from '../actors/decider.ts';
-import { parseCommandId } from '../events/ids.ts';
+import { parseCommandId, type CommandId, type UserId } from '../events/ids.ts';
 import { limits } from '../config/limits.ts';
 import { serverMessage } from '../i18n/server-message.ts';
 import { apiError, badUserInput, retryAfterMs } from './errors.ts';
-import { viewerOf } from './context.ts';
-import type { GatewayContext, CommandResult } from './context.ts';
+import { viewerOf, type GatewayContext, type CommandResult } from './context.ts';
 
 /**
  * Sends a command to a user's actor, by default the viewer's.

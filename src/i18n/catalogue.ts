@@ -52,8 +52,7 @@ import { trendsTexts } from './catalogue/trends.ts';
 import { webPushTexts } from './catalogue/web-push.ts';
 import { welcomeTexts } from './catalogue/welcome.ts';
 import { serverTexts } from './server-message.ts';
-import { fill } from './text.ts';
-import type { Language, Translation, ValuesOf } from './text.ts';
+import { fill, type Language, type Translation, type ValuesOf } from './text.ts';
 
 /** The messages of the website, emails and Web Push notifications, by id. The translations were made by a model. */
 export const catalogue = {

@@ -1,6 +1,5 @@
 import type { Handle } from '../platform/handle.ts';
-import type { UserId } from '../events/ids.ts';
-import { parseHandle, userIdOf } from '../events/ids.ts';
+import { parseHandle, userIdOf, type UserId } from '../events/ids.ts';
 import { parseHandleInput } from '../network/model/lookups.ts';
 import { isMissing } from './text/missing.ts';
 

@@ -1,12 +1,9 @@
-import { fork } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
+import { fork, type ChildProcess } from 'node:child_process';
 import type { Clock } from '../platform/clock.ts';
 import { limits } from '../config/limits.ts';
-import { serverMessage } from '../i18n/server-message.ts';
-import type { ServerMessage } from '../i18n/server-message.ts';
+import { serverMessage, type ServerMessage } from '../i18n/server-message.ts';
 import { Semaphore } from '../platform/semaphore.ts';
-import { MediaError } from './image.ts';
-import type { Encoded, MediaErrorCode, Size } from './image.ts';
+import { MediaError, type Encoded, type MediaErrorCode, type Size } from './image.ts';
 
 /** The build output of `decoder-process.ts`. */
 const program = new URL('../../dist/bundle/decoder.js', import.meta.url);

@@ -1,12 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { encode as blurhashOf } from 'blurhash';
-import sharp from 'sharp';
-import type { Metadata, Sharp, WebpOptions } from 'sharp';
+import sharp, { type Metadata, type Sharp, type WebpOptions } from 'sharp';
 import { limits } from '../config/limits.ts';
-import { composeApng, parseApng } from './apng.ts';
-import type { Apng } from './apng.ts';
-import { MediaError } from './image.ts';
-import type { Encoded, Size } from './image.ts';
+import { composeApng, parseApng, type Apng } from './apng.ts';
+import { MediaError, type Encoded, type Size } from './image.ts';
 import { unreadableFileError } from './unreadable.ts';
 
 /** The maximum length of the longer side, in pixels. The first is for previews, and the second is WebP's limit. */

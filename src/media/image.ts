@@ -1,6 +1,5 @@
 import { limits } from '../config/limits.ts';
-import { serverMessage, toServerMessage } from '../i18n/server-message.ts';
-import type { ServerMessage } from '../i18n/server-message.ts';
+import { serverMessage, toServerMessage, type ServerMessage } from '../i18n/server-message.ts';
 import type { Digest } from './digest.ts';
 
 export interface Size {

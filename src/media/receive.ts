@@ -5,10 +5,8 @@ import { Busboy } from '@fastify/busboy';
 import { normalizeNewlines } from '../text/newlines.ts';
 import { limits } from '../config/limits.ts';
 import { clipFileTooLarge } from './clips/errors.ts';
-import { MediaError } from './image.ts';
-import type { MediaErrorCode } from './image.ts';
-import { saveUpload } from './save-upload.ts';
-import type { AdmitClip } from './save-upload.ts';
+import { MediaError, type MediaErrorCode } from './image.ts';
+import { saveUpload, type AdmitClip } from './save-upload.ts';
 
 /** An image, a thumbnail and the fields. */
 const imageFormBytesMax = 2 * limits.mediaBytesMax + limits.bodyBytesMax;

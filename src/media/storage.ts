@@ -8,8 +8,7 @@ import { limits } from '../config/limits.ts';
 import type { StoreAddress } from '../config/addresses/media-store.ts';
 import { toStoreError, fileStoreAt, openFileStore } from './store/file-store.ts';
 import { openS3Store } from './store/s3-store.ts';
-import { MediaStoreUnavailable } from './store/media-store.ts';
-import type { MediaStore, StoreJob } from './store/media-store.ts';
+import { MediaStoreUnavailable, type MediaStore, type StoreJob } from './store/media-store.ts';
 
 /** Longer than any upload takes. Newer folders may still be in use by another gateway. */
 const abandonedMs = 3_600_000;

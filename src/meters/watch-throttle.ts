@@ -1,6 +1,5 @@
 import type { Clock } from '../platform/clock.ts';
-import { createThrottle } from '../platform/throttle.ts';
-import type { Throttle } from '../platform/throttle.ts';
+import { createThrottle, type Throttle } from '../platform/throttle.ts';
 import type { Stop, Transport } from '../transport/transport.ts';
 import { subscribeActivity } from './activity-reports.ts';
 

@@ -1,7 +1,6 @@
 import { checkAccountStatus } from './identity/accounts/commands.ts';
 import { enforceRateLimits } from './instance/rate-limits/commands.ts';
-import type { ActorState } from '../actors/decider.ts';
-import { createDecider } from '../actors/decider.ts';
+import { createDecider, type ActorState } from '../actors/decider.ts';
 import { features } from './registry.ts';
 import type { DeclaredConcern } from './model/feature.ts';
 

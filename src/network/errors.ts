@@ -1,8 +1,6 @@
-import { commonErrors } from './model/user-errors.ts';
-import type { UserError, UserErrorCode } from './model/user-errors.ts';
+import { commonErrors, type UserError, type UserErrorCode } from './model/user-errors.ts';
 import { features } from './registry.ts';
-import { toServerMessage } from '../i18n/server-message.ts';
-import type { ServerMessage } from '../i18n/server-message.ts';
+import { toServerMessage, type ServerMessage } from '../i18n/server-message.ts';
 
 const declared: Readonly<Record<UserErrorCode, string | ServerMessage>> = Object.assign(
   {},

@@ -1,10 +1,8 @@
 import type { EventType } from '../events/event-types.ts';
 import { directMessagesFeature } from './features.ts';
-import { emptyPublicEvent } from './model/public-event.ts';
-import type { PublicEvent } from './model/public-event.ts';
+import { emptyPublicEvent, type PublicEvent } from './model/public-event.ts';
 import { features } from './registry.ts';
-import { EventFeed } from './reporting/event-feed/feed.ts';
-import type { FeedPorts } from './reporting/event-feed/feed.ts';
+import { EventFeed, type FeedPorts } from './reporting/event-feed/feed.ts';
 
 /** Every event that other programs can read. */
 export const publicEvents: readonly PublicEvent[] = features.flatMap((feature) => feature.publicEvents ?? []);

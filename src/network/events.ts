@@ -1,5 +1,4 @@
-import { engineEvents } from '../events/event-types.ts';
-import type { EventTypes } from '../events/event-types.ts';
+import { engineEvents, type EventTypes } from '../events/event-types.ts';
 import { features } from './registry.ts';
 
 /** Every event that a log can hold. */

@@ -1,5 +1,4 @@
-import { LogCorrupt } from '../events/event-log.ts';
-import type { EventLog } from '../events/event-log.ts';
+import { LogCorrupt, type EventLog } from '../events/event-log.ts';
 import { runsStream } from '../events/ids.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { StateTableSql } from '../projections/migrate.ts';

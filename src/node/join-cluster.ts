@@ -1,6 +1,5 @@
 import type { Membership } from '../actors/cluster/members.ts';
-import { startMembership } from '../actors/cluster/membership.ts';
-import type { MembershipPorts } from '../actors/cluster/membership.ts';
+import { startMembership, type MembershipPorts } from '../actors/cluster/membership.ts';
 import { checkVersion } from '../actors/cluster/check-version.ts';
 import { assertNoUnsupportedNode, reportUnsupportedNodes } from '../actors/cluster/unsupported-nodes.ts';
 import { newestFormat } from '../actors/messages.ts';

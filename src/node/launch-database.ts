@@ -1,8 +1,6 @@
 import type { Clock } from '../platform/clock.ts';
-import { readProgramSearch } from '../config/config.ts';
-import type { Config } from '../config/config.ts';
-import { postgresFolder } from '../platform/disk/data-directory.ts';
-import type { DataDirectory } from '../platform/disk/data-directory.ts';
+import { readProgramSearch, type Config } from '../config/config.ts';
+import { postgresFolder, type DataDirectory } from '../platform/disk/data-directory.ts';
 import type { Logger } from '../platform/logger.ts';
 import { startEmbeddedPostgres } from '../projections/postgres/embedded/server.ts';
 import type { DatabaseTarget } from '../config/addresses/database.ts';

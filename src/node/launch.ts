@@ -1,7 +1,7 @@
 import { systemClock } from '../platform/clock.ts';
 import type { Config } from '../config/config.ts';
 import type { Role } from '../config/settings.ts';
-import { openDataDirectory } from '../platform/disk/data-directory.ts';
+import { openDataDirectory, type DataDirectory } from '../platform/disk/data-directory.ts';
 import { ensureSiteKey } from '../platform/disk/site-key-file.ts';
 import { systemRandom } from '../platform/random.ts';
 import type { EventLog } from '../events/event-log.ts';
@@ -10,13 +10,11 @@ import { planProcesses } from './cores/plan.ts';
 import { launchDatabase, needsDatabase } from './launch-database.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { Node } from './node.ts';
-import { createShutdownStack } from './shutdown-stack.ts';
+import { createShutdownStack, type ShutdownStack } from './shutdown-stack.ts';
 import { detectNetworkFileSystem } from '../platform/disk/network-file-system.ts';
 import { openTemporaryDirectory } from '../platform/disk/temporary-directory.ts';
 import type { Database } from '../projections/postgres/database.ts';
-import type { ShutdownStack } from './shutdown-stack.ts';
 import type { Application } from './application.ts';
-import type { DataDirectory } from '../platform/disk/data-directory.ts';
 
 /** Returns whether a node with these roles needs a persistent data directory. */
 export function needsPersistentDirectory({ logEngine, databaseUrl }: Config, roles: readonly Role[]): boolean {

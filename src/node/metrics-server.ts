@@ -1,5 +1,4 @@
-import { createServer } from 'node:http';
-import type { ServerResponse } from 'node:http';
+import { createServer, type ServerResponse } from 'node:http';
 import { toListenError } from '../gateway/http/listening.ts';
 import type { Readiness } from '../gateway/http/server.ts';
 import type { Metrics } from '../platform/metrics.ts';

@@ -8,8 +8,7 @@ import type { Role } from '../config/settings.ts';
 import { startMetricsServer } from './metrics-server.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import type { Application } from './application.ts';
-import { measureStorage, storeFoldersOf } from './storage.ts';
-import type { StoreFolders } from './storage.ts';
+import { measureStorage, storeFoldersOf, type StoreFolders } from './storage.ts';
 import type { Clock } from '../platform/clock.ts';
 import type { DataDirectory } from '../platform/disk/data-directory.ts';
 

@@ -1,7 +1,6 @@
 import type { Clock } from '../platform/clock.ts';
 import type { Config } from '../config/config.ts';
-import type { DataDirectory } from '../platform/disk/data-directory.ts';
-import { logFolder } from '../platform/disk/data-directory.ts';
+import { logFolder, type DataDirectory } from '../platform/disk/data-directory.ts';
 import type { EventLog } from '../events/event-log.ts';
 import type { LmdbEventLog } from '../events/lmdb/log.ts';
 import type { Logger } from '../platform/logger.ts';

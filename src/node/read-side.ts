@@ -4,14 +4,14 @@ import type { EventLog } from '../events/event-log.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { Metrics } from '../platform/metrics.ts';
 import type { Throttle } from '../platform/throttle.ts';
-import type { CaughtUp } from '../projections/runner/caught-up.ts';
-import { createCaughtUp } from '../projections/runner/caught-up.ts';
+import { createCaughtUp, type CaughtUp } from '../projections/runner/caught-up.ts';
 import {
   dropOutdated,
   ensureLive,
   createPositions,
   assertDatabaseMatchesLog,
   assertSameHistory,
+  type Positions,
 } from '../projections/runner/checkpoints.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import { explainDatabaseUrlError } from '../projections/postgres/failures.ts';
@@ -19,18 +19,13 @@ import { watchDatabase } from '../projections/runner/database-watch.ts';
 import { recreateMissingTables } from '../projections/runner/missing-tables.ts';
 import { leaseIdleInTransactionMs, connectionName } from '../projections/runner/lease.ts';
 import { startBalancer } from '../projections/balancing/balancer.ts';
-import { migrate } from '../projections/migrate.ts';
+import { migrate, type StateTableSql } from '../projections/migrate.ts';
 import { openDatabase } from '../projections/postgres/pg-database.ts';
 import type { DatabaseTarget } from '../config/addresses/database.ts';
-import { isRequired } from '../projections/projection.ts';
-import type { Projection } from '../projections/projection.ts';
-import type { RunningProjection } from '../projections/runner/runner.ts';
-import { startProjection } from '../projections/runner/runner.ts';
-import { readProjectionStatuses } from '../projections/runner/statuses.ts';
-import type { ProjectionStatus } from '../projections/runner/statuses.ts';
+import { isRequired, type Projection } from '../projections/projection.ts';
+import { startProjection, type RunningProjection } from '../projections/runner/runner.ts';
+import { readProjectionStatuses, type ProjectionStatus } from '../projections/runner/statuses.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
-import type { Positions } from '../projections/runner/checkpoints.ts';
-import type { StateTableSql } from '../projections/migrate.ts';
 import type { Tracer } from '../platform/tracing/tracer.ts';
 import { traceDatabase } from '../projections/postgres/traced-database.ts';
 import { BatchTracing } from '../projections/runner/batch-tracing.ts';

@@ -6,8 +6,7 @@ import { findMissingPrivilege } from '../projections/owner.ts';
 import type { Transport } from '../transport/transport.ts';
 import type { LogLossGuard } from './log-loss-guard.ts';
 import { ReadModelsReady } from './read-models-ready.ts';
-import { readStatuses } from './read-side.ts';
-import type { ReadSide } from './read-side.ts';
+import { readStatuses, type ReadSide } from './read-side.ts';
 
 /** How long a check waits for the initial catch-up. After a restart, the read models are usually only slightly behind. */
 const catchUpWaitMs = 500;

@@ -1,6 +1,5 @@
 import { joinRun } from '../actors/cluster/join-run.ts';
-import { startActorHost } from '../actors/runtime/host.ts';
-import type { ActorHost, ActorHostPorts } from '../actors/runtime/host.ts';
+import { startActorHost, type ActorHost, type ActorHostPorts } from '../actors/runtime/host.ts';
 import type { SnapshotStore } from '../actors/snapshots/snapshots.ts';
 import type { Config } from '../config/config.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';

@@ -1,11 +1,9 @@
 import { limits } from '../config/limits.ts';
 import type { Role } from '../config/settings.ts';
 import { isTracingDisabled, readOtlpSettings } from '../config/tracing.ts';
-import { settlesWithin } from '../platform/clock.ts';
-import type { Clock } from '../platform/clock.ts';
+import { settlesWithin, type Clock } from '../platform/clock.ts';
 import type { Logger } from '../platform/logger.ts';
-import { findHostProvider } from '../platform/tracing/host-provider.ts';
-import type { Provider } from '../platform/tracing/host-provider.ts';
+import { findHostProvider, type Provider } from '../platform/tracing/host-provider.ts';
 import type { Tracer } from '../platform/tracing/tracer.ts';
 import { readVersion } from '../platform/version.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';

@@ -2,10 +2,8 @@ import { stat } from 'node:fs/promises';
 import type { Config } from '../config/config.ts';
 import { limits } from '../config/limits.ts';
 import type { EventLog } from '../events/event-log.ts';
-import { settlesWithin } from '../platform/clock.ts';
-import type { Clock } from '../platform/clock.ts';
-import { logFolder, postgresFolder } from '../platform/disk/data-directory.ts';
-import type { DataDirectory } from '../platform/disk/data-directory.ts';
+import { settlesWithin, type Clock } from '../platform/clock.ts';
+import { logFolder, postgresFolder, type DataDirectory } from '../platform/disk/data-directory.ts';
 import { diskUsage } from '../platform/disk/disk-space.ts';
 
 export type Store = 'log' | 'database' | 'media';

@@ -1,5 +1,4 @@
-import { ConfigError } from '../config/config.ts';
-import type { Config } from '../config/config.ts';
+import { ConfigError, type Config } from '../config/config.ts';
 import { hint } from '../text/spelling-hint.ts';
 
 /**

@@ -1,5 +1,4 @@
-import { ConfigError } from '../config/config.ts';
-import type { Config } from '../config/config.ts';
+import { ConfigError, type Config } from '../config/config.ts';
 import type { Role } from '../config/settings.ts';
 import type { Logger } from '../platform/logger.ts';
 import { outboundWarnings } from '../network/instance/outbound/gate.ts';

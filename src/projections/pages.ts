@@ -1,9 +1,7 @@
 import type { LogId } from '../events/ids.ts';
 import { limits } from '../config/limits.ts';
-import { positionParameter, positionOrNull } from '../events/position.ts';
-import { plainArray } from './postgres/database.ts';
-import type { Queryable } from './postgres/database.ts';
-import type { Position } from '../events/position.ts';
+import { positionParameter, positionOrNull, type Position } from '../events/position.ts';
+import { plainArray, type Queryable } from './postgres/database.ts';
 import type { SchemaName } from './projection.ts';
 
 // Keyset pagination over lists that are ordered by `place` (the log position), newest first. A page is read with one statement, so it comes

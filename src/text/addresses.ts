@@ -1,6 +1,5 @@
 import { parseUrl } from './parse-url.ts';
-import { textParts } from './text-parts.ts';
-import type { TextPart } from './text-parts.ts';
+import { textParts, type TextPart } from './text-parts.ts';
 
 // A remote user's handle is their address, `name@host`. Like a local handle it never passes to anyone else, so a second account with the same
 // address gets the handle `name~2@host`.

@@ -1,5 +1,4 @@
-import { parseDomain } from './domain-rule.ts';
-import type { DomainRule, Severity } from './domain-rule.ts';
+import { parseDomain, type DomainRule, type Severity } from './domain-rule.ts';
 
 export interface DomainList {
   /** Parent domains come before their subdomains. A plain list has no severities, and can be a block list or an allow list. */

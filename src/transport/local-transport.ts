@@ -1,13 +1,18 @@
-import { settlesWithin } from '../platform/clock.ts';
-import type { Clock } from '../platform/clock.ts';
+import { settlesWithin, type Clock } from '../platform/clock.ts';
 import type { Logger } from '../platform/logger.ts';
-import { createInFlight } from '../platform/in-flight.ts';
-import type { InFlight } from '../platform/in-flight.ts';
-import { createReceivers } from './receivers.ts';
-import type { Receivers } from './receivers.ts';
+import { createInFlight, type InFlight } from '../platform/in-flight.ts';
+import { createReceivers, type Receivers } from './receivers.ts';
 import { assertPattern, assertSubject } from './subject-pattern.ts';
-import { NoResponders, RequestTimeout, TransportClosed, requestsRunningMax, transportDrainMs } from './transport.ts';
-import type { Message, Stop, Transport } from './transport.ts';
+import {
+  NoResponders,
+  RequestTimeout,
+  TransportClosed,
+  requestsRunningMax,
+  transportDrainMs,
+  type Message,
+  type Stop,
+  type Transport,
+} from './transport.ts';
 
 interface Receiver<Handler> {
   readonly subject: string;

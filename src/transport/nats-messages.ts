@@ -4,8 +4,7 @@ import type { Logger } from '../platform/logger.ts';
 import type { Metrics } from '../platform/metrics.ts';
 import { createLogLimiter } from '../platform/log-limiter.ts';
 import { decodeMessage, encodeMessage } from './message-codec.ts';
-import { MessageTooLarge } from './transport.ts';
-import type { Message } from './transport.ts';
+import { MessageTooLarge, type Message } from './transport.ts';
 
 /** Encodes and decodes messages for one connection. */
 export interface NatsMessages {

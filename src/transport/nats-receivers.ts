@@ -1,14 +1,10 @@
-import { headers } from 'nats';
-import type { Msg, NatsConnection, NatsError } from 'nats';
-import { settlesWithin } from '../platform/clock.ts';
-import type { Clock } from '../platform/clock.ts';
+import { headers, type Msg, type NatsConnection, type NatsError } from 'nats';
+import { settlesWithin, type Clock } from '../platform/clock.ts';
 import type { Logger } from '../platform/logger.ts';
-import { createInFlight } from '../platform/in-flight.ts';
-import type { InFlight } from '../platform/in-flight.ts';
+import { createInFlight, type InFlight } from '../platform/in-flight.ts';
 import type { NatsMessages } from './nats-messages.ts';
 import { assertPattern } from './subject-pattern.ts';
-import { TransportUnreachable, requestsRunningMax, transportDrainMs } from './transport.ts';
-import type { Message, Stop, Transport } from './transport.ts';
+import { TransportUnreachable, requestsRunningMax, transportDrainMs, type Message, type Stop, type Transport } from './transport.ts';
 
 /** The receiving half of a transport over NATS. */
 export interface NatsReceivers extends Pick<Transport, 'respond' | 'subscribe'> {

@@ -1,10 +1,8 @@
 import type { NatsConnection } from 'nats';
-import { settlesWithin } from '../platform/clock.ts';
-import type { Clock } from '../platform/clock.ts';
+import { settlesWithin, type Clock } from '../platform/clock.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { Metrics } from '../platform/metrics.ts';
-import { openNatsConnection } from '../platform/nats/nats-connection.ts';
-import type { NatsOptions } from '../platform/nats/nats-connection.ts';
+import { openNatsConnection, type NatsOptions } from '../platform/nats/nats-connection.ts';
 import { createNatsRequests } from '../platform/nats/nats-requests.ts';
 import { NatsUnreachable } from '../platform/nats/nats-unreachable.ts';
 import { NatsRequestFailed } from '../platform/nats/pending-requests.ts';
@@ -13,8 +11,15 @@ import { createInFlight } from '../platform/in-flight.ts';
 import { createNatsMessages } from './nats-messages.ts';
 import { createNatsReceivers } from './nats-receivers.ts';
 import { assertSubject } from './subject-pattern.ts';
-import { NoResponders, RequestTimeout, TransportClosed, TransportUnreachable, transportDrainMs } from './transport.ts';
-import type { Message, Transport } from './transport.ts';
+import {
+  NoResponders,
+  RequestTimeout,
+  TransportClosed,
+  TransportUnreachable,
+  transportDrainMs,
+  type Message,
+  type Transport,
+} from './transport.ts';
 
 export interface NatsTransportOptions extends NatsOptions {
   readonly clock: Clock;

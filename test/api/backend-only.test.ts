@@ -6,11 +6,9 @@ import { endpoints } from '../../src/api/rest/endpoints/all.ts';
 import { gql, gqlResponse } from '../support/graphql-client.ts';
 import { subscribeLive } from '../support/live-entries.ts';
 import { createUserToken, ensureUser, gqlAs, serverKey } from '../support/server-api.ts';
-import { userClient } from '../support/user-client.ts';
-import type { CreatedPost } from '../support/user-client.ts';
+import { userClient, type CreatedPost } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 import { codesIn, documentFor } from './graphql/minimal-operation.ts';
 
 let system: WholeSystem;

@@ -1,17 +1,13 @@
 import { once } from 'node:events';
-import { get } from 'node:http';
-import type { IncomingMessage } from 'node:http';
+import { get, type IncomingMessage } from 'node:http';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createSchema } from '../../src/gateway/graphql/schema.ts';
-import { createGateway } from '../../src/gateway/http/server.ts';
-import type { Gateway } from '../../src/gateway/http/server.ts';
-import { createTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
-import { startSystem } from '../integration/gateway/system.ts';
-import type { System } from '../integration/gateway/system.ts';
+import { createGateway, type Gateway } from '../../src/gateway/http/server.ts';
+import { createTempDir, type TempDir } from '../support/temp-dir.ts';
+import { startSystem, type System } from '../integration/gateway/system.ts';
 import { networkApi } from '../support/network-api.ts';
 import { networkRoutes } from '../../src/api/routes.ts';
 

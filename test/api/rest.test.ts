@@ -2,8 +2,7 @@ import { gzipSync } from 'node:zlib';
 import { Validator } from '@seriousme/openapi-schema-validator';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { eventually } from '../support/wait-for.ts';
-import { startSystem } from '../integration/gateway/system.ts';
-import type { System } from '../integration/gateway/system.ts';
+import { startSystem, type System } from '../integration/gateway/system.ts';
 
 let system: System;
 beforeAll(async () => {

@@ -3,10 +3,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { signUp } from '../support/user-client.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
-import { openWindows } from '../support/windows.ts';
-import type { Windows } from '../support/windows.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
+import { openWindows, type Windows } from '../support/windows.ts';
 
 // Safari is not available here. The test double is Chromium with features removed.
 

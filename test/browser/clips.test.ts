@@ -4,10 +4,8 @@ import { ffmpeg, ffmpegMissing, generateClip, phoneClip, slowClip, tone } from '
 import { gql, register } from '../support/graphql-client.ts';
 import { formOf, postImages, upload } from '../support/images.ts';
 import { eventually } from '../support/wait-for.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
-import { axeViolations, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
+import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
 
 const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });
 const attach = (window: Window, name: string, mimeType: string, buffer: Buffer) =>

@@ -2,15 +2,12 @@ import { readFile, rename } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { findBrowser, startBrowser } from '../support/browser.ts';
-import type { Browser } from '../support/browser.ts';
+import { findBrowser, startBrowser, type Browser } from '../support/browser.ts';
 import { gql } from '../support/graphql-client.ts';
 import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
-import { endOrphans, runScripted, startStarling } from '../support/starling-process.ts';
-import type { StarlingProcess } from '../support/starling-process.ts';
-import { createTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
+import { endOrphans, runScripted, startStarling, type StarlingProcess } from '../support/starling-process.ts';
+import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { upload } from '../support/images.ts';
 

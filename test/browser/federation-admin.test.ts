@@ -1,15 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
-import { startScriptedPeer } from '../support/federation/scripted-peer.ts';
-import type { ScriptedPeer } from '../support/federation/scripted-peer.ts';
-import { startFederatedSystem } from '../support/federation/system.ts';
-import type { FederatedSystem } from '../support/federation/system.ts';
+import { startScriptedPeer, type ScriptedPeer } from '../support/federation/scripted-peer.ts';
+import { startFederatedSystem, type FederatedSystem } from '../support/federation/system.ts';
 import { quietJob } from '../support/moderated-site.ts';
-import { signUp } from '../support/user-client.ts';
-import type { UserClient } from '../support/user-client.ts';
-import { axeViolations, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { signUp, type UserClient } from '../support/user-client.ts';
+import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
 
 describe.skipIf((await findBrowser()) === undefined)("the operator's federation page (skipped without Chromium)", () => {
   let system: FederatedSystem;

@@ -1,15 +1,12 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
-import { mentioning, startScriptedPeer } from '../support/federation/scripted-peer.ts';
-import type { Json } from '../support/federation/scripted-peer.ts';
+import { mentioning, startScriptedPeer, type Json } from '../support/federation/scripted-peer.ts';
 import { freeOrigins } from '../support/federation/system.ts';
 import { sample } from '../support/images.ts';
 import { inspect, viewport } from '../support/inspect-screen.ts';
-import { useModeratedSite } from '../support/moderated-site.ts';
-import type { Member } from '../support/moderated-site.ts';
+import { useModeratedSite, type Member } from '../support/moderated-site.ts';
 import { eventually } from '../support/wait-for.ts';
-import { openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { openWindows, type Window, type Windows } from '../support/windows.ts';
 import { outbox, zipped } from '../support/archives.ts';
 
 const peer = await startScriptedPeer();

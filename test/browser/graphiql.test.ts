@@ -1,15 +1,12 @@
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { findBrowser, startBrowser } from '../support/browser.ts';
-import type { Browser, BrowserPage } from '../support/browser.ts';
+import { findBrowser, startBrowser, type Browser, type BrowserPage } from '../support/browser.ts';
 import { gql } from '../support/graphql-client.ts';
 import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
-import { endOrphans, startStarling } from '../support/starling-process.ts';
-import type { StarlingProcess } from '../support/starling-process.ts';
-import { createTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
+import { endOrphans, startStarling, type StarlingProcess } from '../support/starling-process.ts';
+import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
 const chromium = await findBrowser();

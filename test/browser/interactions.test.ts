@@ -5,13 +5,10 @@ import { userIdOf } from '../../src/events/ids.ts';
 import type { Handle } from '../../src/platform/handle.ts';
 import type { PostId } from '../../src/network/model/post-id.ts';
 import { findBrowser } from '../support/browser.ts';
-import { signUp } from '../support/user-client.ts';
-import type { UserClient } from '../support/user-client.ts';
+import { signUp, type UserClient } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
-import { axeViolations, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
+import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
 
 const phone = { width: 390, height: 700 };
 const poll = { options: ['Yse', 'No'], seconds: 3_600 };

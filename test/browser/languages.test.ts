@@ -5,13 +5,10 @@ import { translatorOf } from '../../src/i18n/catalogue.ts';
 import { findBrowser } from '../support/browser.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
-import { startPushService } from '../support/push-service.ts';
-import type { PushService } from '../support/push-service.ts';
+import { startPushService, type PushService } from '../support/push-service.ts';
 import { eventually } from '../support/wait-for.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
-import { axeViolations, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
+import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser({ full: true });
 

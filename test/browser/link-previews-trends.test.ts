@@ -1,8 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { html, startLinkedSite } from '../support/linked-site.ts';
-import { useModeratedSite } from '../support/moderated-site.ts';
-import type { Member } from '../support/moderated-site.ts';
+import { useModeratedSite, type Member } from '../support/moderated-site.ts';
 import { axeViolations, openWindows } from '../support/windows.ts';
 
 const news = await startLinkedSite();

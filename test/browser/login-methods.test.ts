@@ -7,17 +7,13 @@ import { findEmbeddedPostgres } from '../../src/projections/postgres/embedded/se
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { findBrowser } from '../support/browser.ts';
 import { gql, register } from '../support/graphql-client.ts';
-import { startIdentityProvider } from '../support/identity-provider.ts';
-import type { TestProvider } from '../support/identity-provider.ts';
+import { startIdentityProvider, type TestProvider } from '../support/identity-provider.ts';
 import { createFreshData } from '../support/fresh-data.ts';
 import { readPage } from '../support/page-links.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
-import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
-import type { StarlingProcess } from '../support/starling-process.ts';
-import { createTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
-import { axeViolations, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { endOrphans, runStarling, startStarling, type StarlingProcess } from '../support/starling-process.ts';
+import { createTempDir, type TempDir } from '../support/temp-dir.ts';
+import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser();
 const password = 'correct horse';

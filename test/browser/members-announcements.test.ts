@@ -2,8 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { gql } from '../support/graphql-client.ts';
 import { useModeratedSite } from '../support/moderated-site.ts';
-import { axeViolations, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
 
 const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });
 

@@ -1,12 +1,10 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { password } from '../support/lived-in/people.ts';
-import { useModeratedSite } from '../support/moderated-site.ts';
-import type { Member } from '../support/moderated-site.ts';
+import { useModeratedSite, type Member } from '../support/moderated-site.ts';
 import { daysAgo, eraseLog } from '../support/redacted-copy.ts';
 import { userClient } from '../support/user-client.ts';
-import { axeViolations, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
 
 const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });
 

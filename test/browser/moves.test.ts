@@ -1,14 +1,11 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { translatorOf } from '../../src/i18n/catalogue.ts';
 import { findBrowser } from '../support/browser.ts';
-import { startScriptedPeer } from '../support/federation/scripted-peer.ts';
-import type { ScriptedPeer } from '../support/federation/scripted-peer.ts';
-import { startFederatedSystem } from '../support/federation/system.ts';
-import type { FederatedSystem } from '../support/federation/system.ts';
+import { startScriptedPeer, type ScriptedPeer } from '../support/federation/scripted-peer.ts';
+import { startFederatedSystem, type FederatedSystem } from '../support/federation/system.ts';
 import { inspect, viewport } from '../support/inspect-screen.ts';
 import { signUp } from '../support/user-client.ts';
-import { openWindows } from '../support/windows.ts';
-import type { Windows } from '../support/windows.ts';
+import { openWindows, type Windows } from '../support/windows.ts';
 
 describe.skipIf((await findBrowser()) === undefined)('moving an account on a phone (skipped without Chromium)', () => {
   let peer: ScriptedPeer;

@@ -8,12 +8,9 @@ import { newApp } from '../support/oauth-app.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { userClient } from '../support/user-client.ts';
 import { upload } from '../support/images.ts';
-import { startSmtpServer } from '../support/smtp-server.ts';
-import type { SmtpServer } from '../support/smtp-server.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
-import { axeViolations, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { startSmtpServer, type SmtpServer } from '../support/smtp-server.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
+import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
 
 // Checks every page in Arabic at 390 and 1280 px, by keyboard and with axe. Set STARLING_SCREENSHOTS to a folder to save screenshots.
 

@@ -5,12 +5,9 @@ import { findBrowser } from '../support/browser.ts';
 import { createFreshData } from '../support/fresh-data.ts';
 import { password } from '../support/lived-in/people.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
-import { runScripted, runStarling, startStarling } from '../support/starling-process.ts';
-import type { StarlingProcess } from '../support/starling-process.ts';
-import { createTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
-import { axeViolations, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { runScripted, runStarling, startStarling, type StarlingProcess } from '../support/starling-process.ts';
+import { createTempDir, type TempDir } from '../support/temp-dir.ts';
+import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser();
 const phone = { viewport: { width: 390, height: 844 } };

@@ -9,11 +9,9 @@ import { runShell } from '../support/code-blocks.ts';
 import { installPacked, typeErrors } from '../support/install-packed.ts';
 import { endOrphans, neutralEnvironment } from '../support/starling-process.ts';
 import { endWithRunner } from '../support/end-with-runner.ts';
-import { createTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
+import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
-import { axeViolations, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser();
 

@@ -7,13 +7,10 @@ import { createFreshData } from '../support/fresh-data.ts';
 import { gql } from '../support/graphql-client.ts';
 import { inspect, viewport } from '../support/inspect-screen.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
-import { runScripted, startStarling } from '../support/starling-process.ts';
-import type { StarlingProcess } from '../support/starling-process.ts';
-import { createTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
+import { runScripted, startStarling, type StarlingProcess } from '../support/starling-process.ts';
+import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
-import { openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { openWindows, type Window, type Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser();
 const password = 'seven herons at dawn';

@@ -1,13 +1,10 @@
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
-import { startSmtpServer } from '../support/smtp-server.ts';
-import type { SmtpServer } from '../support/smtp-server.ts';
+import { startSmtpServer, type SmtpServer } from '../support/smtp-server.ts';
 import { clientOf, input, password } from '../support/system-client.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
-import { axeViolations, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
+import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
 import { establishAddressesSql } from '../support/email-addresses.ts';
 
 const chromium = await findBrowser();

@@ -3,13 +3,10 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
-import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
-import type { StarlingProcess } from '../support/starling-process.ts';
-import { createTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
+import { endOrphans, runStarling, startStarling, type StarlingProcess } from '../support/starling-process.ts';
+import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { translator } from '../support/translator.ts';
-import { openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { openWindows, type Window, type Windows } from '../support/windows.ts';
 import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { mediaTests } from './features/media.ts';
 

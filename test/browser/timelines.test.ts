@@ -1,12 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { importerFor } from '../support/imported-history.ts';
-import { signUp } from '../support/user-client.ts';
-import type { UserClient } from '../support/user-client.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
-import { axeViolations, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { signUp, type UserClient } from '../support/user-client.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
+import { axeViolations, openWindows, type Window, type Windows } from '../support/windows.ts';
 
 describe.skipIf((await findBrowser()) === undefined)('timelines on the site (skipped without Chromium)', () => {
   let system: WholeSystem;

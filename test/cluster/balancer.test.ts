@@ -1,10 +1,8 @@
 import { readFile } from 'node:fs/promises';
-import { createServer } from 'node:http';
-import type { Server } from 'node:http';
+import { createServer, type Server } from 'node:http';
 import { Socket, connect, createServer as createTcpServer } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
-import { startBalancer } from '../../src/operations/cluster/balancer.ts';
-import type { Balancer } from '../../src/operations/cluster/balancer.ts';
+import { startBalancer, type Balancer } from '../../src/operations/cluster/balancer.ts';
 import { assertFree, freePorts } from '../../src/operations/cluster/free-ports.ts';
 import { waitUntilReady } from '../../src/operations/cluster/readiness.ts';
 import { systemClock } from '../../src/platform/clock.ts';

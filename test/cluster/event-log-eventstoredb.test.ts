@@ -4,8 +4,7 @@ import { openEventStoreDbLog } from '../../src/events/eventstoredb/log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { startEsdbDouble } from '../support/esdb-protocol-double/server.ts';
-import { eventLogContract } from '../contracts/event-log-contract.ts';
-import type { LogUnderTest } from '../contracts/event-log-contract.ts';
+import { eventLogContract, type LogUnderTest } from '../contracts/event-log-contract.ts';
 import { eventTypes } from '../../src/network/events.ts';
 
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };

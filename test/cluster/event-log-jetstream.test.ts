@@ -6,8 +6,7 @@ import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { startNatsCluster } from '../support/nats-cluster.ts';
 import { startNatsServer } from '../support/nats-server.ts';
-import { eventLogContract } from '../contracts/event-log-contract.ts';
-import type { LogUnderTest } from '../contracts/event-log-contract.ts';
+import { eventLogContract, type LogUnderTest } from '../contracts/event-log-contract.ts';
 import { logEditionsContract } from '../contracts/log-editions-contract.ts';
 import { eventTypes } from '../../src/network/events.ts';
 

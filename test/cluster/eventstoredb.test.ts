@@ -1,9 +1,17 @@
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { systemClock } from '../../src/platform/clock.ts';
-import type { Clock } from '../../src/platform/clock.ts';
+import { systemClock, type Clock } from '../../src/platform/clock.ts';
 import { openEventStoreDbLog } from '../../src/events/eventstoredb/log.ts';
-import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable, WrongExpectedVersion } from '../../src/events/event-log.ts';
-import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
+import {
+  AppendOutcomeUnknown,
+  LogCorrupt,
+  LogUnavailable,
+  WrongExpectedVersion,
+  type EventLog,
+  type ExpectedVersion,
+  type NewCommit,
+  type RecordedCommit,
+  type StreamHead,
+} from '../../src/events/event-log.ts';
 import type { PostId } from '../../src/network/model/post-id.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import type { Position } from '../../src/events/position.ts';
@@ -12,8 +20,7 @@ import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { startCuttableProxy } from '../support/cuttable-proxy.ts';
 import { refusals } from '../support/esdb-protocol-double/messages.ts';
-import { startEsdbDouble } from '../support/esdb-protocol-double/server.ts';
-import type { AppendFault, EsdbDouble } from '../support/esdb-protocol-double/server.ts';
+import { startEsdbDouble, type AppendFault, type EsdbDouble } from '../support/esdb-protocol-double/server.ts';
 import { watchLeaks } from '../support/leaks.ts';
 import { createManualClock } from '../support/manual-clock.ts';
 import { eventually } from '../support/wait-for.ts';

@@ -1,15 +1,13 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { startCluster } from '../support/cluster-process.ts';
-import type { ClusterProcess } from '../support/cluster-process.ts';
+import { startCluster, type ClusterProcess } from '../support/cluster-process.ts';
 import { arrivesAtHome, postFields, readPost, relatedHandles, repliesTo } from '../support/federation/reads.ts';
 import { hasSnac, startSnac } from '../support/federation/snac.ts';
 import { federationArgs, freeOrigins } from '../support/federation/system.ts';
 import { download, upload } from '../support/images.ts';
 import { runStarling, startStarling } from '../support/starling-process.ts';
 import { createTempDir } from '../support/temp-dir.ts';
-import { signUp } from '../support/user-client.ts';
-import type { UserClient } from '../support/user-client.ts';
+import { signUp, type UserClient } from '../support/user-client.ts';
 
 // Conversations between a cluster and other servers, while nodes of the cluster are killed.
 

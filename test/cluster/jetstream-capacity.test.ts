@@ -1,5 +1,4 @@
-import { connect } from 'nats';
-import type { NatsConnection, StreamConfig } from 'nats';
+import { connect, type NatsConnection, type StreamConfig } from 'nats';
 import { expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../src/platform/clock.ts';
 import type { EventLog, ExpectedVersion, NewCommit } from '../../src/events/event-log.ts';

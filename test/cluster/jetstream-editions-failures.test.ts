@@ -1,12 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { LogUnavailable } from '../../src/events/event-log.ts';
-import type { EventLog } from '../../src/events/event-log.ts';
+import { LogUnavailable, type EventLog } from '../../src/events/event-log.ts';
 import { natsStreamOf } from '../../src/events/jetstream/message.ts';
 import { allCommits, appendPost, appendPosts, redactedDraft, rewrite, secret } from '../support/editions.ts';
 import { findMarkers } from '../support/find-markers.ts';
 import { createSpace, startTraffic, steps } from '../support/jetstream-editions.ts';
-import { startNatsCluster } from '../support/nats-cluster.ts';
-import type { NatsCluster } from '../support/nats-cluster.ts';
+import { startNatsCluster, type NatsCluster } from '../support/nats-cluster.ts';
 import { sweep } from '../support/sweep.ts';
 import { expectTiming } from '../support/timing.ts';
 import { eventually } from '../support/wait-for.ts';

@@ -1,8 +1,16 @@
 import type { ConsumerInfo } from 'nats';
 import { expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../src/platform/clock.ts';
-import { AppendOutcomeUnknown, LogUnavailable, WrongExpectedVersion } from '../../src/events/event-log.ts';
-import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
+import {
+  AppendOutcomeUnknown,
+  LogUnavailable,
+  WrongExpectedVersion,
+  type EventLog,
+  type ExpectedVersion,
+  type NewCommit,
+  type RecordedCommit,
+  type StreamHead,
+} from '../../src/events/event-log.ts';
 import type { PostId } from '../../src/network/model/post-id.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import { createJetStreamApi } from '../../src/events/jetstream/api.ts';
@@ -14,10 +22,8 @@ import { silentLogger } from '../../src/platform/logger.ts';
 import { openNatsConnection } from '../../src/platform/nats/nats-connection.ts';
 import { createNatsRequests } from '../../src/platform/nats/nats-requests.ts';
 import { systemRandom } from '../../src/platform/random.ts';
-import { startNatsCluster } from '../support/nats-cluster.ts';
-import type { NatsCluster } from '../support/nats-cluster.ts';
-import { startNatsServer } from '../support/nats-server.ts';
-import type { NatsServer } from '../support/nats-server.ts';
+import { startNatsCluster, type NatsCluster } from '../support/nats-cluster.ts';
+import { startNatsServer, type NatsServer } from '../support/nats-server.ts';
 import { eventually } from '../support/wait-for.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { expectTiming } from '../support/timing.ts';

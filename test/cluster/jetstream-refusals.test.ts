@@ -1,5 +1,4 @@
-import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
+import { createServer, type AddressInfo } from 'node:net';
 import { connect } from 'nats';
 import { expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../src/platform/clock.ts';
@@ -10,8 +9,7 @@ import type { JetStreamLogOptions } from '../../src/events/jetstream/options.ts'
 import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { startNatsCluster } from '../support/nats-cluster.ts';
-import { startNatsServer } from '../support/nats-server.ts';
-import type { NatsServer, NatsServerOptions } from '../support/nats-server.ts';
+import { startNatsServer, type NatsServer, type NatsServerOptions } from '../support/nats-server.ts';
 import { eventually } from '../support/wait-for.ts';
 import { eventTypes } from '../../src/network/events.ts';
 

@@ -12,8 +12,7 @@ import { eraseSnapshots } from '../../src/operations/erase/erase-snapshots.ts';
 import { secret } from '../support/editions.ts';
 import { findMarkers } from '../support/find-markers.ts';
 import { startNatsCluster } from '../support/nats-cluster.ts';
-import { startNatsServer } from '../support/nats-server.ts';
-import type { NatsServer } from '../support/nats-server.ts';
+import { startNatsServer, type NatsServer } from '../support/nats-server.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { decider } from '../../src/network/commands.ts';
 
@@ -120,8 +119,9 @@ test('erases all replicas, and fences a node that missed the erasure', async () 
   const folders = cluster.servers.map(({ store }) => store);
   const { epoch } = unaware;
   // A save gives up quickly, which is before a new bucket has a leader on a busy machine.
-  const save = (text: string, into: string) =>
-    expect.poll(() => unaware.save(stream, 1, Buffer.from(text), into), { timeout: 30_000 }).toBeUndefined();
+  async function save(text: string, into: string): Promise<void> {
+    await expect.poll(() => unaware.save(stream, 1, Buffer.from(text), into), { timeout: 30_000 }).toBeUndefined();
+  }
   await save(secret, epoch);
   await expect.poll(() => findMarkers([absent.store], [secret]), { timeout: 10_000 }).not.toEqual({});
 

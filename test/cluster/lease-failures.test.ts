@@ -1,10 +1,8 @@
 import { expect, test } from 'vitest';
 import { live } from '../../src/network/model/live-schema.ts';
 import { systemClock } from '../../src/platform/clock.ts';
-import { LogCorrupt } from '../../src/events/event-log.ts';
-import type { EventLog } from '../../src/events/event-log.ts';
-import { silentLogger } from '../../src/platform/logger.ts';
-import type { Logger } from '../../src/platform/logger.ts';
+import { LogCorrupt, type EventLog } from '../../src/events/event-log.ts';
+import { silentLogger, type Logger } from '../../src/platform/logger.ts';
 import { createMetrics } from '../../src/platform/metrics.ts';
 import type { Database } from '../../src/projections/postgres/database.ts';
 import { networkProjection, projections } from '../../src/network/tables.ts';

@@ -1,8 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { startCluster } from '../support/cluster-process.ts';
-import type { ClusterProcess } from '../support/cluster-process.ts';
+import { startCluster, type ClusterProcess } from '../support/cluster-process.ts';
 import { register } from '../support/graphql-client.ts';
 import { siteKeyOf } from '../support/small-site.ts';
 import { runStarling } from '../support/starling-process.ts';

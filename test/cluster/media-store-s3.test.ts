@@ -3,13 +3,11 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { systemClock } from '../../src/platform/clock.ts';
 import { limits } from '../../src/config/limits.ts';
-import { parseStoreAddress } from '../../src/config/addresses/media-store.ts';
-import type { Bucket } from '../../src/config/addresses/media-store.ts';
+import { parseStoreAddress, type Bucket } from '../../src/config/addresses/media-store.ts';
 import { openS3Store } from '../../src/media/store/s3-store.ts';
 import { MediaStoreUnavailable } from '../../src/media/store/media-store.ts';
 import { createManualClock } from '../support/manual-clock.ts';
-import { s3Missing, startS3Server } from '../support/s3-server.ts';
-import type { S3Server } from '../support/s3-server.ts';
+import { s3Missing, startS3Server, type S3Server } from '../support/s3-server.ts';
 import { createTempDir } from '../support/temp-dir.ts';
 import { mediaStoreContract } from '../contracts/media-store-contract.ts';
 

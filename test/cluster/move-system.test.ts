@@ -9,13 +9,10 @@ import { startEsdbDouble } from '../support/esdb-protocol-double/server.ts';
 import { createFreshData } from '../support/fresh-data.ts';
 import { startNatsCluster } from '../support/nats-cluster.ts';
 import { readPage } from '../support/page-links.ts';
-import { startTestPostgres } from '../support/postgres.ts';
-import type { TestPostgres } from '../support/postgres.ts';
-import { fillSmallSite, newDatabaseUrl, siteKeyOf, wholeSmallSite } from '../support/small-site.ts';
-import type { SmallSite } from '../support/small-site.ts';
+import { startTestPostgres, type TestPostgres } from '../support/postgres.ts';
+import { fillSmallSite, newDatabaseUrl, siteKeyOf, wholeSmallSite, type SmallSite } from '../support/small-site.ts';
 import { endOrphans, launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
-import { createTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
+import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
 type Environment = Record<string, string>;

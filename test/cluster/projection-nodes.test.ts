@@ -5,8 +5,7 @@ import { findPgBouncer, startPgBouncer } from '../support/pgbouncer.ts';
 import { startTestPostgres } from '../support/postgres.ts';
 import { launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
-import { signUp } from '../support/user-client.ts';
-import type { UserClient } from '../support/user-client.ts';
+import { signUp, type UserClient } from '../support/user-client.ts';
 import { eventually } from '../support/wait-for.ts';
 import { sweep } from '../support/sweep.ts';
 

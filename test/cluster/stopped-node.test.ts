@@ -1,16 +1,14 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { Command } from '../../src/actors/decider.ts';
-import type { CommandReply } from '../../src/actors/messages.ts';
-import { commandMessage, newestFormat, readReplyMessage } from '../../src/actors/messages.ts';
+import { commandMessage, newestFormat, readReplyMessage, type CommandReply } from '../../src/actors/messages.ts';
 import { startMembership } from '../../src/actors/cluster/membership.ts';
 import { createCommandClient } from '../../src/actors/command-client.ts';
 import { systemClock } from '../../src/platform/clock.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { newestGeneration } from '../../src/events/codec.ts';
-import { newCommandId, parseHandle, userIdOf } from '../../src/events/ids.ts';
+import { newCommandId, parseHandle, userIdOf, type UserId } from '../../src/events/ids.ts';
 import { newPostId } from '../../src/network/model/post-id.ts';
 import type { Handle } from '../../src/platform/handle.ts';
-import type { UserId } from '../../src/events/ids.ts';
 import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';

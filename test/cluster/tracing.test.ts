@@ -1,13 +1,10 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { register } from '../support/graphql-client.ts';
-import { startNatsServer } from '../support/nats-server.ts';
-import type { NatsServer } from '../support/nats-server.ts';
-import { startTestPostgres } from '../support/postgres.ts';
-import type { TestPostgres } from '../support/postgres.ts';
+import { startNatsServer, type NatsServer } from '../support/nats-server.ts';
+import { startTestPostgres, type TestPostgres } from '../support/postgres.ts';
 import { launchStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
-import { namesOf, postPath, postTraced, startTraceCollector } from '../support/trace-collector.ts';
-import type { TraceCollector } from '../support/trace-collector.ts';
+import { namesOf, postPath, postTraced, startTraceCollector, type TraceCollector } from '../support/trace-collector.ts';
 import { eventually } from '../support/wait-for.ts';
 
 let nats: NatsServer;

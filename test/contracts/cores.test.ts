@@ -1,7 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { systemClock } from '../../src/platform/clock.ts';
-import { LogEndLost } from '../../src/events/event-log.ts';
-import type { EventLog } from '../../src/events/event-log.ts';
+import { LogEndLost, type EventLog } from '../../src/events/event-log.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { eventTypes } from '../../src/network/events.ts';

@@ -1,8 +1,17 @@
 import { setMaxListeners } from 'node:events';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { commitsPerBatchMax } from '../../src/events/batches.ts';
-import { LogUnavailable, PositionOfAnotherLog, WrongExpectedVersion } from '../../src/events/event-log.ts';
-import type { EventLog, ExpectedVersion, NewCommit, NonEmpty, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
+import {
+  LogUnavailable,
+  PositionOfAnotherLog,
+  WrongExpectedVersion,
+  type EventLog,
+  type ExpectedVersion,
+  type NewCommit,
+  type NonEmpty,
+  type RecordedCommit,
+  type StreamHead,
+} from '../../src/events/event-log.ts';
 import type { DomainEvent } from '../../src/events/event-types.ts';
 import type { CommandId, LogId, StreamName, UserId } from '../../src/events/ids.ts';
 import type { PostId } from '../../src/network/model/post-id.ts';

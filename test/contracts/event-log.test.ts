@@ -3,8 +3,7 @@ import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { createTempDir } from '../support/temp-dir.ts';
-import { eventLogContract } from './event-log-contract.ts';
-import type { LogUnderTest } from './event-log-contract.ts';
+import { eventLogContract, type LogUnderTest } from './event-log-contract.ts';
 import { logEditionsContract } from './log-editions-contract.ts';
 import { eventTypes } from '../../src/network/events.ts';
 

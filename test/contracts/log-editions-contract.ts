@@ -1,7 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { LogEditions } from '../../src/events/editions.ts';
-import { LogCorrupt, LogUnavailable, WrongExpectedVersion } from '../../src/events/event-log.ts';
-import type { EventLog, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
+import {
+  LogCorrupt,
+  LogUnavailable,
+  WrongExpectedVersion,
+  type EventLog,
+  type RecordedCommit,
+  type StreamHead,
+} from '../../src/events/event-log.ts';
 import {
   allCommits,
   appendPost,

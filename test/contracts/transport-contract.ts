@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { NoResponders, RequestTimeout, TransportClosed } from '../../src/transport/transport.ts';
-import type { Message, Transport } from '../../src/transport/transport.ts';
+import { NoResponders, RequestTimeout, TransportClosed, type Message, type Transport } from '../../src/transport/transport.ts';
 import { eventually } from '../support/wait-for.ts';
 import { expectTiming } from '../support/timing.ts';
 

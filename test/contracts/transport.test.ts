@@ -4,8 +4,7 @@ import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { createLocalTransport } from '../../src/transport/local-transport.ts';
 import { connectNats } from '../../src/transport/nats-transport.ts';
-import { startNatsServer, natsMissing } from '../support/nats-server.ts';
-import type { NatsServer } from '../support/nats-server.ts';
+import { startNatsServer, natsMissing, type NatsServer } from '../support/nats-server.ts';
 import { transportContract } from './transport-contract.ts';
 
 transportContract('LocalTransport', () => {

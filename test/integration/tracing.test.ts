@@ -5,11 +5,9 @@ import { parseHandle, userIdOf } from '../../src/events/ids.ts';
 import { formatPosition, parsePosition } from '../../src/events/position.ts';
 import { register } from '../support/graphql-client.ts';
 import { newApp } from '../support/oauth-app.ts';
-import { namesOf, newTrace, postPath, postTraced, startTraceCollector } from '../support/trace-collector.ts';
-import type { TraceCollector } from '../support/trace-collector.ts';
+import { namesOf, newTrace, postPath, postTraced, startTraceCollector, type TraceCollector } from '../support/trace-collector.ts';
 import { eventually } from '../support/wait-for.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 
 // Everything that a client chooses contains "planted", and the last test searches all exports for it.
 

@@ -7,8 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findExample, outputPattern } from '../support/code-blocks.ts';
 import { readPage } from '../support/page-links.ts';
 import { neutralEnvironment } from '../support/starling-process.ts';
-import { createTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
+import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { shortLived } from '../support/short-lived.ts';
 import { expectTiming } from '../support/timing.ts';
 

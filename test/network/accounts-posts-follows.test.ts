@@ -5,8 +5,7 @@ import { createGateway } from '../../src/gateway/http/server.ts';
 import { createSchema } from '../../src/gateway/graphql/schema.ts';
 import { limits } from '../../src/config/limits.ts';
 import { gqlResponse } from '../support/graphql-client.ts';
-import { startSystem } from '../integration/gateway/system.ts';
-import type { System } from '../integration/gateway/system.ts';
+import { startSystem, type System } from '../integration/gateway/system.ts';
 import { networkApi } from '../support/network-api.ts';
 
 let system: System;

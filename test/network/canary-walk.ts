@@ -1,6 +1,15 @@
 import type { FastifyInstance } from 'fastify';
-import { buildSchema, getNamedType, isAbstractType, isEnumType, isObjectType, isRequiredArgument } from 'graphql';
-import type { GraphQLArgument, GraphQLField, GraphQLNamedType } from 'graphql';
+import {
+  buildSchema,
+  getNamedType,
+  isAbstractType,
+  isEnumType,
+  isObjectType,
+  isRequiredArgument,
+  type GraphQLArgument,
+  type GraphQLField,
+  type GraphQLNamedType,
+} from 'graphql';
 import { subscribe } from 'node:diagnostics_channel';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

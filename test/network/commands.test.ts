@@ -1,13 +1,11 @@
 import { fc } from '../support/fast-check.ts';
 import { describe, expect, test } from 'vitest';
-import { definitionOf } from '../../src/actors/decider.ts';
-import type { Command } from '../../src/actors/decider.ts';
-import type { UserState } from '../../src/network/commands.ts';
+import { definitionOf, type Command } from '../../src/actors/decider.ts';
 import type { UserEvent } from '../../src/events/event-types.ts';
 import type { PostId } from '../../src/network/model/post-id.ts';
 import type { UserId } from '../../src/events/ids.ts';
 import { ann, bob, registerAnn } from '../support/given.ts';
-import { decider } from '../../src/network/commands.ts';
+import { decider, type UserState } from '../../src/network/commands.ts';
 
 describe('properties of the decider', () => {
   const userIds = Array.from({ length: 5 }, (_, n) => `0b0b0b0b-0000-5000-8000-00000000000${n}` as UserId);

@@ -5,19 +5,16 @@ import type { StatusReport } from '../../src/operations/status/node-status.ts';
 import { verifySystem } from '../../src/operations/verify/verify-system.ts';
 import { postgresFolder } from '../../src/platform/disk/data-directory.ts';
 import { closeRegistration } from '../../src/gateway/sessions/operator-locks.ts';
-import { silentLogger } from '../../src/platform/logger.ts';
-import type { Logger } from '../../src/platform/logger.ts';
+import { silentLogger, type Logger } from '../../src/platform/logger.ts';
 import { createFreshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { appAt } from '../support/mastodon-app.ts';
 import { userClient } from '../support/user-client.ts';
 import { postImages, upload } from '../support/images.ts';
-import { createTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
+import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { readAll } from '../support/whole-log.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 
 // A site is upgraded, and then loses its database. Ada chooses her default visibility in this version. The choices of Ben and Cyd and the
 // registration mode are rows, as the previous version wrote them.

@@ -9,8 +9,7 @@ import { subscribeLive } from '../support/live-entries.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password } from '../support/lived-in/people.ts';
 import { eventually } from '../support/wait-for.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 
 let system: WholeSystem;
 const quiet = { signal: new AbortController().signal, report: () => undefined };

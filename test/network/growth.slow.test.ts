@@ -1,12 +1,10 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createFreshData } from '../support/fresh-data.ts';
-import { measureGrowth, probes, ratioOf } from '../support/growth/measure.ts';
-import type { Growth } from '../support/growth/measure.ts';
+import { measureGrowth, probes, ratioOf, type Growth } from '../support/growth/measure.ts';
 import { listGuardedOperations } from '../support/growth/operations.ts';
 import { unmeasured } from '../support/growth/unmeasured.ts';
-import { createTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
+import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 
 const ratioMax = 2;
 const measures = ['statements', 'buffers', 'rows'] as const;

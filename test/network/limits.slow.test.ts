@@ -1,14 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { systemClock } from '../../src/platform/clock.ts';
 import type { PostCreated } from '../../src/network/content/posts/events.ts';
-import type { PostId } from '../../src/network/model/post-id.ts';
-import { newPostId } from '../../src/network/model/post-id.ts';
-import { userIdOf, userStreamOf } from '../../src/events/ids.ts';
+import { newPostId, type PostId } from '../../src/network/model/post-id.ts';
+import { userIdOf, userStreamOf, type UserId } from '../../src/events/ids.ts';
 import type { Handle } from '../../src/platform/handle.ts';
-import type { UserId } from '../../src/events/ids.ts';
 import { systemRandom } from '../../src/platform/random.ts';
-import { startSystem } from '../integration/gateway/system.ts';
-import type { System } from '../integration/gateway/system.ts';
+import { startSystem, type System } from '../integration/gateway/system.ts';
 import { expectTiming } from '../support/timing.ts';
 
 let system: System;

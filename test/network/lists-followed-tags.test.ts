@@ -5,11 +5,9 @@ import { live } from '../../src/network/model/live-schema.ts';
 import { verifySystem } from '../../src/operations/verify/verify-system.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
-import { userClient, signUp } from '../support/user-client.ts';
-import type { UserClient } from '../support/user-client.ts';
+import { userClient, signUp, type UserClient } from '../support/user-client.ts';
 import { tempDir } from '../support/temp-dir.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 import { readZip } from '../support/zip.ts';
 import { seed } from '../support/seeds.ts';
 

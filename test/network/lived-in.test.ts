@@ -1,18 +1,14 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createFindings } from '../../src/operations/verify/findings.ts';
-import { parseHandle, userIdOf } from '../../src/events/ids.ts';
-import type { UserId } from '../../src/events/ids.ts';
+import { parseHandle, userIdOf, type UserId } from '../../src/events/ids.ts';
 import type { Page, PageRange } from '../../src/projections/pages.ts';
 import type { PostRow } from '../../src/network/model/post-row.ts';
-import type { Queries } from '../support/queries.ts';
 import type { UserList } from '../../src/network/graph/relationships/user-lists.ts';
 import { statusChanges } from '../support/lived-in/people.ts';
 import { readAll } from '../support/whole-log.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
-import { createQueries } from '../support/queries.ts';
-import { createNetworkModel } from '../support/model/network-model.ts';
-import type { NetworkModel } from '../support/model/network-model.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
+import { createQueries, type Queries } from '../support/queries.ts';
+import { createNetworkModel, type NetworkModel } from '../support/model/network-model.ts';
 import type { ModelPost, ModelUser } from '../support/model/model-rows.ts';
 
 // Compares every list with a reference model built from the log, on a site with suspensions, deletions, blocks and mutes.

@@ -17,14 +17,11 @@ import { gqlResponse } from '../support/graphql-client.ts';
 import { subscribeLive } from '../support/live-entries.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password } from '../support/lived-in/people.ts';
-import { userClient, signUp } from '../support/user-client.ts';
-import type { UserClient, CreatedPost } from '../support/user-client.ts';
+import { userClient, signUp, type UserClient, type CreatedPost } from '../support/user-client.ts';
 import { formOf, sample, upload } from '../support/images.ts';
 import { eventually } from '../support/wait-for.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
-import { declaredRoutes, fieldsOf, forgetRoutes, pathsOf, walk } from './canary-walk.ts';
-import type { Values } from './canary-walk.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
+import { declaredRoutes, fieldsOf, forgetRoutes, pathsOf, walk, type Values } from './canary-walk.ts';
 
 // Ada writes private content, each item with a unique canary word. Every reader then crawls every API, and may find only the canaries meant
 // for them. The tests share state and must run in order.

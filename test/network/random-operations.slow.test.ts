@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { verifyWithModel } from '../support/model/verify-with-model.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 import { actAtRandom } from './random-users.ts';
 import { seed } from '../support/seeds.ts';
 

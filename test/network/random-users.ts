@@ -1,7 +1,5 @@
-import { seededRandom } from '../../src/platform/random.ts';
-import type { Random } from '../../src/platform/random.ts';
-import { gqlResponse, register } from '../support/graphql-client.ts';
-import type { GraphqlResponse } from '../support/graphql-client.ts';
+import { seededRandom, type Random } from '../../src/platform/random.ts';
+import { gqlResponse, register, type GraphqlResponse } from '../support/graphql-client.ts';
 import { eventually } from '../support/wait-for.ts';
 
 // Simulates users who perform random operations. In each round, a small group acts concurrently through different gateways, so that a

@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { limits } from '../../src/config/limits.ts';
-import { userStreamOf } from '../../src/events/ids.ts';
-import type { UserId } from '../../src/events/ids.ts';
+import { userStreamOf, type UserId } from '../../src/events/ids.ts';
 import { migrateKeys } from '../../src/network/model/row-migration/migrate-keys.ts';
 import { features } from '../../src/network/registry.ts';
 import { pendingRowMigrations, startRowMigrations } from '../../src/network/row-migrations.ts';
@@ -14,13 +13,11 @@ import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password } from '../support/lived-in/people.ts';
 import { appAt } from '../support/mastodon-app.ts';
 import { quietJob } from '../support/moderated-site.ts';
-import { createTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
+import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { userClient } from '../support/user-client.ts';
 import { chooseSettings, loseDatabase, readSettings } from '../support/user-settings.ts';
 import { readAll } from '../support/whole-log.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 
 let folder: TempDir;
 let data: string;

@@ -7,8 +7,7 @@ import { bookkeepingTables, stateTables } from '../../src/network/state-tables.t
 import { stateMigrations } from '../../src/network/tables.ts';
 import { migrate } from '../../src/projections/migrate.ts';
 import type { Database } from '../../src/projections/postgres/database.ts';
-import { startTestPostgres } from '../support/postgres.ts';
-import type { TestPostgres } from '../support/postgres.ts';
+import { startTestPostgres, type TestPostgres } from '../support/postgres.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
 let postgres: TestPostgres;

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { correctV3, correctV4, eraseV4, eraseV5 } from './corrections.ts';
-import type { Correction } from './corrections.ts';
+import { correctV3, correctV4, eraseV4, eraseV5, type Correction } from './corrections.ts';
 import type { Recording } from './steps.ts';
 
 /** What one release stored, responded and offered. README.md lists the files of a set. */

@@ -1,5 +1,4 @@
-import { createPrivateKey, hash } from 'node:crypto';
-import type { JsonWebKey } from 'node:crypto';
+import { createPrivateKey, hash, type JsonWebKey } from 'node:crypto';
 import { createAuthenticator } from '../support/authenticator.ts';
 import { gql, gqlResponse } from '../support/graphql-client.ts';
 import type { TestProvider } from '../support/identity-provider.ts';

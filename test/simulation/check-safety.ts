@@ -1,14 +1,11 @@
 import assert from 'node:assert/strict';
-import { fingerprintOf } from '../../src/actors/decider.ts';
-import type { Command } from '../../src/actors/decider.ts';
+import { fingerprintOf, type Command } from '../../src/actors/decider.ts';
 import type { CommandReply } from '../../src/actors/messages.ts';
-import type { UserState } from '../../src/network/commands.ts';
 import type { EventLog, RecordedCommit } from '../../src/events/event-log.ts';
 import type { UserEvent } from '../../src/events/event-types.ts';
-import { userStreamOf } from '../../src/events/ids.ts';
-import type { CommandId, UserId } from '../../src/events/ids.ts';
+import { userStreamOf, type CommandId, type UserId } from '../../src/events/ids.ts';
 import { lastPositionOf } from '../../src/events/position.ts';
-import { decider } from '../../src/network/commands.ts';
+import { decider, type UserState } from '../../src/network/commands.ts';
 
 /**
  * One entry of the client history. The stream had `commitsBefore` commits when the command was sent, and `commitsAfter` when the reply

@@ -1,9 +1,7 @@
 import { newestFormat } from '../../src/actors/messages.ts';
-import { createCommandClient } from '../../src/actors/command-client.ts';
-import type { CommandClient } from '../../src/actors/command-client.ts';
+import { createCommandClient, type CommandClient } from '../../src/actors/command-client.ts';
 import { beginRun, endRun } from '../../src/actors/cluster/runs.ts';
-import { startActorHost } from '../../src/actors/runtime/host.ts';
-import type { ActorHost } from '../../src/actors/runtime/host.ts';
+import { startActorHost, type ActorHost } from '../../src/actors/runtime/host.ts';
 import type { Membership } from '../../src/actors/cluster/members.ts';
 import { startMembership } from '../../src/actors/cluster/membership.ts';
 import { createMemorySnapshots } from '../../src/actors/snapshots/snapshots.ts';
@@ -12,14 +10,11 @@ import type { EventLog } from '../../src/events/event-log.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { newestGeneration } from '../../src/events/codec.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
-import { createMetrics } from '../../src/platform/metrics.ts';
-import type { Metrics } from '../../src/platform/metrics.ts';
+import { createMetrics, type Metrics } from '../../src/platform/metrics.ts';
 import type { Random } from '../../src/platform/random.ts';
 import type { Transport } from '../../src/transport/transport.ts';
-import { createFaultyLog } from './faulty-log.ts';
-import type { Faults, LogMutant } from './faulty-log.ts';
-import { createMachine } from './machine.ts';
-import type { Machine } from './machine.ts';
+import { createFaultyLog, type Faults, type LogMutant } from './faulty-log.ts';
+import { createMachine, type Machine } from './machine.ts';
 import { decider } from '../../src/network/commands.ts';
 
 export interface SimulatedNode {

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
-import { LogUnavailable } from '../../src/events/event-log.ts';
-import type { EventLog, RecordedCommit } from '../../src/events/event-log.ts';
+import { LogUnavailable, type EventLog, type RecordedCommit } from '../../src/events/event-log.ts';
 import { createWritableLog } from '../../src/events/lmdb/editions/writable-log.ts';
 import type { Clock } from '../../src/platform/clock.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
@@ -8,8 +7,7 @@ import { seededRandom } from '../../src/platform/random.ts';
 import { allCommits, appendPost, collect, postOf, redact, secret, streamOf } from '../support/editions.ts';
 import { createMachine } from './machine.ts';
 import { createSimulatedClock } from './simulated-clock.ts';
-import { createSimulatedDisk } from './simulated-disk.ts';
-import type { DiskMutant } from './simulated-disk.ts';
+import { createSimulatedDisk, type DiskMutant } from './simulated-disk.ts';
 
 const streams = [0, 1, 2];
 const crashes = 5;

@@ -1,7 +1,16 @@
 import type { Clock } from '../../src/platform/clock.ts';
-import { AppendOutcomeUnknown, LogUnavailable, WrongExpectedVersion } from '../../src/events/event-log.ts';
+import {
+  AppendOutcomeUnknown,
+  LogUnavailable,
+  WrongExpectedVersion,
+  type EventLog,
+  type ExpectedVersion,
+  type NewCommit,
+  type NonEmpty,
+  type RecordedCommit,
+  type StreamHead,
+} from '../../src/events/event-log.ts';
 import { headAfter } from '../../src/events/stream-chain.ts';
-import type { EventLog, ExpectedVersion, NewCommit, NonEmpty, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import type { Position } from '../../src/events/position.ts';
 import type { Random } from '../../src/platform/random.ts';

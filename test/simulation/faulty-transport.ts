@@ -1,7 +1,6 @@
 import type { Clock } from '../../src/platform/clock.ts';
 import type { Random } from '../../src/platform/random.ts';
-import { NoResponders, RequestTimeout, TransportClosed } from '../../src/transport/transport.ts';
-import type { Message, Transport } from '../../src/transport/transport.ts';
+import { NoResponders, RequestTimeout, TransportClosed, type Message, type Transport } from '../../src/transport/transport.ts';
 import type { Faults } from './faulty-log.ts';
 
 interface Responder {

@@ -1,8 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seededRandom } from '../../src/platform/random.ts';
 import { unhandledRejections } from '../support/unhandled-rejections.ts';
-import { comparable, startComparison } from './graphql/compare.ts';
-import type { Operation } from './graphql/compare.ts';
+import { comparable, startComparison, type Operation } from './graphql/compare.ts';
 import { randomOperation } from './graphql/random-operation.ts';
 import { written } from './graphql/written-operations.ts';
 import { allPass } from './seeds.ts';

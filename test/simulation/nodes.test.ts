@@ -1,7 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { ActorStream } from '../../src/actors/runtime/actor-stream.ts';
-import { simulateCluster } from './cluster-world.ts';
-import type { Mutant } from './cluster-world.ts';
+import { simulateCluster, type Mutant } from './cluster-world.ts';
 import { allPass, firstFailure } from './seeds.ts';
 import { fixedSeeds, isOneSeed, seedsToRun } from '../support/seeds.ts';
 

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { AppendOutcomeUnknown, LogUnavailable } from '../../src/events/event-log.ts';
-import { newLogId, newNamespace } from '../../src/events/ids.ts';
-import type { StreamName } from '../../src/events/ids.ts';
+import { newLogId, newNamespace, type StreamName } from '../../src/events/ids.ts';
 import type { EditionFiles } from '../../src/events/lmdb/editions/files.ts';
 import type { LogStorage } from '../../src/events/lmdb/editions/writable-log.ts';
 import { encodeHead } from '../../src/events/lmdb/format.ts';

@@ -1,5 +1,4 @@
-import { importsOf, lineAt, withoutComments } from './source-files.ts';
-import type { SourceFile } from './source-files.ts';
+import { importsOf, lineAt, withoutComments, type SourceFile } from './source-files.ts';
 
 const sqlOrCommand = /\.query[<(]|\$\{live\}|\bsendCommand\(|\bcommands\.send\w*\(/g;
 /** The CLI may pass its database to an operation, but an API may use only the request context. */

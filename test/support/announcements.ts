@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { EventLog } from '../../src/events/event-log.ts';
 import type { UserId } from '../../src/events/ids.ts';
-import { announcementStream } from '../../src/network/moderation/announcements/events.ts';
-import type { AnnouncementId } from '../../src/network/moderation/announcements/events.ts';
+import { announcementStream, type AnnouncementId } from '../../src/network/moderation/announcements/events.ts';
 
 /** Writes directly to the log, for systems without staff and for announcements that have already ended. */
 export async function appendAnnouncement(

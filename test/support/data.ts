@@ -1,5 +1,4 @@
-import { findInput, readTexts } from '../../bench/input.ts';
-import type { Input } from '../../bench/input.ts';
+import { findInput, readTexts, type Input } from '../../bench/input.ts';
 
 /**
  * Returns the real social graph and posts from STARLING_TEST_DATA, if that is set. Otherwise generates a small, seeded power-law graph in

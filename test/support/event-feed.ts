@@ -1,6 +1,5 @@
 import type { FeedEvent, FeedPage } from '../../client/src/events.ts';
-import { subscribeLive } from './live-entries.ts';
-import type { LiveEntries } from './live-entries.ts';
+import { subscribeLive, type LiveEntries } from './live-entries.ts';
 import { serverKey } from './server-api.ts';
 
 type Parameters = Record<string, string>;

@@ -1,7 +1,6 @@
 import { expect } from 'vitest';
 import type { Command, Rejection } from '../../src/actors/decider.ts';
-import type { Deadline } from '../../src/actors/deadline.ts';
-import { readClocks } from '../../src/actors/deadline.ts';
+import { readClocks, type Deadline } from '../../src/actors/deadline.ts';
 import type { Clock } from '../../src/platform/clock.ts';
 import type { UserEvent } from '../../src/events/event-types.ts';
 import type { Handle } from '../../src/platform/handle.ts';

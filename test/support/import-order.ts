@@ -1,5 +1,4 @@
-import { importsOf, lineAt } from './source-files.ts';
-import type { SourceFile } from './source-files.ts';
+import { importsOf, lineAt, type SourceFile } from './source-files.ts';
 
 export const areas = [
   'model',

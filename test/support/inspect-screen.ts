@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { axeViolations } from './windows.ts';
-import type { Window } from './windows.ts';
+import { axeViolations, type Window } from './windows.ts';
 
 export const viewport = { width: 390, height: 844 };
 const screenshots = process.env['STARLING_SCREENSHOTS'];

@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
-import { WebSocketServer } from 'ws';
-import type { WebSocket } from 'ws';
+import { WebSocketServer, type WebSocket } from 'ws';
 
 // A test double of Bluesky's Jetstream server (protocol version 1), since tests have no internet access. It replays from a cursor, then
 // streams live.

@@ -1,5 +1,4 @@
-import { mutedWordId } from '../../src/network/graph/filters/word-groups.ts';
-import type { WordGroup } from '../../src/network/graph/filters/word-groups.ts';
+import { mutedWordId, type WordGroup } from '../../src/network/graph/filters/word-groups.ts';
 import { live } from '../../src/network/model/live-schema.ts';
 import { hashToNumericId } from '../../src/network/model/numeric-ids.ts';
 import { gql } from './graphql-client.ts';

@@ -1,12 +1,9 @@
 import { setMaxListeners } from 'node:events';
 import type { CommandRecord, PushRecord } from '../../src/operations/verify/records.ts';
-import { seededRandom } from '../../src/platform/random.ts';
-import type { Random } from '../../src/platform/random.ts';
-import { openLivePage, pause } from './live-page.ts';
-import type { LivePage } from './live-page.ts';
+import { seededRandom, type Random } from '../../src/platform/random.ts';
+import { openLivePage, pause, type LivePage } from './live-page.ts';
 import { readBack } from './read-back.ts';
-import { createRetryingClient } from './retrying-client.ts';
-import type { Acknowledged, CommandField, RetryingClient } from './retrying-client.ts';
+import { createRetryingClient, type Acknowledged, type CommandField, type RetryingClient } from './retrying-client.ts';
 
 export interface Load {
   /** The errors after which clients retried, as `CODE: message`. */

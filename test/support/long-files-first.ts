@@ -1,5 +1,4 @@
-import { BaseSequencer } from 'vitest/node';
-import type { TestSpecification } from 'vitest/node';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Files that are short in lines but take minutes. */
 const longFiles = ['network/growth.slow', 'network/privacy-canary.slow', 'media/clips.slow', 'browser/features'];

@@ -1,6 +1,5 @@
 import { createServer, request as httpRequest } from 'node:http';
-import { connect } from 'node:net';
-import type { AddressInfo } from 'node:net';
+import { connect, type AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 
 /** `drop` and `hang` forward the request and lose its response. A status is the proxy's own response, and nothing is forwarded. */

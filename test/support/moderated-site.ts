@@ -5,8 +5,7 @@ import { password } from './lived-in/people.ts';
 import { appAt } from './mastodon-app.ts';
 import { userClient } from './user-client.ts';
 import { formOf, sample, upload } from './images.ts';
-import { startWholeSystem } from './whole-system.ts';
-import type { WholeSystem } from './whole-system.ts';
+import { startWholeSystem, type WholeSystem } from './whole-system.ts';
 
 export const quietJob = { signal: new AbortController().signal, report: () => undefined };
 

@@ -1,6 +1,5 @@
 import { once } from 'node:events';
-import { connect, createServer } from 'node:net';
-import type { AddressInfo, Socket } from 'node:net';
+import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 
 /** A proxy that stops a NATS client at a chosen request. To everyone else, the client has then died or been suspended. */
 export interface NatsBreakpoint {

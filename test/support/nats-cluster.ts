@@ -1,10 +1,8 @@
-import { connect } from 'nats';
-import type { NatsConnection } from 'nats';
+import { connect, type NatsConnection } from 'nats';
 import { freePorts } from '../../src/operations/cluster/free-ports.ts';
 import { versionMinReplicated } from '../../src/events/jetstream/server-version.ts';
 import { startCuttableProxy } from './cuttable-proxy.ts';
-import { startNatsServer } from './nats-server.ts';
-import type { NatsServer } from './nats-server.ts';
+import { startNatsServer, type NatsServer } from './nats-server.ts';
 import { eventually } from './wait-for.ts';
 
 export interface NatsCluster {

@@ -1,6 +1,5 @@
 import { createServer, request } from 'node:http';
-import { connect } from 'node:net';
-import type { AddressInfo, Socket } from 'node:net';
+import { connect, type AddressInfo, type Socket } from 'node:net';
 
 /** A reverse proxy that serves a gateway under a path prefix. It rewrites the `Host` header, as nginx does by default. */
 export async function startPathProxy(path: string) {

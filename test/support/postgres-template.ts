@@ -7,8 +7,7 @@ import type { TestProject } from 'vitest/node';
 import { findPostgresBinaries } from '../../src/projections/postgres/embedded/binaries.ts';
 import { initializeCluster } from '../../src/projections/postgres/embedded/data-files.ts';
 import { findPackagedPostgres, linkPackagedPostgres } from '../../src/projections/postgres/embedded/packaged-binaries.ts';
-import { createTempDir } from './temp-dir.ts';
-import type { TempDir } from './temp-dir.ts';
+import { createTempDir, type TempDir } from './temp-dir.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {

@@ -4,11 +4,9 @@ import { join } from 'node:path';
 import { systemClock } from '../../src/platform/clock.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import type { Database } from '../../src/projections/postgres/database.ts';
-import { startEmbeddedPostgres } from '../../src/projections/postgres/embedded/server.ts';
-import type { EmbeddedPostgres } from '../../src/projections/postgres/embedded/server.ts';
+import { startEmbeddedPostgres, type EmbeddedPostgres } from '../../src/projections/postgres/embedded/server.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
-import { parseDatabaseAddress } from '../../src/config/addresses/database.ts';
-import type { DatabaseTarget } from '../../src/config/addresses/database.ts';
+import { parseDatabaseAddress, type DatabaseTarget } from '../../src/config/addresses/database.ts';
 import { copyPostgresTemplate } from './postgres-template.ts';
 
 export interface TestPostgres {

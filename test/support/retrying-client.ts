@@ -1,5 +1,4 @@
-import { gqlResponse } from './graphql-client.ts';
-import type { GraphqlResponse } from './graphql-client.ts';
+import { gqlResponse, type GraphqlResponse } from './graphql-client.ts';
 import { eventually } from './wait-for.ts';
 
 /** A command that the server acknowledged. */

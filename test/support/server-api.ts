@@ -1,5 +1,4 @@
-import { gql } from './graphql-client.ts';
-import type { AnyData, GraphqlResponse } from './graphql-client.ts';
+import { gql, type AnyData, type GraphqlResponse } from './graphql-client.ts';
 
 /** Pass it as the setting `serverKeys`, and use it in place of a token. */
 export const serverKey = 'a-server-key-that-is-only-for-tests';

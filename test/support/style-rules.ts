@@ -1,6 +1,4 @@
-import { importsOf } from './source-files.ts';
-import type { SourceFile } from './source-files.ts';
-import { withoutComments } from './source-files.ts';
+import { importsOf, withoutComments, type SourceFile } from './source-files.ts';
 
 /** A rule reports offending lines (numbered from 1), and says what to do instead. */
 export interface Rule {

@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import { runNode } from '../../src/operations/run-node.ts';
 import { readConfig } from '../../src/config/config.ts';
-import { silentLogger } from '../../src/platform/logger.ts';
-import type { Logger } from '../../src/platform/logger.ts';
+import { silentLogger, type Logger } from '../../src/platform/logger.ts';
 import type { RegistrationMode } from '../../src/network/identity/registration/mode-cache.ts';
 import type { NetworkServices } from '../../src/network/model/context.ts';
 import type { StartedApi } from '../../src/node/application.ts';

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { engineEvents } from '../../src/events/event-types.ts';
-import type { DomainEvent } from '../../src/events/event-types.ts';
+import { engineEvents, type DomainEvent } from '../../src/events/event-types.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import { openLmdbLog } from '../../src/events/lmdb/log.ts';
 import { eventTypes } from '../../src/network/events.ts';

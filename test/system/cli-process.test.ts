@@ -4,8 +4,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { freshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { livedInData } from '../support/lived-in/lived-in-data.ts';
-import type { StarlingOptions, StarlingProcess } from '../support/starling-process.ts';
-import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
+import { endOrphans, runStarling, startStarling, type StarlingOptions, type StarlingProcess } from '../support/starling-process.ts';
 import { createTempDir, tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 

@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { startErasingNode } from '../support/erasure/erasing-node.ts';
-import type { ErasingNode } from '../support/erasure/erasing-node.ts';
+import { startErasingNode, type ErasingNode } from '../support/erasure/erasing-node.ts';
 import { beginScenario } from '../support/erasure/scenario.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { isRunning, postgresPidOf } from '../support/postgres-of.ts';

@@ -5,15 +5,21 @@ import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../src/platform/clock.ts';
-import { LogCorrupt, LogUnavailable, PositionOfAnotherLog } from '../../src/events/event-log.ts';
-import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
+import {
+  LogCorrupt,
+  LogUnavailable,
+  PositionOfAnotherLog,
+  type EventLog,
+  type ExpectedVersion,
+  type NewCommit,
+  type RecordedCommit,
+  type StreamHead,
+} from '../../src/events/event-log.ts';
 import type { PostId } from '../../src/network/model/post-id.ts';
 import type { StreamName } from '../../src/events/ids.ts';
-import { journalFileName, logFileName, openLmdbLog, renewLogId } from '../../src/events/lmdb/log.ts';
-import type { LmdbEventLog } from '../../src/events/lmdb/log.ts';
+import { journalFileName, logFileName, openLmdbLog, renewLogId, type LmdbEventLog } from '../../src/events/lmdb/log.ts';
 import { limits } from '../../src/config/limits.ts';
-import { silentLogger } from '../../src/platform/logger.ts';
-import type { Logger } from '../../src/platform/logger.ts';
+import { silentLogger, type Logger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { bundledProgram } from '../support/bundled-program.ts';
 import { tempDir } from '../support/temp-dir.ts';

@@ -5,10 +5,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { gql } from '../support/graphql-client.ts';
 import { readPage } from '../support/page-links.ts';
-import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
-import type { StarlingProcess } from '../support/starling-process.ts';
-import { createTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
+import { endOrphans, runStarling, startStarling, type StarlingProcess } from '../support/starling-process.ts';
+import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 

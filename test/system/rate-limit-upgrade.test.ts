@@ -10,8 +10,7 @@ import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password } from '../support/lived-in/people.ts';
 import { quietJob } from '../support/moderated-site.ts';
 import { tempDir } from '../support/temp-dir.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 import { loseDatabase } from '../support/user-settings.ts';
 import { pendingRowMigrations } from '../../src/network/row-migrations.ts';
 

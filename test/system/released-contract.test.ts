@@ -10,10 +10,8 @@ import { gql, gqlResponse } from '../support/graphql-client.ts';
 import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { download } from '../support/images.ts';
-import { runStarling, startStarling } from '../support/starling-process.ts';
-import type { StarlingProcess } from '../support/starling-process.ts';
-import { createTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
+import { runStarling, startStarling, type StarlingProcess } from '../support/starling-process.ts';
+import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 
 // The public interface of released versions can be extended, but nothing may be removed. See test/released/README.md.
 

@@ -3,8 +3,7 @@ import { freshData } from '../support/fresh-data.ts';
 import { gql } from '../support/graphql-client.ts';
 import { releasedProgram } from '../support/released-version.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
-import { createRetryingClient } from '../support/retrying-client.ts';
-import type { CommandField, RetryingClient } from '../support/retrying-client.ts';
+import { createRetryingClient, type CommandField, type RetryingClient } from '../support/retrying-client.ts';
 
 // A downgrade works until the log contains an event that the released version cannot read. This requires an unchanged directory format, and
 // npm's PostgreSQL, which is the only one that the released version supports.

@@ -8,10 +8,8 @@ import { publicPosts } from '../../src/operations/track/public-posts.ts';
 import { gql } from '../support/graphql-client.ts';
 import { createLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
-import { endOrphans, launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
-import type { StarlingProcess } from '../support/starling-process.ts';
-import { createTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
+import { endOrphans, launchStarling, runStarling, startStarling, type StarlingProcess } from '../support/starling-process.ts';
+import { createTempDir, type TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
 let directory: TempDir;

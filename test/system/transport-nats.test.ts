@@ -1,19 +1,23 @@
 import { connect } from 'nats';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../src/platform/clock.ts';
-import type { Logger } from '../../src/platform/logger.ts';
-import { silentLogger } from '../../src/platform/logger.ts';
+import { silentLogger, type Logger } from '../../src/platform/logger.ts';
 import { createMetrics } from '../../src/platform/metrics.ts';
 import { systemRandom } from '../../src/platform/random.ts';
-import { connectNats } from '../../src/transport/nats-transport.ts';
-import type { NatsTransportOptions } from '../../src/transport/nats-transport.ts';
-import { MessageTooLarge, NoResponders, RequestTimeout, TransportClosed, TransportUnreachable } from '../../src/transport/transport.ts';
+import { connectNats, type NatsTransportOptions } from '../../src/transport/nats-transport.ts';
+import {
+  MessageTooLarge,
+  NoResponders,
+  RequestTimeout,
+  TransportClosed,
+  TransportUnreachable,
+  type Message,
+  type Transport,
+} from '../../src/transport/transport.ts';
 import { commandSubject } from '../../src/transport/subjects.ts';
-import type { Message, Transport } from '../../src/transport/transport.ts';
-import { startNatsServer } from '../support/nats-server.ts';
+import { startNatsServer, type NatsServer, type NatsServerOptions } from '../support/nats-server.ts';
 import { startCuttableProxy } from '../support/cuttable-proxy.ts';
 import { watchLeaks } from '../support/leaks.ts';
-import type { NatsServer, NatsServerOptions } from '../support/nats-server.ts';
 import { eventually } from '../support/wait-for.ts';
 import { expectTiming } from '../support/timing.ts';
 

@@ -6,8 +6,7 @@ import type { RecordedResponse, Subscriber } from '../../src/operations/verify/r
 import { withLowPriorityBackends } from '../../src/operations/verify/low-priority.ts';
 import { verifySystem } from '../../src/operations/verify/verify-system.ts';
 import { systemClock } from '../../src/platform/clock.ts';
-import { userIdOf } from '../../src/events/ids.ts';
-import type { CommandId } from '../../src/events/ids.ts';
+import { userIdOf, type CommandId } from '../../src/events/ids.ts';
 import type { Handle } from '../../src/platform/handle.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { live } from '../../src/network/model/live-schema.ts';

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { machine } from '../../bench/harness.ts';
 import { comparisonResult } from '../../bench/measure/results.ts';
-import { measureSides } from '../../bench/measure/sides.ts';
-import type { Schedule, Side } from '../../bench/measure/sides.ts';
+import { measureSides, type Schedule, type Side } from '../../bench/measure/sides.ts';
 import { isSteady } from '../../bench/measure/steady.ts';
 import { allResults } from '../../bench/results-page.ts';
 import { describeResult } from '../../bench/table.ts';

@@ -8,8 +8,7 @@ import * as actors from '../../src/cli/commands/actors.ts';
 import { parseArguments } from '../../src/cli/terminal/arguments.ts';
 import { isOlder, versionMinReplicated } from '../../src/events/jetstream/server-version.ts';
 import * as start from '../../src/cli/commands/start.ts';
-import { readConfig } from '../../src/config/config.ts';
-import type { Config } from '../../src/config/config.ts';
+import { readConfig, type Config } from '../../src/config/config.ts';
 import { limits } from '../../src/config/limits.ts';
 import { settings } from '../../src/config/settings.ts';
 

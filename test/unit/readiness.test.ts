@@ -3,8 +3,7 @@ import { LogUnavailable } from '../../src/events/event-log.ts';
 import type { LogId } from '../../src/events/ids.ts';
 import { limits } from '../../src/config/limits.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
-import { createReadiness } from '../../src/node/readiness.ts';
-import type { ReadinessParts } from '../../src/node/readiness.ts';
+import { createReadiness, type ReadinessParts } from '../../src/node/readiness.ts';
 import type { ProjectionStatus } from '../../src/projections/runner/statuses.ts';
 import { createManualClock } from '../support/manual-clock.ts';
 

@@ -3,8 +3,7 @@ import type { Command } from '../../src/actors/decider.ts';
 import { requiredFormat } from '../../src/actors/messages.ts';
 import { decider } from '../../src/network/commands.ts';
 import { findReusedNumbers } from '../released/formats/compare.ts';
-import { describeFormats } from '../released/formats/describe.ts';
-import type { Formats } from '../released/formats/describe.ts';
+import { describeFormats, type Formats } from '../released/formats/describe.ts';
 import { readReleased, releasedSets } from '../released/sets.ts';
 
 // The numbers of a release are closed: see "Stored formats" in docs/contributing/architecture.md.

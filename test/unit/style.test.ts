@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { rules, violations } from '../support/style-rules.ts';
-import type { SourceFile } from '../support/source-files.ts';
-import { sourceFiles } from '../support/source-files.ts';
+import { sourceFiles, type SourceFile } from '../support/source-files.ts';
 
 // The rules file contains examples of what it forbids.
 const files = sourceFiles('src', 'test', 'web').filter(({ path }) => path !== 'test/support/style-rules.ts');

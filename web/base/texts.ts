@@ -1,8 +1,7 @@
 import type { ComponentChild } from 'preact';
 import { loaders } from 'virtual:texts';
 import type { MessageId, MessageValues } from '../../src/i18n/catalogue.ts';
-import { directionOf, fill, languageOfTag, withWesternDigits } from '../../src/i18n/text.ts';
-import type { Language, Translation } from '../../src/i18n/text.ts';
+import { directionOf, fill, languageOfTag, withWesternDigits, type Language, type Translation } from '../../src/i18n/text.ts';
 import { storedSignal } from './storage.ts';
 import type { ServerMessage } from '../../src/i18n/server-message.ts';
 

@@ -1,6 +1,5 @@
 import { t } from '../base/texts.ts';
-import { samples, secondsShown } from './metrics.ts';
-import type { Rate, Sample } from './metrics.ts';
+import { samples, secondsShown, type Rate, type Sample } from './metrics.ts';
 import { formatNumber } from './format.ts';
 import { localizeRates } from './subjects.ts';
 

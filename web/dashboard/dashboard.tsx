@@ -1,8 +1,7 @@
 import { useEffect } from 'preact/hooks';
 import { t } from '../base/texts.ts';
 import { Chart } from './chart.tsx';
-import { isDisconnected, pictures, accessError, runs, samples, start, state } from './metrics.ts';
-import type { Rate } from './metrics.ts';
+import { isDisconnected, pictures, accessError, runs, samples, start, state, type Rate } from './metrics.ts';
 import { NodeActivity, Headline, Runs } from './history.tsx';
 import { Nodes } from './nodes.tsx';
 import { PostTrace } from './post-trace.tsx';

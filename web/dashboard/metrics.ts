@@ -1,8 +1,16 @@
 import { signal } from '@preact/signals';
 import { ApiError, execute } from '../base/api.ts';
 import { subscribe } from '../base/live.ts';
-import type { ThroughputSubscription, SystemStateQuery, RunsQuery, PictureStatusQuery } from './operations.generated.ts';
-import { throughputSubscription, systemStateQuery, runsQuery, pictureStatusQuery } from './operations.generated.ts';
+import {
+  throughputSubscription,
+  systemStateQuery,
+  runsQuery,
+  pictureStatusQuery,
+  type ThroughputSubscription,
+  type SystemStateQuery,
+  type RunsQuery,
+  type PictureStatusQuery,
+} from './operations.generated.ts';
 
 // The dashboard's data. Throughput arrives through a subscription, and everything else is polled.
 

@@ -1,8 +1,7 @@
 import type { Clock } from '../../platform/clock.ts';
 import { LogUnavailable } from '../../events/event-log.ts';
 import type { Logger } from '../../platform/logger.ts';
-import { beginRun, endRun } from './runs.ts';
-import type { Run } from './runs.ts';
+import { beginRun, endRun, type Run } from './runs.ts';
 
 /** The interval between attempts to start a run while the log rejects appends. */
 export const runRetryMs = 1_000;

@@ -1,7 +1,6 @@
 import { limits } from '../../config/limits.ts';
 import type { Deadline } from '../deadline.ts';
-import { acceptsCommands } from './heartbeat.ts';
-import type { Generations, Heartbeat } from './heartbeat.ts';
+import { acceptsCommands, type Generations, type Heartbeat } from './heartbeat.ts';
 import type { Member, Peer } from './members.ts';
 import { oldestSupported } from './oldest-supported.ts';
 import { placeShards } from './placement.ts';

@@ -6,14 +6,11 @@ import type { Metrics } from '../../platform/metrics.ts';
 import { createLogLimiter } from '../../platform/log-limiter.ts';
 import { membersSubject } from '../../transport/subjects.ts';
 import type { Message, Transport } from '../../transport/transport.ts';
-import { readClocks } from '../deadline.ts';
-import type { Deadline } from '../deadline.ts';
-import { heartbeatMessage, parseHeartbeat, acceptsCommands } from './heartbeat.ts';
-import type { Generations, Phase } from './heartbeat.ts';
+import { readClocks, type Deadline } from '../deadline.ts';
+import { heartbeatMessage, parseHeartbeat, acceptsCommands, type Generations, type Phase } from './heartbeat.ts';
 import type { Membership } from './members.ts';
 import { oldestSupported } from './oldest-supported.ts';
-import { OwnState } from './own-state.ts';
-import type { OwnStatePorts } from './own-state.ts';
+import { OwnState, type OwnStatePorts } from './own-state.ts';
 import { MemberTable } from './member-table.ts';
 
 // Cluster membership and failure detection, from one node's point of view.

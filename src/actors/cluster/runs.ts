@@ -1,9 +1,14 @@
 import type { Clock } from '../../platform/clock.ts';
-import { AppendOutcomeUnknown, WrongExpectedVersion } from '../../events/event-log.ts';
-import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit } from '../../events/event-log.ts';
+import {
+  AppendOutcomeUnknown,
+  WrongExpectedVersion,
+  type EventLog,
+  type ExpectedVersion,
+  type NewCommit,
+  type RecordedCommit,
+} from '../../events/event-log.ts';
 import type { RunEvent } from '../../events/event-types.ts';
-import { newRunId, runsStream } from '../../events/ids.ts';
-import type { RunId } from '../../events/ids.ts';
+import { newRunId, runsStream, type RunId } from '../../events/ids.ts';
 import type { Random } from '../../platform/random.ts';
 import type { Membership } from './members.ts';
 

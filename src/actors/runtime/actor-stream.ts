@@ -1,13 +1,10 @@
 import assert from 'node:assert/strict';
-import { LogCorrupt, WrongExpectedVersion } from '../../events/event-log.ts';
+import { LogCorrupt, WrongExpectedVersion, type EventLog, type NewCommit, type NonEmpty, type StreamHead } from '../../events/event-log.ts';
 import { isExpected } from '../../events/stream-chain.ts';
-import type { EventLog, NewCommit, NonEmpty, StreamHead } from '../../events/event-log.ts';
-import type { StreamName, UserId } from '../../events/ids.ts';
 import type { Clock } from '../../platform/clock.ts';
-import { userStreamOf } from '../../events/ids.ts';
+import { userStreamOf, type StreamName, type UserId } from '../../events/ids.ts';
 import type { Decider } from '../decider.ts';
-import { versionOf, applyCommit } from './cached-stream.ts';
-import type { CachedStream } from './cached-stream.ts';
+import { versionOf, applyCommit, type CachedStream } from './cached-stream.ts';
 
 export interface ActorStreamPorts {
   readonly log: EventLog;

@@ -1,9 +1,8 @@
 import type { Clock } from '../../platform/clock.ts';
 import type { Metrics } from '../../platform/metrics.ts';
 import { shardOf } from '../../transport/subjects.ts';
-import type { ActorPorts } from './actor.ts';
 import type { UserId } from '../../events/ids.ts';
-import { Actor } from './actor.ts';
+import { Actor, type ActorPorts } from './actor.ts';
 
 /** How many actors to check between yields to the event loop after shards have moved. A hundred take a fraction of a millisecond. */
 const movedActorsPerSlice = 500;

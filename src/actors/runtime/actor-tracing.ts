@@ -1,6 +1,5 @@
 import type { EventLog, NewCommit, NonEmpty, StreamHead } from '../../events/event-log.ts';
-import { userStreamOf } from '../../events/ids.ts';
-import type { StreamName } from '../../events/ids.ts';
+import { userStreamOf, type StreamName } from '../../events/ids.ts';
 import { inSpan } from '../../platform/tracing/active-span.ts';
 import { combineSpans } from '../../platform/tracing/shared-work.ts';
 import type { Span, Tracer } from '../../platform/tracing/tracer.ts';

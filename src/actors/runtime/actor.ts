@@ -1,20 +1,16 @@
 import type { Clock } from '../../platform/clock.ts';
-import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable, WrongExpectedVersion } from '../../events/event-log.ts';
-import type { NonEmpty } from '../../events/event-log.ts';
+import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable, WrongExpectedVersion, type NonEmpty } from '../../events/event-log.ts';
 import type { UserEvent } from '../../events/event-types.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { hasExpired } from '../deadline.ts';
 import type { CommandReply, CommandEnvelope } from '../messages.ts';
-import { ActorStream } from './actor-stream.ts';
+import { ActorStream, type ActorStreamPorts } from './actor-stream.ts';
 import { hashCommandId } from './recent-commands.ts';
-import type { ActorStreamPorts } from './actor-stream.ts';
 import { Mailbox } from './mailbox.ts';
 import { acceptedReply, createCommit, decideCommand, findOriginalReply } from './decide.ts';
-import { decideBatch, takeBatch } from './command-batch.ts';
-import { pendingCommands } from './pending-command.ts';
-import type { DecidedBatch } from './command-batch.ts';
-import type { PendingCommand } from './pending-command.ts';
+import { decideBatch, takeBatch, type DecidedBatch } from './command-batch.ts';
+import { pendingCommands, type PendingCommand } from './pending-command.ts';
 
 // An actor executes one user's commands in order. For each command, it makes a decision based on its cached state of the user's stream,
 // appends the resulting events, and replies.

@@ -1,6 +1,5 @@
-import { LogCorrupt } from '../../events/event-log.ts';
+import { LogCorrupt, type ExpectedVersion, type NewCommit, type RecordedCommit, type StreamHead } from '../../events/event-log.ts';
 import { headAfter } from '../../events/stream-chain.ts';
-import type { ExpectedVersion, NewCommit, RecordedCommit, StreamHead } from '../../events/event-log.ts';
 import type { DomainEvent, UserEvent } from '../../events/event-types.ts';
 import type { LogId, UserId } from '../../events/ids.ts';
 import type { ActorState, Decider } from '../decider.ts';

@@ -1,8 +1,7 @@
 import type { EventLog, NonEmpty } from '../../events/event-log.ts';
 import type { UserEvent } from '../../events/event-types.ts';
 import type { CommandReply } from '../messages.ts';
-import type { Decider } from '../decider.ts';
-import { definitionOf } from '../decider.ts';
+import { definitionOf, type Decider } from '../decider.ts';
 import type { CachedStream } from './cached-stream.ts';
 import type { CommandCommit } from './actor-stream.ts';
 import type { Clock } from '../../platform/clock.ts';

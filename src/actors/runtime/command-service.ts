@@ -6,10 +6,8 @@ import type { Meters } from '../../meters/meter-reports.ts';
 import type { Message } from '../../transport/transport.ts';
 import type { Membership } from '../cluster/members.ts';
 import { createLogLimiter } from '../../platform/log-limiter.ts';
-import type { CommandReply, CommandEnvelope, Refusal } from '../messages.ts';
-import { replyMessage, readCommandMessage, refusalMessage } from '../messages.ts';
-import type { Decider } from '../decider.ts';
-import { definitionOf } from '../decider.ts';
+import { replyMessage, readCommandMessage, refusalMessage, type CommandReply, type CommandEnvelope, type Refusal } from '../messages.ts';
+import { definitionOf, type Decider } from '../decider.ts';
 import type { ActorTable } from './actor-table.ts';
 import type { ActorTracing } from './actor-tracing.ts';
 

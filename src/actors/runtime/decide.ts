@@ -1,14 +1,11 @@
 import assert from 'node:assert/strict';
-import type { EventLog, NewCommit, NonEmpty } from '../../events/event-log.ts';
 import type { DomainEvent, UserEvent } from '../../events/event-types.ts';
-import type { Position } from '../../events/position.ts';
 import type { CommandReply, CommandEnvelope } from '../messages.ts';
-import type { Command, Decider } from '../decider.ts';
-import { definitionOf, fingerprintOf } from '../decider.ts';
+import { definitionOf, fingerprintOf, type Command, type Decider } from '../decider.ts';
 import type { CachedStream } from './cached-stream.ts';
-import { LogUnavailable } from '../../events/event-log.ts';
+import { LogUnavailable, type EventLog, type NewCommit, type NonEmpty } from '../../events/event-log.ts';
 import { userStreamOf } from '../../events/ids.ts';
-import { lastPositionOf } from '../../events/position.ts';
+import { lastPositionOf, type Position } from '../../events/position.ts';
 
 /** Returns the events to append for a command, or its reply if there is nothing to append. */
 export function decideCommand(

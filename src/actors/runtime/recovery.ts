@@ -1,12 +1,9 @@
-import { LogUnavailable } from '../../events/event-log.ts';
+import { LogUnavailable, type EventLog } from '../../events/event-log.ts';
 import { headAfter } from '../../events/stream-chain.ts';
-import type { EventLog } from '../../events/event-log.ts';
-import { userStreamOf } from '../../events/ids.ts';
-import type { StreamName, UserId } from '../../events/ids.ts';
+import { userStreamOf, type StreamName, type UserId } from '../../events/ids.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { SnapshotStore } from '../snapshots/snapshots.ts';
-import { applyRecorded, emptyCachedStream, versionOf } from './cached-stream.ts';
-import type { CachedStream } from './cached-stream.ts';
+import { applyRecorded, emptyCachedStream, versionOf, type CachedStream } from './cached-stream.ts';
 import { decodeSnapshot } from './snapshot-format.ts';
 import type { Decider } from '../decider.ts';
 

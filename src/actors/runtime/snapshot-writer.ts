@@ -1,11 +1,8 @@
-import { userStreamOf } from '../../events/ids.ts';
-import type { UserId } from '../../events/ids.ts';
+import { userStreamOf, type UserId } from '../../events/ids.ts';
 import { createInFlight } from '../../platform/in-flight.ts';
 import { Semaphore } from '../../platform/semaphore.ts';
-import { versionOf } from './cached-stream.ts';
-import type { CachedStream } from './cached-stream.ts';
-import { recover } from './recovery.ts';
-import type { RecoveryPorts } from './recovery.ts';
+import { versionOf, type CachedStream } from './cached-stream.ts';
+import { recover, type RecoveryPorts } from './recovery.ts';
 import { encodeSnapshot } from './snapshot-format.ts';
 
 export interface SnapshotWriter {

@@ -1,5 +1,4 @@
-import { DiscardPolicy, NatsError, StorageType } from 'nats';
-import type { JetStreamManager, StreamInfo } from 'nats';
+import { DiscardPolicy, NatsError, StorageType, type JetStreamManager, type StreamInfo } from 'nats';
 import { notFoundCodes } from '../../events/jetstream/api.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { untilElected } from '../../platform/nats/until-elected.ts';

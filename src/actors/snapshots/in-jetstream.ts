@@ -2,11 +2,9 @@ import { createJetStreamApi, replyTimeoutMs } from '../../events/jetstream/api.t
 import { findAbsentReplicas } from '../../events/jetstream/editions/obstacles.ts';
 import { limits } from '../../config/limits.ts';
 import { settlesWithin } from '../../platform/clock.ts';
-import { openNatsConnection } from '../../platform/nats/nats-connection.ts';
-import type { NatsOptions } from '../../platform/nats/nats-connection.ts';
+import { openNatsConnection, type NatsOptions } from '../../platform/nats/nats-connection.ts';
 import { createNatsRequests } from '../../platform/nats/nats-requests.ts';
-import { snapshotBucket } from './bucket.ts';
-import type { BucketOptions } from './bucket.ts';
+import { snapshotBucket, type BucketOptions } from './bucket.ts';
 import type { SnapshotStore } from './snapshots.ts';
 
 /** The timeout for loading or saving a snapshot. Replaying a thousand events is faster than waiting any longer. */

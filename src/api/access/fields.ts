@@ -1,5 +1,4 @@
-import { defaultFieldResolver, Kind, parse } from 'graphql';
-import type { FieldDefinitionNode, TypeNode } from 'graphql';
+import { defaultFieldResolver, Kind, parse, type FieldDefinitionNode, type TypeNode } from 'graphql';
 import type { Api, Resolver } from '../../gateway/graphql/schema.ts';
 import type { LiveItem, LiveStream } from '../../gateway/live/live-stream.ts';
 import type { Context } from '../../network/model/context.ts';

@@ -4,8 +4,14 @@ import type { Routes } from '../../gateway/http/server.ts';
 import { writeServerActor } from '../../network/federation/documents/actor.ts';
 import { wrap } from '../../network/federation/documents/content.ts';
 import { withContext } from '../../network/federation/documents/context.ts';
-import { collectionNames, getActor, getCollection, getObject, getPostByNumber } from '../../network/federation/documents/service.ts';
-import type { Served } from '../../network/federation/documents/service.ts';
+import {
+  collectionNames,
+  getActor,
+  getCollection,
+  getObject,
+  getPostByNumber,
+  type Served,
+} from '../../network/federation/documents/service.ts';
 import { ActivityRefused } from '../../network/federation/inbox/incoming.ts';
 import { activityMediaType } from '../../network/federation/protocol/document.ts';
 import { serverActorUri } from '../../network/federation/protocol/local-uris.ts';

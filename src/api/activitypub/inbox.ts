@@ -7,8 +7,7 @@ import type { Routes } from '../../gateway/http/server.ts';
 import { ActivityRefused } from '../../network/federation/inbox/incoming.ts';
 import { receiveActivity } from '../../network/federation/inbox/receive.ts';
 import type { FederatingServices } from '../../network/federation/server/services.ts';
-import { sendRefusal, toPeerRequest, toRefusal } from './peer-request.ts';
-import type { Refusal } from './peer-request.ts';
+import { sendRefusal, toPeerRequest, toRefusal, type Refusal } from './peer-request.ts';
 
 const bytesMax = limits.federationDocumentBytesMax;
 

@@ -6,8 +6,7 @@ import { findCredentials } from '../../gateway/sessions/credentials.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
 import { listEvents } from '../../network/reporting/event-feed/service.ts';
 import { createNetworkContext } from '../context.ts';
-import { parseParameters } from './parameters.ts';
-import type { QueryString } from './parameters.ts';
+import { parseParameters, type QueryString } from './parameters.ts';
 
 /** `GET /events` has its own limit instead of admission control, where waiting requests would occupy the slots of all others. */
 export function eventRoutes(services: NetworkServices, clientInfoOf: (request: IncomingMessage) => ClientInfo): FastifyPluginAsync {

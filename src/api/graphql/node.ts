@@ -1,5 +1,4 @@
-import { Kind } from 'graphql';
-import type { FragmentDefinitionNode, GraphQLResolveInfo, SelectionNode } from 'graphql';
+import { Kind, type FragmentDefinitionNode, type GraphQLResolveInfo, type SelectionNode } from 'graphql';
 import { parseRunId, parseUserId } from '../../events/ids.ts';
 import type { NotificationRow } from '../../network/feeds/notifications/notification.ts';
 import { getNotification } from '../../network/feeds/notifications/service.ts';

@@ -1,10 +1,9 @@
-import { toNumericId, unpackPosition, parseNumericId } from '../../events/position.ts';
+import { toNumericId, unpackPosition, parseNumericId, type Position } from '../../events/position.ts';
 import type { Context } from '../../network/model/context.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
 import type { UserRow } from '../../network/model/user-row.ts';
 import type { Call } from './route.ts';
 import { orNotFound } from './transport/errors.ts';
-import type { Position } from '../../events/position.ts';
 import { getEntryAt } from '../../network/content/posts/service/positions.ts';
 import { getAnyUserAt, getUserAt } from '../../network/identity/accounts/by-position.ts';
 

@@ -2,8 +2,7 @@ import { parseNumericId } from '../../events/position.ts';
 import type { MessageRow } from '../../network/messaging/direct-messages/queries/messages.ts';
 import { loadMessage, loadNotifyingMessage, pageInbox } from '../../network/messaging/direct-messages/service/read.ts';
 import type { Context } from '../../network/model/context.ts';
-import { fromPages } from './readers.ts';
-import type { Reader } from './readers.ts';
+import { fromPages, type Reader } from './readers.ts';
 
 export async function findMessageByNumericId(numericId: string, context: Context): Promise<MessageRow | undefined> {
   const position = parseNumericId(context.services.logId, numericId);

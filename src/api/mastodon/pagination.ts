@@ -1,12 +1,10 @@
-import { toNumericId, parseNumericId } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
+import { toNumericId, parseNumericId, type Position } from '../../events/position.ts';
 import { startOfLog } from '../../gateway/connections.ts';
 import type { Call } from './route.ts';
 import { lastPositionBefore } from '../../network/content/posts/service/positions.ts';
 import { parseTimeId } from './time-ids.ts';
 import { MastodonError } from './transport/errors.ts';
-import { rowPosition, filterReader } from './readers.ts';
-import type { Reader, Positioned } from './readers.ts';
+import { rowPosition, filterReader, type Reader, type Positioned } from './readers.ts';
 import { limits } from '../../config/limits.ts';
 
 interface Listing<Row> {

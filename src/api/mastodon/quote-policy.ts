@@ -1,5 +1,4 @@
-import { isQuoteRestriction } from '../../network/model/quote-policy.ts';
-import type { QuotePolicy } from '../../network/model/quote-policy.ts';
+import { isQuoteRestriction, type QuotePolicy } from '../../network/model/quote-policy.ts';
 import { invalid } from './transport/errors.ts';
 import type { Params } from './transport/params.ts';
 

@@ -1,8 +1,6 @@
-import { comparePositions } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
-import { formatCursor, parseCursor } from '../../gateway/cursors.ts';
+import { comparePositions, type Position } from '../../events/position.ts';
+import { formatCursor, parseCursor, type CursorKind } from '../../gateway/cursors.ts';
 import type { Connection, PageArguments } from '../../gateway/connections.ts';
-import type { CursorKind } from '../../gateway/cursors.ts';
 import { limits } from '../../config/limits.ts';
 import type { Page, PageRange } from '../../projections/pages.ts';
 

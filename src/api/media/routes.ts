@@ -11,19 +11,18 @@ import { addLogoRoutes } from './logo.ts';
 import { isMediaKey, MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { createLogLimiter } from '../../platform/log-limiter.ts';
 import { parseCaption } from '../../network/instance/media/caption.ts';
-import { crops, isImageId, isRemoteImage } from '../../network/model/image.ts';
-import type { Purpose } from '../../network/model/image.ts';
+import { crops, isImageId, isRemoteImage, type Purpose } from '../../network/model/image.ts';
 import {
   cancelUpload,
   isPending,
   requireUploadState,
   startUpload,
   waitForUpload,
+  type UploadState,
 } from '../../network/instance/media/service/upload-states.ts';
 import { createDownloadAuthorizer } from '../../network/instance/media/service/download.ts';
 import type { ServerMessage } from '../../i18n/server-message.ts';
 import { findCredentials } from '../../gateway/sessions/credentials.ts';
-import type { UploadState } from '../../network/instance/media/service/upload-states.ts';
 import { formatMedia } from '../rest/media.ts';
 
 type ClientInfoOf = Parameters<Routes>[1]['clientInfoOf'];

@@ -1,7 +1,6 @@
 import { limits } from '../../config/limits.ts';
 import { messageOf } from '../../network/errors.ts';
-import { findAppToken, registerApp } from '../../network/identity/oauth/apps.ts';
-import type { App } from '../../network/identity/oauth/apps.ts';
+import { findAppToken, registerApp, type App } from '../../network/identity/oauth/apps.ts';
 import { isRedirectUri } from '../../network/identity/oauth/request.ts';
 import { covers, knownScopes, parseScopes } from '../../network/identity/oauth/scopes.ts';
 import { getAppByToken, registerThroughApp } from '../../network/identity/oauth/service.ts';

@@ -1,13 +1,10 @@
 import { unescape } from 'node:querystring';
-import { findApp, createAppToken } from '../../network/identity/oauth/apps.ts';
-import type { App } from '../../network/identity/oauth/apps.ts';
-import { redeemCode } from '../../network/identity/oauth/codes.ts';
-import type { IssuedToken } from '../../network/identity/oauth/codes.ts';
+import { findApp, createAppToken, type App } from '../../network/identity/oauth/apps.ts';
+import { redeemCode, type IssuedToken } from '../../network/identity/oauth/codes.ts';
 import { parseScopes } from '../../network/identity/oauth/scopes.ts';
 import { revokeToken } from '../../network/identity/oauth/service.ts';
 import type { Context } from '../../network/model/context.ts';
-import { route } from '../mastodon/route.ts';
-import type { Call } from '../mastodon/route.ts';
+import { route, type Call } from '../mastodon/route.ts';
 import { MastodonError } from '../mastodon/transport/errors.ts';
 
 export const tokenRoutes = [

@@ -1,13 +1,11 @@
 import { translatorOf } from '../../i18n/catalogue.ts';
-import { privacyParagraphs } from '../../i18n/privacy.ts';
+import { privacyParagraphs, type PrivacyFacts } from '../../i18n/privacy.ts';
 import { mailtoOf } from '../../text/contact.ts';
-import { html } from '../../platform/html.ts';
-import type { Content } from '../../platform/html.ts';
+import { html, type Content } from '../../platform/html.ts';
 import { linkedText } from '../../network/model/linked-text.ts';
 import type { PageContent } from './site-page.ts';
 import { truncateForPreview } from './text.ts';
 import type { About } from '../../network/instance/about/about.ts';
-import type { PrivacyFacts } from '../../i18n/privacy.ts';
 
 // Server-rendered information pages, for visitors without JavaScript and for link previews.
 

@@ -4,12 +4,10 @@ import { attachmentsOf, displayTextOf, postUrl } from '../../network/content/pos
 import { getQuote } from '../../network/content/quotes/service.ts';
 import { imageUrl } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';
-import type { PostRow } from '../../network/model/post-row.ts';
-import { html } from '../../platform/html.ts';
-import type { Html } from '../../platform/html.ts';
+import { html, type Html } from '../../platform/html.ts';
 import { renderAvatar, renderImage, renderPlayer } from './images.ts';
 import { isolatedName, isolateMentions } from './text.ts';
-import { writtenAt } from '../../network/model/post-row.ts';
+import { writtenAt, type PostRow } from '../../network/model/post-row.ts';
 import { renderOriginalLink } from './remote.ts';
 
 /** Renders the posts concurrently, so that their reads are batched. */

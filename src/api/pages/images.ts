@@ -1,10 +1,8 @@
 import type { Variant } from '../../media/image.ts';
-import { imageUrl } from '../../network/instance/media/urls.ts';
-import type { Attachment } from '../../network/instance/media/urls.ts';
+import { imageUrl, type Attachment } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';
 import type { UserRow } from '../../network/model/user-row.ts';
-import { html } from '../../platform/html.ts';
-import type { Html } from '../../platform/html.ts';
+import { html, type Html } from '../../platform/html.ts';
 import type { PreviewImage } from './site-page.ts';
 import { formatUserName } from './text.ts';
 import { mainFileOf } from '../../network/instance/media/clips/playback.ts';

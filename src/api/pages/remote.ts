@@ -1,7 +1,6 @@
 import type { RemoteOrigin } from '../../network/model/remote.ts';
 import type { UserRow } from '../../network/model/user-row.ts';
-import { html } from '../../platform/html.ts';
-import type { Html } from '../../platform/html.ts';
+import { html, type Html } from '../../platform/html.ts';
 import type { PageContent } from './site-page.ts';
 
 // Remote users have not agreed to be indexed under this site's name, so server-rendered pages only link to their content.

@@ -1,8 +1,7 @@
 import { translatorOf } from '../../i18n/catalogue.ts';
 import { directionOf } from '../../i18n/text.ts';
 import type { About } from '../../network/instance/about/about.ts';
-import { html } from '../../platform/html.ts';
-import type { Content, Html } from '../../platform/html.ts';
+import { html, type Content, type Html } from '../../platform/html.ts';
 
 /** A page's server-rendered content, for visitors without JavaScript and for link previews. */
 export interface PageContent {

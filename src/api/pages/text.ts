@@ -1,6 +1,5 @@
 import type { UserRow } from '../../network/model/user-row.ts';
-import { html } from '../../platform/html.ts';
-import type { Content, Html } from '../../platform/html.ts';
+import { html, type Content, type Html } from '../../platform/html.ts';
 import { textPartsWithAddresses } from '../../text/addresses.ts';
 
 export const formatUserName = ({ name, handle }: UserRow): string => (name === handle ? `@${handle}` : `${name} (@${handle})`);

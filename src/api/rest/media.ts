@@ -1,6 +1,5 @@
 import { limits } from '../../config/limits.ts';
-import { imageUrl } from '../../network/instance/media/urls.ts';
-import type { Attachment } from '../../network/instance/media/urls.ts';
+import { imageUrl, type Attachment } from '../../network/instance/media/urls.ts';
 import type { Context } from '../../network/model/context.ts';
 import { formatPlayback } from '../../network/instance/media/clips/playback.ts';
 

@@ -1,12 +1,11 @@
 import type { IncomingMessage } from 'node:http';
-import { errorCodes } from 'fastify';
-import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import { errorCodes, type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
 import { isRecord } from '../../platform/json.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
 import { badUserInput, httpStatusOf, hasCode } from '../../gateway/errors.ts';
-import { parseCall } from './call.ts';
+import { parseCall, type RestRoute } from './call.ts';
 import { createDocumentationPage } from './documentation-page.ts';
-import { RestPage } from './endpoint.ts';
+import { RestPage, type Endpoint } from './endpoint.ts';
 import { RestError, fromThrown } from './errors.ts';
 import { endpoints } from './endpoints/all.ts';
 import { createOpenApiDocument } from './openapi.ts';
@@ -16,10 +15,7 @@ import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { parseForm, tooManyFields } from '../../gateway/http/forms.ts';
 import type { Routes } from '../../gateway/http/server.ts';
 import { createNetworkContext } from '../context.ts';
-import type { RestRoute } from './call.ts';
-import type { Endpoint } from './endpoint.ts';
-import { anonymous, findCredentials } from '../../gateway/sessions/credentials.ts';
-import type { Credentials } from '../../gateway/sessions/credentials.ts';
+import { anonymous, findCredentials, type Credentials } from '../../gateway/sessions/credentials.ts';
 
 /** The REST API, for scripts. It accepts JSON and forms, and responds with JSON. */
 export async function addRestRoutes(

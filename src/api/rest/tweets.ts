@@ -1,9 +1,8 @@
 import { attachmentsOf, visibilityOf } from '../../network/content/posts/presentation.ts';
 import type { Context } from '../../network/model/context.ts';
-import type { PostRow } from '../../network/model/post-row.ts';
 import { formatMedia, mediaExample } from './media.ts';
 import { formatUser, userExample } from './users.ts';
-import { writtenAt } from '../../network/model/post-row.ts';
+import { writtenAt, type PostRow } from '../../network/model/post-row.ts';
 
 export const tweetExample = {
   tweet_id: '0196a2…',

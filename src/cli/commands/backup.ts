@@ -1,6 +1,5 @@
 import { resolve } from 'node:path';
-import { existingSystem } from '../command.ts';
-import type { CommandContext, JobTarget } from '../command.ts';
+import { existingSystem, type CommandContext, type JobTarget } from '../command.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { counted } from '../../text/counted.ts';
 import { backupJob } from '../../operations/backup/job.ts';

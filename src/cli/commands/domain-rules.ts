@@ -3,7 +3,6 @@ import type { Job } from '../../operations/jobs/job.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import { writeDomainList } from '../../network/federation/domains/csv.ts';
 import type { RuleChangeOutcome } from '../../network/federation/domains/service.ts';
-import type { Severity } from '../../text/domain-rule.ts';
 import {
   allowListJob,
   domainPolicyJob,
@@ -13,9 +12,8 @@ import {
 } from '../../operations/admin/domain-rules.ts';
 import { sanitizeLine } from '../../text/control-characters.ts';
 import { counted } from '../../text/counted.ts';
-import { severities } from '../../text/domain-rule.ts';
-import { adminJobTarget, jsonOption, printResult, systemSettings } from '../command.ts';
-import type { CommandContext, CommandModule } from '../command.ts';
+import { severities, type Severity } from '../../text/domain-rule.ts';
+import { adminJobTarget, jsonOption, printResult, systemSettings, type CommandContext, type CommandModule } from '../command.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 
 const changeOptions = { 'dry-run': { description: 'show the affected accounts and follows, and change nothing' }, ...jsonOption };

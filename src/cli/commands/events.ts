@@ -1,8 +1,7 @@
 import { limits } from '../../config/limits.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import type { EventLog } from '../../events/event-log.ts';
-import { parseUserId, userIdOf, userStreamOf, streamOwner } from '../../events/ids.ts';
-import type { UserId } from '../../events/ids.ts';
+import { parseUserId, userIdOf, userStreamOf, streamOwner, type UserId } from '../../events/ids.ts';
 import { openEventFeed } from '../../network/event-feed.ts';
 import { parseAccountInput } from '../../network/model/lookups.ts';
 import { FeedError } from '../../network/reporting/event-feed/feed-error.ts';
@@ -10,8 +9,7 @@ import { configuredLog, openLogToRead } from '../../operations/log-copy/log-addr
 import { createLogger } from '../../platform/logger.ts';
 import { systemRandom } from '../../platform/random.ts';
 import { escapeJsonControls } from '../../text/control-characters.ts';
-import { systemSettings } from '../command.ts';
-import type { CommandContext } from '../command.ts';
+import { systemSettings, type CommandContext } from '../command.ts';
 import { readSystemConfig } from '../system-config.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { readCommits } from '../../operations/log-copy/read-commits.ts';

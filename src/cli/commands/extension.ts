@@ -1,6 +1,5 @@
 import { removeExtensionJob } from '../../operations/admin/extension.ts';
-import { adminJobTarget, jsonOption, printResult, systemSettings } from '../command.ts';
-import type { CommandGroup, CommandModule } from '../command.ts';
+import { adminJobTarget, jsonOption, printResult, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
 
 const remove: CommandModule = {
   spec: {

@@ -6,8 +6,15 @@ import { checkFederationJob, listPeersJob, replaceServerKeyJob, retryDeliveriesJ
 import { sanitizeLine } from '../../text/control-characters.ts';
 import { counted } from '../../text/counted.ts';
 import { formatMinute } from '../../text/minute.ts';
-import { adminJobTarget, existingSystem, jsonOption, printResult, systemSettings } from '../command.ts';
-import type { CommandGroup, CommandModule } from '../command.ts';
+import {
+  adminJobTarget,
+  existingSystem,
+  jsonOption,
+  printResult,
+  systemSettings,
+  type CommandGroup,
+  type CommandModule,
+} from '../command.ts';
 import { domainRuleActions } from './domain-rules.ts';
 
 const check: CommandModule = {

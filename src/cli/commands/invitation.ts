@@ -1,6 +1,5 @@
 import { limits } from '../../config/limits.ts';
-import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
-import type { CommandGroup, CommandModule } from '../command.ts';
+import { printResult, jsonOption, adminJobTarget, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
 import { formatMinute } from '../../text/minute.ts';
 import { sanitizeLine } from '../../text/control-characters.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';

@@ -1,8 +1,7 @@
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
-import { ScenarioFailed, runLoad } from '../../operations/load/run-load.ts';
-import type { LoadOptions, LoadResult, Second } from '../../operations/load/run-load.ts';
+import { ScenarioFailed, runLoad, type LoadOptions, type LoadResult, type Second } from '../../operations/load/run-load.ts';
 import { loadScenario, scenarios } from '../../operations/load/load-scenario.ts';
 import { messageWithLocation } from '../../platform/module-errors.ts';
 import { checkReachable } from '../../operations/load/target.ts';

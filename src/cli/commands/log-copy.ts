@@ -8,13 +8,17 @@ import { serverSettings } from '../../config/settings.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import type { CommandContext } from '../command.ts';
-import { compareLogs } from '../../operations/log-copy/compare-logs.ts';
-import type { LogComparison } from '../../operations/log-copy/compare-logs.ts';
-import { copySystem } from '../../operations/log-copy/copy-system.ts';
-import type { CopiedSystem } from '../../operations/log-copy/copy-system.ts';
+import { compareLogs, type LogComparison } from '../../operations/log-copy/compare-logs.ts';
+import { copySystem, type CopiedSystem } from '../../operations/log-copy/copy-system.ts';
 import { redactDeleted, type Redactions } from '../../operations/log-copy/forget.ts';
-import { addressForms, isSameLog, openLogToRead, parseLogAddress } from '../../operations/log-copy/log-address.ts';
-import type { LogAddress, LogPorts } from '../../operations/log-copy/log-address.ts';
+import {
+  addressForms,
+  isSameLog,
+  openLogToRead,
+  parseLogAddress,
+  type LogAddress,
+  type LogPorts,
+} from '../../operations/log-copy/log-address.ts';
 import type { JobContext } from '../../operations/jobs/context.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
 import { counted } from '../../text/counted.ts';

@@ -1,7 +1,6 @@
 import { UsageError } from '../../config/usage-error.ts';
 import { membersOnlyJob } from '../../operations/admin/members-only.ts';
-import { existingSystem, jsonOption, printResult, systemSettings } from '../command.ts';
-import type { CommandContext } from '../command.ts';
+import { existingSystem, jsonOption, printResult, systemSettings, type CommandContext } from '../command.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 
 export const spec: CommandSpec = {

@@ -2,10 +2,14 @@ import { readConfig } from '../../config/config.ts';
 import { serverSettings } from '../../config/settings.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
-import { nameOfSystem, parseSystemAddress, requireSeparate, systemForms } from '../../operations/log-copy/system-location.ts';
-import type { SystemAddress } from '../../operations/log-copy/system-location.ts';
-import { moveSystem } from '../../operations/move/move-system.ts';
-import type { MovedSystem } from '../../operations/move/move-system.ts';
+import {
+  nameOfSystem,
+  parseSystemAddress,
+  requireSeparate,
+  systemForms,
+  type SystemAddress,
+} from '../../operations/log-copy/system-location.ts';
+import { moveSystem, type MovedSystem } from '../../operations/move/move-system.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { systemRandom } from '../../platform/random.ts';
 import { counted } from '../../text/counted.ts';

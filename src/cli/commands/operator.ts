@@ -1,6 +1,5 @@
 import { listOperatorsJob, setOperatorJob } from '../../operations/admin/operators.ts';
-import { adminJobTarget, jsonOption, printResult, systemSettings } from '../command.ts';
-import type { CommandGroup, CommandModule } from '../command.ts';
+import { adminJobTarget, jsonOption, printResult, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
 
 const list: CommandModule = {
   spec: { ...systemSettings, name: 'operator list', summary: 'List the operators, apart from those in --operators.', options: jsonOption },

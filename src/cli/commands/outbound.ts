@@ -1,7 +1,6 @@
 import { allowOutboundJob } from '../../operations/admin/outbound.ts';
 import { counted } from '../../text/counted.ts';
-import { existingSystem, jsonOption, printResult, systemSettings } from '../command.ts';
-import type { CommandGroup, CommandModule } from '../command.ts';
+import { existingSystem, jsonOption, printResult, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
 
 const summary = 'Let a recovered system send email, Web Push notifications and webhooks.';
 

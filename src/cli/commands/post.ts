@@ -1,5 +1,4 @@
-import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
-import type { CommandGroup, CommandModule } from '../command.ts';
+import { printResult, jsonOption, adminJobTarget, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
 import { deletePostJob } from '../../operations/admin/moderation.ts';
 
 const remove: CommandModule = {

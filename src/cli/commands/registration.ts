@@ -1,5 +1,4 @@
-import { existingSystem, systemSettings } from '../command.ts';
-import type { CommandContext } from '../command.ts';
+import { existingSystem, systemSettings, type CommandContext } from '../command.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { registrationJob } from '../../operations/admin/registration.ts';

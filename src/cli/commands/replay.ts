@@ -1,10 +1,9 @@
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import { hint } from '../../text/spelling-hint.ts';
-import type { CommandContext } from '../command.ts';
 import { duration } from '../terminal/progress.ts';
 import type { ProjectionReplay } from '../../projections/replay/replay.ts';
-import { existingSystem, systemSettings } from '../command.ts';
+import { existingSystem, systemSettings, type CommandContext } from '../command.ts';
 import { projectionNames, replayJob, rollbackJob } from '../../operations/replay/jobs.ts';
 import { counted } from '../../text/counted.ts';
 

@@ -1,6 +1,5 @@
 import type { ListedReport } from '../../network/moderation/reports/service/review.ts';
-import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
-import type { CommandGroup, CommandModule } from '../command.ts';
+import { printResult, jsonOption, adminJobTarget, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
 import { counted } from '../../text/counted.ts';
 import { jsonDocument, sanitizeLine } from '../../text/control-characters.ts';
 import { formatMinute } from '../../text/minute.ts';

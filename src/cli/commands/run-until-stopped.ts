@@ -1,5 +1,4 @@
-import type { Config } from '../../config/config.ts';
-import { ConfigError } from '../../config/config.ts';
+import { ConfigError, type Config } from '../../config/config.ts';
 import { userIdOf, userStreamOf } from '../../events/ids.ts';
 import { limits } from '../../config/limits.ts';
 import { createLogger } from '../../platform/logger.ts';

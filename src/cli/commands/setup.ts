@@ -1,6 +1,5 @@
 import { setupLinkJob } from '../../operations/admin/setup.ts';
-import { adminJobTarget, jsonOption, printResult, systemSettings } from '../command.ts';
-import type { CommandContext } from '../command.ts';
+import { adminJobTarget, jsonOption, printResult, systemSettings, type CommandContext } from '../command.ts';
 import { setupLinkNotice } from '../output/setup.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 

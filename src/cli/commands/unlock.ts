@@ -1,5 +1,4 @@
-import { existingSystem, systemSettings } from '../command.ts';
-import type { CommandContext } from '../command.ts';
+import { existingSystem, systemSettings, type CommandContext } from '../command.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { unlockJob } from '../../operations/admin/login.ts';
 

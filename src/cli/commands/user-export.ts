@@ -1,6 +1,5 @@
 import { resolve } from 'node:path';
-import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
-import type { CommandModule } from '../command.ts';
+import { printResult, jsonOption, adminJobTarget, systemSettings, type CommandModule } from '../command.ts';
 import { handleArg } from '../../operations/jobs/job.ts';
 import { exportJob } from '../../operations/admin/export.ts';
 

@@ -1,5 +1,4 @@
-import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
-import type { CommandModule } from '../command.ts';
+import { printResult, jsonOption, adminJobTarget, systemSettings, type CommandModule } from '../command.ts';
 import { resetLinkJob } from '../../operations/admin/login.ts';
 
 export const link: CommandModule = {

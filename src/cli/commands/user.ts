@@ -1,5 +1,12 @@
-import { printResult, jsonOption, adminJobTarget, systemSettings } from '../command.ts';
-import type { CommandContext, CommandGroup, CommandModule } from '../command.ts';
+import {
+  printResult,
+  jsonOption,
+  adminJobTarget,
+  systemSettings,
+  type CommandContext,
+  type CommandGroup,
+  type CommandModule,
+} from '../command.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { passwordNotes, passwordOption, readNewPassword } from '../terminal/new-password.ts';
 import { askOnTerminal, isInteractive } from '../terminal/prompts.ts';

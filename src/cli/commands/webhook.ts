@@ -1,6 +1,5 @@
 import { seekWebhookJob } from '../../operations/admin/webhook.ts';
-import { existingSystem, jsonOption, printResult, systemSettings } from '../command.ts';
-import type { CommandGroup, CommandModule } from '../command.ts';
+import { existingSystem, jsonOption, printResult, systemSettings, type CommandGroup, type CommandModule } from '../command.ts';
 
 const seek: CommandModule = {
   spec: {

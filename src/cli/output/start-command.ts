@@ -1,6 +1,5 @@
 import { isSettingGiven } from '../../config/config.ts';
-import { settings } from '../../config/settings.ts';
-import type { SettingName } from '../../config/settings.ts';
+import { settings, type SettingName } from '../../config/settings.ts';
 import type { SystemAddress } from '../../operations/log-copy/system-location.ts';
 
 /** After a copy into a data directory, these variables still refer to the source. */

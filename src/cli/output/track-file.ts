@@ -1,5 +1,4 @@
-import { open } from 'node:fs/promises';
-import type { FileHandle } from 'node:fs/promises';
+import { open, type FileHandle } from 'node:fs/promises';
 import type { Message } from '../../network/reporting/trackers/message.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import { jsonDocument } from '../../text/control-characters.ts';

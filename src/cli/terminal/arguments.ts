@@ -1,6 +1,5 @@
 import { parseArgs } from 'node:util';
-import type { Setting, SettingName } from '../../config/settings.ts';
-import { settings } from '../../config/settings.ts';
+import { settings, type Setting, type SettingName } from '../../config/settings.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import { hint, nearest } from '../../text/spelling-hint.ts';
 

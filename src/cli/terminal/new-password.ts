@@ -1,7 +1,6 @@
 import { isStorable } from '../../actors/decider.ts';
 import { limits } from '../../config/limits.ts';
-import type { Random } from '../../platform/random.ts';
-import { systemRandom } from '../../platform/random.ts';
+import { systemRandom, type Random } from '../../platform/random.ts';
 import type { CommandContext } from '../command.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import type { Arguments } from './arguments.ts';

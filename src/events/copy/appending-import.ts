@@ -1,9 +1,7 @@
-import { LogCorrupt } from '../event-log.ts';
+import { LogCorrupt, type EventLog, type RecordedCommit, type StreamHead } from '../event-log.ts';
 import { headAfter } from '../stream-chain.ts';
-import type { EventLog, RecordedCommit, StreamHead } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
-import { assertVersionFollows } from './log-import.ts';
-import type { LogImport } from './log-import.ts';
+import { assertVersionFollows, type LogImport } from './log-import.ts';
 
 export interface AppendingImportOptions {
   /** Sets or clears the log's "unfinished copy" flag. */

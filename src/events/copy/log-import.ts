@@ -1,5 +1,4 @@
-import { LogCorrupt, LogUnavailable } from '../event-log.ts';
-import type { RecordedCommit, StreamHead } from '../event-log.ts';
+import { LogCorrupt, LogUnavailable, type RecordedCommit, type StreamHead } from '../event-log.ts';
 import type { LogId } from '../ids.ts';
 import type { LogDescriptor } from '../log-descriptor.ts';
 

@@ -9,10 +9,11 @@ import {
   START,
   streamNameFilter,
   StreamNotFoundError,
+  type AllStreamResolvedEvent,
+  type Direction,
+  type ResolvedEvent,
 } from '@eventstore/db-client';
-import type { AllStreamResolvedEvent, Direction, ResolvedEvent } from '@eventstore/db-client';
-import { settlesWithin } from '../../platform/clock.ts';
-import type { Clock } from '../../platform/clock.ts';
+import { settlesWithin, type Clock } from '../../platform/clock.ts';
 import { Semaphore } from '../../platform/semaphore.ts';
 import { AppendOutcomeUnknown, LogUnavailable } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';

@@ -1,10 +1,8 @@
 import type { Random } from '../../platform/random.ts';
-import { elementsFrom, takeBatch } from '../batches.ts';
-import type { SizedCommit } from '../batches.ts';
+import { elementsFrom, takeBatch, type SizedCommit } from '../batches.ts';
 import { decodeEnvelope, encodeEvent, envelopeVersion } from '../codec.ts';
 import type { EsdbEvent, NewEsdbEvent } from './client.ts';
-import { LogCorrupt } from '../event-log.ts';
-import type { RecordedCommit } from '../event-log.ts';
+import { LogCorrupt, type RecordedCommit } from '../event-log.ts';
 import { newEventId } from '../ids.ts';
 import type { EventTypes } from '../event-types.ts';
 

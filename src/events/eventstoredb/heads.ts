@@ -1,7 +1,6 @@
 import { LRUCache } from 'lru-cache';
-import { LogUnavailable } from '../event-log.ts';
+import { LogUnavailable, type ExpectedVersion, type StreamHead } from '../event-log.ts';
 import { isExpected } from '../stream-chain.ts';
-import type { ExpectedVersion, StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import { readLast } from './chunks.ts';
 import type { EsdbClient } from './client.ts';

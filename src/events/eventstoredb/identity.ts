@@ -2,8 +2,7 @@ import type { Random } from '../../platform/random.ts';
 import type { EsdbClient } from './client.ts';
 import { AppendOutcomeUnknown, LogUnavailable, WrongExpectedVersion } from '../event-log.ts';
 import { newEventId } from '../ids.ts';
-import { parseDescriptor, serializeDescriptor } from '../log-descriptor.ts';
-import type { LogDescriptor } from '../log-descriptor.ts';
+import { parseDescriptor, serializeDescriptor, type LogDescriptor } from '../log-descriptor.ts';
 
 const attemptsMax = 3;
 

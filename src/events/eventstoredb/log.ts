@@ -1,13 +1,10 @@
 import { openAppendingImport } from '../copy/appending-import.ts';
-import { assertCopyOf } from '../copy/log-import.ts';
-import type { SourceLog, LogImport } from '../copy/log-import.ts';
-import { LogUnavailable } from '../event-log.ts';
-import type { EventLog } from '../event-log.ts';
+import { assertCopyOf, type SourceLog, type LogImport } from '../copy/log-import.ts';
+import { LogUnavailable, type EventLog } from '../event-log.ts';
 import { newLogId, newNamespace } from '../ids.ts';
 import { rejectUnfinishedCopy } from '../log-descriptor.ts';
 import { readLast } from './chunks.ts';
-import { openEsdbClient } from './client.ts';
-import type { EsdbClient } from './client.ts';
+import { openEsdbClient, type EsdbClient } from './client.ts';
 import { openIdentity } from './identity.ts';
 import type { EventStoreDbLogOptions } from './options.ts';
 import { createStoredLog } from './stored-log.ts';

@@ -1,9 +1,18 @@
 import { limits } from '../../config/limits.ts';
 import { createInFlight } from '../../platform/in-flight.ts';
 import { encodeCommit, toRecordedCommit } from '../codec.ts';
-import { LogCorrupt, LogUnavailable, WrongExpectedVersion, assertSameLog } from '../event-log.ts';
+import {
+  LogCorrupt,
+  LogUnavailable,
+  WrongExpectedVersion,
+  assertSameLog,
+  type EventLog,
+  type ExpectedVersion,
+  type NewCommit,
+  type RecordedCommit,
+  type StreamHead,
+} from '../event-log.ts';
 import { assertSize, assertWellFormed, createChainCheck } from '../stream-chain.ts';
-import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit, StreamHead } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
 import { readLast } from './chunks.ts';
 import type { EsdbClient, EsdbEvent } from './client.ts';

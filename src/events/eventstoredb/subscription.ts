@@ -4,8 +4,7 @@ import { readLast } from './chunks.ts';
 import type { EsdbClient } from './client.ts';
 import { assembleBatches, createCommitAssembler } from './format.ts';
 import type { LogEndFinder } from './tail.ts';
-import { LogCorrupt, LogEndLost, LogUnavailable } from '../event-log.ts';
-import type { RecordedCommit } from '../event-log.ts';
+import { LogCorrupt, LogEndLost, LogUnavailable, type RecordedCommit } from '../event-log.ts';
 import type { EventTypes } from '../event-types.ts';
 
 /** The bounds of the exponential backoff before resubscribing. */

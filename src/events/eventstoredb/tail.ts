@@ -3,8 +3,7 @@ import type { EsdbClient, EsdbEvent } from './client.ts';
 import { indexInCommit, timeOf } from './format.ts';
 import { LogCorrupt, LogUnavailable } from '../event-log.ts';
 import type { LogId } from '../ids.ts';
-import { comparePositions } from '../position.ts';
-import type { Position } from '../position.ts';
+import { comparePositions, type Position } from '../position.ts';
 
 interface LogEnd {
   readonly position: Position;

@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
 import type { Clock } from '../../platform/clock.ts';
 import { toRecordedCommit } from '../codec.ts';
-import { WrongExpectedVersion } from '../event-log.ts';
+import { WrongExpectedVersion, type EventLog } from '../event-log.ts';
 import { assertSize, assertWellFormed, headAfter } from '../stream-chain.ts';
-import type { EventLog } from '../event-log.ts';
 import type { LogId } from '../ids.ts';
 import type { JetStreamApi } from './api.ts';
 import { toAppendError } from './append-failure.ts';

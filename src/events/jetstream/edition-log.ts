@@ -1,20 +1,16 @@
 import type { NatsConnection } from 'nats';
 import type { NatsRequests } from '../../platform/nats/nats-requests.ts';
-import { assertSameLog, LogUnavailable } from '../event-log.ts';
-import type { EventLog, RecordedCommit } from '../event-log.ts';
+import { assertSameLog, LogUnavailable, type EventLog, type RecordedCommit } from '../event-log.ts';
 import type { EventTypes } from '../event-types.ts';
-import { orUnavailable } from './api.ts';
-import type { JetStreamApi } from './api.ts';
+import { orUnavailable, type JetStreamApi } from './api.ts';
 import { createAppend } from './append.ts';
 import { createCapacityReport, isStreamFull, capacityOf } from './capacity.ts';
 import type { ConsumerReport } from './delivery/consumer-report.ts';
 import { deliver } from './delivery/deliver.ts';
 import { createEnds } from './ends.ts';
 import { createKnownCommits } from './known-commits.ts';
-import { createLeadership, unresponsiveReplicas } from './leadership.ts';
-import type { Leadership } from './leadership.ts';
-import { decodeMessage, natsStreamOf, sequenceOf } from './message.ts';
-import type { Descriptor } from './message.ts';
+import { createLeadership, unresponsiveReplicas, type Leadership } from './leadership.ts';
+import { decodeMessage, natsStreamOf, sequenceOf, type Descriptor } from './message.ts';
 import type { JetStreamLogOptions } from './options.ts';
 import { createStreamReader } from './reader.ts';
 

@@ -1,14 +1,11 @@
 import type { Clock } from '../../platform/clock.ts';
-import { LogCorrupt, LogEndLost } from '../event-log.ts';
-import type { EventLog, ExpectedVersion } from '../event-log.ts';
+import { LogCorrupt, LogEndLost, type EventLog, type ExpectedVersion } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import { lastPositionOf } from '../position.ts';
-import { orUnavailable, toLogUnavailable } from './api.ts';
-import type { JetStreamApi } from './api.ts';
+import { orUnavailable, toLogUnavailable, type JetStreamApi } from './api.ts';
 import { expectingLast, lastSequenceIn, impossibleLastSequence } from './fence.ts';
 import type { KnownCommits } from './known-commits.ts';
-import { leaderTimeoutMs } from './leadership.ts';
-import type { Leadership } from './leadership.ts';
+import { leaderTimeoutMs, type Leadership } from './leadership.ts';
 import { descriptorSequence, commitOf, natsStreamOf, sequenceOf, subjectOf } from './message.ts';
 
 /** The delay before retrying a head lookup while an append to the stream is in flight. */

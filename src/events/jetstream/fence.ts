@@ -1,5 +1,4 @@
-import { headers } from 'nats';
-import type { MsgHdrs } from 'nats';
+import { headers, type MsgHdrs } from 'nats';
 import { JetStreamError } from './api.ts';
 import { descriptorSequence } from './message.ts';
 

@@ -1,9 +1,7 @@
 import { toRecordedCommit } from '../codec.ts';
 import { readFirst, scanLog } from '../copy/appending-import.ts';
-import { assertCopyOf, assertVersionFollows } from '../copy/log-import.ts';
-import type { SourceLog, LogImport } from '../copy/log-import.ts';
-import { LogCorrupt } from '../event-log.ts';
-import type { RecordedCommit } from '../event-log.ts';
+import { assertCopyOf, assertVersionFollows, type SourceLog, type LogImport } from '../copy/log-import.ts';
+import { LogCorrupt, type RecordedCommit } from '../event-log.ts';
 import { newLogId } from '../ids.ts';
 import { headAfter } from '../stream-chain.ts';
 import { orUnavailable } from './api.ts';

@@ -1,10 +1,8 @@
 import { LRUCache } from 'lru-cache';
-import { LogCorrupt } from '../event-log.ts';
+import { LogCorrupt, type RecordedCommit, type StreamHead } from '../event-log.ts';
 import { headAfter } from '../stream-chain.ts';
-import type { RecordedCommit, StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
-import { orUnavailable } from './api.ts';
-import type { JetStreamApi, StoredMessage } from './api.ts';
+import { orUnavailable, type JetStreamApi, type StoredMessage } from './api.ts';
 import { decodeMessage, EditionEnded, isEndMarker, sequenceOf } from './message.ts';
 import type { EventTypes } from '../event-types.ts';
 

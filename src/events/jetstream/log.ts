@@ -1,25 +1,21 @@
 import assert from 'node:assert/strict';
 import type { NatsConnection } from 'nats';
 import { openNatsConnection } from '../../platform/nats/nats-connection.ts';
-import { createNatsRequests } from '../../platform/nats/nats-requests.ts';
-import type { NatsRequests } from '../../platform/nats/nats-requests.ts';
+import { createNatsRequests, type NatsRequests } from '../../platform/nats/nats-requests.ts';
 import { createInFlight } from '../../platform/in-flight.ts';
 import type { EventLog } from '../event-log.ts';
 import { newLogId, newNamespace } from '../ids.ts';
 import { rejectUnfinishedCopy } from '../log-descriptor.ts';
-import { replyTimeoutMs, createJetStreamApi } from './api.ts';
-import type { JetStreamApi } from './api.ts';
+import { replyTimeoutMs, createJetStreamApi, type JetStreamApi } from './api.ts';
 import { createConsumerReport } from './delivery/consumer-report.ts';
 import type { LogPorts } from './edition-log.ts';
 import { trackCurrentEdition } from './editions/current.ts';
 import { createEditions } from './editions/editions.ts';
 import { readAcrossEditions, subscribeAcrossEditions } from './editions/readers.ts';
-import { natsStreamOf } from './message.ts';
-import type { Descriptor } from './message.ts';
+import { natsStreamOf, type Descriptor } from './message.ts';
 import type { JetStreamLogOptions } from './options.ts';
 import { assertServerCompatible, watchServers } from './servers.ts';
-import { openLogStream, startTimeoutMs } from './opening/stream.ts';
-import type { LogStream } from './opening/stream.ts';
+import { openLogStream, startTimeoutMs, type LogStream } from './opening/stream.ts';
 
 /** A read is resent after this long without a reply. This is far above the latency of a busy server. */
 const resendMs = 600;

@@ -1,10 +1,7 @@
 import { crc32 } from 'node:zlib';
-import { decodeCommit, encodeCommit } from '../codec.ts';
-import type { UnnumberedCommit } from '../codec.ts';
-import { LogCorrupt, LogUnavailable } from '../event-log.ts';
-import type { RecordedCommit } from '../event-log.ts';
-import { parseLogId } from '../ids.ts';
-import type { LogId, StreamName } from '../ids.ts';
+import { decodeCommit, encodeCommit, type UnnumberedCommit } from '../codec.ts';
+import { LogCorrupt, LogUnavailable, type RecordedCommit } from '../event-log.ts';
+import { parseLogId, type LogId, type StreamName } from '../ids.ts';
 import type { StoredMessage } from './api.ts';
 import type { EventTypes } from '../event-types.ts';
 

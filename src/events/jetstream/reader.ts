@@ -1,7 +1,6 @@
 import type { Metrics } from '../../platform/metrics.ts';
-import { LogUnavailable } from '../event-log.ts';
+import { LogUnavailable, type EventLog, type RecordedCommit } from '../event-log.ts';
 import { createChainCheck } from '../stream-chain.ts';
-import type { EventLog, RecordedCommit } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
 import { replyTimeoutMs, orUnavailable } from './api.ts';
 import { deliver } from './delivery/deliver.ts';

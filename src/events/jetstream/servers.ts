@@ -1,5 +1,4 @@
-import { Events } from 'nats';
-import type { NatsConnection, Subscription } from 'nats';
+import { Events, type NatsConnection, type Subscription } from 'nats';
 import { limits } from '../../config/limits.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { NatsRequests } from '../../platform/nats/nats-requests.ts';

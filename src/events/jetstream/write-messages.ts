@@ -1,14 +1,11 @@
-import { LogCorrupt, LogUnavailable } from '../event-log.ts';
-import type { RecordedCommit } from '../event-log.ts';
+import { LogCorrupt, LogUnavailable, type RecordedCommit } from '../event-log.ts';
 import type { EventTypes } from '../event-types.ts';
 import { assertSize } from '../stream-chain.ts';
-import { JetStreamError } from './api.ts';
-import type { JetStreamApi, StoredMessage } from './api.ts';
+import { JetStreamError, type JetStreamApi, type StoredMessage } from './api.ts';
 import { remedyFor } from './append-failure.ts';
 import { expectingSequence } from './fence.ts';
 import { commitOf, encodeMessage, natsStreamOf, sequenceOf, subjectOf } from './message.ts';
-import { isTransient, withRetries } from './retry.ts';
-import type { RetryPorts } from './retry.ts';
+import { isTransient, withRetries, type RetryPorts } from './retry.ts';
 
 /** How much is published before waiting for acknowledgments. Ordinary appends on the same connection queue behind it. */
 export const windowMessagesMax = 256;

@@ -1,10 +1,9 @@
 import { crc32 } from 'node:zlib';
 import type { SizedCommit } from '../batches.ts';
-import type { RecordedCommit, StreamHead } from '../event-log.ts';
 import type { LogId } from '../ids.ts';
 import type { EventTypes } from '../event-types.ts';
 import { decodeCommit, encodeCommit } from '../codec.ts';
-import { LogCorrupt } from '../event-log.ts';
+import { LogCorrupt, type RecordedCommit, type StreamHead } from '../event-log.ts';
 import { headAfter } from '../stream-chain.ts';
 
 /** A commit that has its number, ready to be written. */

@@ -1,15 +1,20 @@
 import { limits } from '../../config/limits.ts';
 import { Semaphore } from '../../platform/semaphore.ts';
 import { toRecordedCommit } from '../codec.ts';
-import { AppendOutcomeUnknown, LogUnavailable, WrongExpectedVersion } from '../event-log.ts';
+import {
+  AppendOutcomeUnknown,
+  LogUnavailable,
+  WrongExpectedVersion,
+  type ExpectedVersion,
+  type NewCommit,
+  type NonEmpty,
+  type StreamHead,
+} from '../event-log.ts';
 import { assertSize, assertWellFormed, headsOf, buildChain, isExpected } from '../stream-chain.ts';
-import type { ExpectedVersion, NewCommit, NonEmpty, StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
-import type { EncodedCommit } from './format.ts';
-import { encodedCommit } from './format.ts';
+import { encodedCommit, type EncodedCommit } from './format.ts';
 import type { EventTypes } from '../event-types.ts';
-import { AppendQueue } from './append-queue.ts';
-import type { QueuedAppend } from './append-queue.ts';
+import { AppendQueue, type QueuedAppend } from './append-queue.ts';
 
 // Group commit: many appends share one disk sync. Each append is validated and encoded immediately, against the head that its stream will
 // have after the queued appends. It then waits in the queue, and one group is written at a time:

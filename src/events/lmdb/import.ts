@@ -1,12 +1,9 @@
 import { toRecordedCommit } from '../codec.ts';
-import { assertCopyOf, assertVersionFollows } from '../copy/log-import.ts';
-import type { SourceLog, LogImport } from '../copy/log-import.ts';
-import { LogCorrupt, LogUnavailable } from '../event-log.ts';
-import type { RecordedCommit, StreamHead } from '../event-log.ts';
+import { assertCopyOf, assertVersionFollows, type SourceLog, type LogImport } from '../copy/log-import.ts';
+import { LogCorrupt, LogUnavailable, type RecordedCommit, type StreamHead } from '../event-log.ts';
 import type { LogDescriptor } from '../log-descriptor.ts';
 import type { CommitStore } from './store.ts';
-import type { EncodedCommit } from './format.ts';
-import { encodedCommit } from './format.ts';
+import { encodedCommit, type EncodedCommit } from './format.ts';
 import { loadStreamHeads, readStored } from './stored-log.ts';
 
 export interface ImportStore extends CommitStore {

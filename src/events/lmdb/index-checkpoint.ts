@@ -1,7 +1,6 @@
-import type { RecordedCommit } from '../event-log.ts';
 import type { EventTypes } from '../event-types.ts';
 import { generationOf, newestGeneration } from '../codec.ts';
-import { LogUnavailable } from '../event-log.ts';
+import { LogUnavailable, type RecordedCommit } from '../event-log.ts';
 
 // Tracks the progress of the stream head index, and prevents unsafe downgrades.
 //

@@ -1,6 +1,5 @@
 import { chmod, open as openFile } from 'node:fs/promises';
-import { open } from 'lmdb';
-import type { Database, RootDatabase } from 'lmdb';
+import { open, type Database, type RootDatabase } from 'lmdb';
 import type { StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import type { EventTypes } from '../event-types.ts';
@@ -9,12 +8,15 @@ import { createInFlight } from '../../platform/in-flight.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 import { assertFreeSpace, toOpenError, toWriteError } from './failures.ts';
 import { assertLmdbFile } from './check-file.ts';
-import { parseDescriptor, serializeDescriptor } from '../log-descriptor.ts';
-import type { LogDescriptor } from '../log-descriptor.ts';
-import { commitKey, commitOfKey, encodeHead } from './format.ts';
-import type { EncodedCommit } from './format.ts';
-import { parseIndexCheckpoint, indexCheckpointAfter, legacyIndexedValue, assertReadable } from './index-checkpoint.ts';
-import type { IndexCheckpoint } from './index-checkpoint.ts';
+import { parseDescriptor, serializeDescriptor, type LogDescriptor } from '../log-descriptor.ts';
+import { commitKey, commitOfKey, encodeHead, type EncodedCommit } from './format.ts';
+import {
+  parseIndexCheckpoint,
+  indexCheckpointAfter,
+  legacyIndexedValue,
+  assertReadable,
+  type IndexCheckpoint,
+} from './index-checkpoint.ts';
 
 /** Byte-level storage for the commits of the embedded log. */
 export interface CommitStore {

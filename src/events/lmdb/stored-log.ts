@@ -4,19 +4,14 @@ import type { Logger } from '../../platform/logger.ts';
 import type { Metrics } from '../../platform/metrics.ts';
 import type { PauseIfDue } from '../../platform/throttle.ts';
 import { createCommitFeed } from '../commit-feed.ts';
-import { elementsFrom, takeBatch } from '../batches.ts';
-import { LogCorrupt, LogUnavailable, assertSameLog } from '../event-log.ts';
+import { elementsFrom, takeBatch, type SizedCommit } from '../batches.ts';
+import { LogCorrupt, LogUnavailable, assertSameLog, type EventLog, type RecordedCommit, type StreamHead } from '../event-log.ts';
 import { createChainCheck, headAfter } from '../stream-chain.ts';
-import type { EventLog, RecordedCommit, StreamHead } from '../event-log.ts';
 import { lastPositionOf } from '../position.ts';
 import type { CommitStore } from './store.ts';
-import type { EncodedCommit } from './format.ts';
-import { createGroupCommit } from './group-commit.ts';
-import type { GroupCommit } from './group-commit.ts';
-import type { SizedCommit } from '../batches.ts';
-import { decodeHead, decodeLink, decodeStored } from './format.ts';
-import { createStreamHeads } from './stream-heads.ts';
-import type { StreamHeads } from './stream-heads.ts';
+import { createGroupCommit, type GroupCommit } from './group-commit.ts';
+import { decodeHead, decodeLink, decodeStored, type EncodedCommit } from './format.ts';
+import { createStreamHeads, type StreamHeads } from './stream-heads.ts';
 
 /** How often a read-only process polls for new commits. */
 const readOnlyPollMs = 50;

@@ -1,8 +1,7 @@
 import { serverMessage } from '../../i18n/server-message.ts';
 import { Semaphore } from '../../platform/semaphore.ts';
 import { apiError, retryAfterMs } from '../errors.ts';
-import { shareOf } from '../siblings.ts';
-import type { Siblings } from '../siblings.ts';
+import { shareOf, type Siblings } from '../siblings.ts';
 import { clientSubnet } from './client-network.ts';
 
 /** Concurrent logins per IP address and node. Below `limits.logInAttemptsPerHandleMax`, but enough to saturate password hashing. */

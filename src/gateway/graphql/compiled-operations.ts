@@ -1,10 +1,20 @@
-import { defaultTypeResolver, getArgumentValues, getVariableValues, locatedError, responsePathAsArray, visit } from 'graphql';
-import type { GraphQLError, GraphQLResolveInfo, GraphQLSchema, OperationDefinitionNode, ResponsePath } from 'graphql';
+import {
+  defaultTypeResolver,
+  getArgumentValues,
+  getVariableValues,
+  locatedError,
+  responsePathAsArray,
+  visit,
+  type GraphQLError,
+  type GraphQLResolveInfo,
+  type GraphQLSchema,
+  type OperationDefinitionNode,
+  type ResponsePath,
+} from 'graphql';
 import { LRUCache } from 'lru-cache';
 import { cachedDocumentsMax, prepareDocument } from './documents.ts';
 import type { GraphqlRequest } from './request.ts';
-import { planOperation } from './plan.ts';
-import type { Field, Plan, Selection, Shape } from './plan.ts';
+import { planOperation, type Field, type Plan, type Selection, type Shape } from './plan.ts';
 
 // Frequent operations are compiled to a plan that serializes the response directly to JSON. Fields that are the same for every viewer, such
 // as a post's text, are serialized once and cached. `test/simulation/graphql` compares the results with those of graphql-js.

@@ -1,11 +1,9 @@
-import { GraphQLError, NoFragmentCyclesRule, parse, specifiedRules, validate } from 'graphql';
-import type { DocumentNode, GraphQLSchema } from 'graphql';
+import { GraphQLError, NoFragmentCyclesRule, parse, specifiedRules, validate, type DocumentNode, type GraphQLSchema } from 'graphql';
 import { LRUCache } from 'lru-cache';
 import { apiError } from '../errors.ts';
 import { limits } from '../../config/limits.ts';
 import { noSkippedSubscriptionField } from './subscription-rule.ts';
-import { measure } from './measure.ts';
-import type { QueryAnalysis } from './measure.ts';
+import { measure, type QueryAnalysis } from './measure.ts';
 import { checkShape } from './query-limits.ts';
 
 /** The size of the document cache. Applications use few documents, and ad hoc queries must not exhaust memory. */

@@ -1,7 +1,16 @@
-import { Kind, getNullableType, isInputObjectType, isNonNullType, isRequiredInputField } from 'graphql';
-import type { DocumentNode, GraphQLArgument, GraphQLField, GraphQLFieldResolver, SelectionSetNode } from 'graphql';
-import { comparePositions } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
+import {
+  Kind,
+  getNullableType,
+  isInputObjectType,
+  isNonNullType,
+  isRequiredInputField,
+  type DocumentNode,
+  type GraphQLArgument,
+  type GraphQLField,
+  type GraphQLFieldResolver,
+  type SelectionSetNode,
+} from 'graphql';
+import { comparePositions, type Position } from '../../events/position.ts';
 import { isRecord } from '../../platform/json.ts';
 
 type Field = GraphQLField<unknown, unknown>;

@@ -1,5 +1,4 @@
-import { Kind, getOperationAST } from 'graphql';
-import type { ExecutionArgs, GraphQLFormattedError, SelectionSetNode } from 'graphql';
+import { Kind, getOperationAST, type ExecutionArgs, type GraphQLFormattedError, type SelectionSetNode } from 'graphql';
 import type { Attributes, Span } from '../../platform/tracing/tracer.ts';
 import { httpStatusOf, isErrorCode } from '../errors.ts';
 

@@ -1,5 +1,12 @@
-import { defaultFieldResolver, getNamedType, getNullableType, isLeafType, isListType } from 'graphql';
-import type { GraphQLField, GraphQLFieldResolver } from 'graphql';
+import {
+  defaultFieldResolver,
+  getNamedType,
+  getNullableType,
+  isLeafType,
+  isListType,
+  type GraphQLField,
+  type GraphQLFieldResolver,
+} from 'graphql';
 
 type FieldResolver = GraphQLFieldResolver<unknown, unknown>;
 

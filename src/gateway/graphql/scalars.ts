@@ -1,8 +1,6 @@
-import { GraphQLError, Kind } from 'graphql';
-import type { GraphQLScalarTypeConfig } from 'graphql';
+import { GraphQLError, Kind, type GraphQLScalarTypeConfig } from 'graphql';
 import { LRUCache } from 'lru-cache';
-import { formatPosition, parsePosition } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
+import { formatPosition, parsePosition, type Position } from '../../events/position.ts';
 import { badUserInput } from '../errors.ts';
 import { parseIsoTime } from '../../platform/iso-time.ts';
 

@@ -1,5 +1,14 @@
-import { GraphQLObjectType, GraphQLScalarType, assertValidSchema, buildSchema, isAbstractType, isObjectType } from 'graphql';
-import type { GraphQLFieldResolver, GraphQLResolveInfo, GraphQLSchema } from 'graphql';
+import {
+  GraphQLObjectType,
+  GraphQLScalarType,
+  assertValidSchema,
+  buildSchema,
+  isAbstractType,
+  isObjectType,
+  type GraphQLFieldResolver,
+  type GraphQLResolveInfo,
+  type GraphQLSchema,
+} from 'graphql';
 import { withRecorder } from './mutation-recorder.ts';
 import { withResumeToken } from './resume-token.ts';
 import { scalars } from './scalars.ts';

@@ -1,5 +1,4 @@
-import { GraphQLError, Kind, OperationTypeNode } from 'graphql';
-import type { SelectionNode, ValidationContext, ValidationRule } from 'graphql';
+import { GraphQLError, Kind, OperationTypeNode, type SelectionNode, type ValidationContext, type ValidationRule } from 'graphql';
 
 /**
  * Forbids `@skip` and `@include` on a subscription's root field, because graphql-js throws if no field remains. The September 2025 GraphQL

@@ -1,5 +1,4 @@
-import { getNamedType, GraphQLInputObjectType } from 'graphql';
-import type { GraphQLInputFieldMap, GraphQLNamedType } from 'graphql';
+import { getNamedType, GraphQLInputObjectType, type GraphQLInputFieldMap, type GraphQLNamedType } from 'graphql';
 import { limits } from '../../config/limits.ts';
 import { badUserInput } from '../errors.ts';
 import type { DeclaredVariable, Variables } from './measure.ts';

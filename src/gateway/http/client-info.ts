@@ -3,8 +3,7 @@ import { isIP } from 'node:net';
 import proxyAddr from '@fastify/proxy-addr';
 import type { ClientInfo } from '../context.ts';
 import { parseUrl } from '../../text/parse-url.ts';
-import { plainAddress } from '../../config/addresses/trusted-proxies.ts';
-import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
+import { plainAddress, type TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 
 export type ClientRequest = Pick<IncomingMessage, 'headers' | 'socket'>;
 

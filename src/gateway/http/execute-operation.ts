@@ -1,19 +1,13 @@
-import { Kind, getOperationAST } from 'graphql';
-import type { GraphQLFormattedError, GraphQLSchema, OperationDefinitionNode } from 'graphql';
-import type { GatewayContext, GatewayServices } from '../context.ts';
+import { Kind, getOperationAST, type GraphQLFormattedError, type GraphQLSchema, type OperationDefinitionNode } from 'graphql';
 import { badUserInput, hasCode } from '../errors.ts';
 import { checkComplexity } from '../graphql/query-limits.ts';
 import { parseDocument } from '../graphql/documents.ts';
-import { parseRequest } from '../graphql/request.ts';
-import type { GraphqlRequest } from '../graphql/request.ts';
-import type { ClientRequest } from './client-info.ts';
+import { parseRequest, type GraphqlRequest } from '../graphql/request.ts';
 import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
-import { createContext } from '../context.ts';
-import { CompiledOperations, toJson } from '../graphql/compiled-operations.ts';
-import type { SerializedResult, Json } from '../graphql/compiled-operations.ts';
-import { HttpClientInfo } from './client-info.ts';
-import { anonymous, findCredentials } from '../sessions/credentials.ts';
-import type { CredentialHeaders, Credentials } from '../sessions/credentials.ts';
+import { createContext, type GatewayContext, type GatewayServices } from '../context.ts';
+import { CompiledOperations, toJson, type SerializedResult, type Json } from '../graphql/compiled-operations.ts';
+import { HttpClientInfo, type ClientRequest } from './client-info.ts';
+import { anonymous, findCredentials, type CredentialHeaders, type Credentials } from '../sessions/credentials.ts';
 import { applyRequestExtensions } from './request-extensions.ts';
 
 /** The result of one operation. `json` is undefined if its document, its variables or a limit prevented execution. */

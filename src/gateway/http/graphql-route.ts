@@ -1,22 +1,18 @@
 import mercurius from 'mercurius';
 import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandler } from 'fastify';
-import { getOperationAST } from 'graphql';
-import type { GraphQLSchema } from 'graphql';
+import { getOperationAST, type GraphQLSchema } from 'graphql';
 import { limits } from '../../config/limits.ts';
 import type { GatewayServices } from '../context.ts';
 import { apiError, badUserInput, httpStatusOf } from '../errors.ts';
 import { cachedDocumentsMax, parseDocument } from '../graphql/documents.ts';
-import { parseRequest, readQueryString } from '../graphql/request.ts';
-import type { GraphqlRequest } from '../graphql/request.ts';
+import { parseRequest, readQueryString, type GraphqlRequest } from '../graphql/request.ts';
 import type { TrustedProxies } from '../../config/addresses/trusted-proxies.ts';
 import { describeRequestError, NotAcceptable } from './request-errors.ts';
 import { readText } from './bodies.ts';
-import { toBuffer, toJson } from '../graphql/compiled-operations.ts';
-import type { Json } from '../graphql/compiled-operations.ts';
+import { toBuffer, toJson, type Json } from '../graphql/compiled-operations.ts';
 import { acceptedType, contentType } from './media-types.ts';
-import { serializeResult, createOperationExecutor } from './execute-operation.ts';
-import type { OperationResult } from './execute-operation.ts';
+import { serializeResult, createOperationExecutor, type OperationResult } from './execute-operation.ts';
 import { traceOperations } from './trace-operations.ts';
 import { parseRecord } from '../../platform/json.ts';
 

@@ -1,6 +1,5 @@
 import { limits } from '../../config/limits.ts';
-import { serverMessage } from '../../i18n/server-message.ts';
-import type { ServerMessage } from '../../i18n/server-message.ts';
+import { serverMessage, type ServerMessage } from '../../i18n/server-message.ts';
 import { badUserInput } from '../errors.ts';
 
 /** The Accept header allows none of the supported media types. */

@@ -2,8 +2,7 @@ import type { GraphQLSchema } from 'graphql';
 import { activeSpan, inSpan } from '../../platform/tracing/active-span.ts';
 import type { Tracer } from '../../platform/tracing/tracer.ts';
 import { parseDocument } from '../graphql/documents.ts';
-import { describeOperation, invalidOperation, recordErrors } from '../graphql/operation-spans.ts';
-import type { OperationSpan } from '../graphql/operation-spans.ts';
+import { describeOperation, invalidOperation, recordErrors, type OperationSpan } from '../graphql/operation-spans.ts';
 import { parseRequest } from '../graphql/request.ts';
 import type { createOperationExecutor } from './execute-operation.ts';
 

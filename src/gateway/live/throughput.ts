@@ -3,8 +3,7 @@ import type { RecordedCommit } from '../../events/event-log.ts';
 import type { EventType } from '../../events/event-types.ts';
 import type { Metrics } from '../../platform/metrics.ts';
 import type { MeterCounts } from '../../meters/meter-reports.ts';
-import { LiveStream } from './live-stream.ts';
-import type { LiveItem } from './live-stream.ts';
+import { LiveStream, type LiveItem } from './live-stream.ts';
 
 export interface ThroughputSample {
   /** The end of the window, milliseconds since the epoch. */

@@ -1,6 +1,5 @@
 import type { UserId } from '../../events/ids.ts';
-import type { Position } from '../../events/position.ts';
-import { positionParameter } from '../../events/position.ts';
+import { positionParameter, type Position } from '../../events/position.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { AppGrant, SessionOptions, SessionSummary, Session } from './sessions.ts';
 

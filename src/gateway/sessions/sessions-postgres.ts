@@ -6,12 +6,10 @@ import type { Logger } from '../../platform/logger.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { Random } from '../../platform/random.ts';
 import { startCleanUp } from './clean-up.ts';
-import { createSessionTable } from './session-table.ts';
-import type { FoundSession } from './session-table.ts';
+import { createSessionTable, type FoundSession } from './session-table.ts';
 import { SessionWatches } from './session-watches.ts';
 import type { Sessions } from './sessions.ts';
-import { noSiblings } from '../siblings.ts';
-import type { Siblings } from '../siblings.ts';
+import { noSiblings, type Siblings } from '../siblings.ts';
 import { SessionCache } from './session-cache.ts';
 import { startSessionInvalidations } from './session-invalidations.ts';
 

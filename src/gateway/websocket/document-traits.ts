@@ -1,5 +1,4 @@
-import { BREAK, Kind, TypeInfo, visit, visitWithTypeInfo } from 'graphql';
-import type { DocumentNode, GraphQLField, GraphQLSchema } from 'graphql';
+import { BREAK, Kind, TypeInfo, visit, visitWithTypeInfo, type DocumentNode, type GraphQLField, type GraphQLSchema } from 'graphql';
 
 /** The properties of a document that determine which subscribers can share an execution. */
 export interface DocumentTraits {

@@ -1,9 +1,7 @@
-import { execute } from 'graphql';
-import type { ExecutionArgs, ExecutionResult } from 'graphql';
+import { execute, type ExecutionArgs, type ExecutionResult } from 'graphql';
 import type { GatewayContext } from '../context.ts';
 import type { ErrorMask } from '../error-mask.ts';
-import type { ExecutionGroup } from './socket-sink.ts';
-import { NextMessage } from './socket-sink.ts';
+import { NextMessage, type ExecutionGroup } from './socket-sink.ts';
 import type { UserId } from '../../events/ids.ts';
 import { getDocumentTraits } from './document-traits.ts';
 import type { LiveItem } from '../live/live-stream.ts';

@@ -1,26 +1,28 @@
-import { GraphQLError, Kind, createSourceEventStream, execute, getOperationAST } from 'graphql';
-import type {
-  DocumentNode,
-  ExecutionArgs,
-  ExecutionResult,
-  FormattedExecutionResult,
-  GraphQLFormattedError,
-  GraphQLSchema,
-  OperationDefinitionNode,
+import {
+  GraphQLError,
+  Kind,
+  createSourceEventStream,
+  execute,
+  getOperationAST,
+  type DocumentNode,
+  type ExecutionArgs,
+  type ExecutionResult,
+  type FormattedExecutionResult,
+  type GraphQLFormattedError,
+  type GraphQLSchema,
+  type OperationDefinitionNode,
 } from 'graphql';
 import { limits } from '../../config/limits.ts';
-import { createContext } from '../context.ts';
-import type { GatewayServices } from '../context.ts';
+import { createContext, type GatewayServices } from '../context.ts';
 import type { ErrorMask } from '../error-mask.ts';
 import { apiError, badUserInput, retryAfterMs } from '../errors.ts';
 import { checkComplexity } from '../graphql/query-limits.ts';
 import { prepareDocument } from '../graphql/documents.ts';
 import type { GraphqlRequest } from '../graphql/request.ts';
-import { LiveStream } from '../live/live-stream.ts';
+import { LiveStream, type LiveItem } from '../live/live-stream.ts';
 import type { Client, StartingOperation } from './client.ts';
 import { PendingOperation } from './pending-operation.ts';
 import { createSocketSink } from './socket-sink.ts';
-import type { LiveItem } from '../live/live-stream.ts';
 import { Executions } from './executions.ts';
 import { traceOperation } from './trace-operation.ts';
 

@@ -1,11 +1,9 @@
-import { CloseCode, GRAPHQL_TRANSPORT_WS_PROTOCOL, makeServer } from 'graphql-ws';
-import type { ServerOptions } from 'graphql-ws';
+import { CloseCode, GRAPHQL_TRANSPORT_WS_PROTOCOL, makeServer, type ServerOptions } from 'graphql-ws';
 import { DatabaseUnavailable } from '../../projections/postgres/database.ts';
 import { limits } from '../../config/limits.ts';
 import { createConnectionLimit } from '../connection-limit.ts';
 import type { GatewayServices } from '../context.ts';
-import { tryAgainCode } from './client.ts';
-import type { Client } from './client.ts';
+import { tryAgainCode, type Client } from './client.ts';
 import type { OperationArgs, Operations } from './operations.ts';
 import { authenticate } from './authenticate.ts';
 

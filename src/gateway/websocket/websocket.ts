@@ -1,9 +1,7 @@
-import { STATUS_CODES } from 'node:http';
-import type { IncomingMessage, Server } from 'node:http';
+import { STATUS_CODES, type IncomingMessage, type Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { GraphQLSchema } from 'graphql';
-import { WebSocketServer } from 'ws';
-import type { WebSocket } from 'ws';
+import { WebSocketServer, type WebSocket } from 'ws';
 import { limits } from '../../config/limits.ts';
 import { createLogLimiter } from '../../platform/log-limiter.ts';
 import type { ClientInfo, GatewayServices } from '../context.ts';
@@ -16,8 +14,7 @@ import { createOutbox } from './outbox.ts';
 import { ignoreUpgrade, upgradeOnlyWebSockets, wantsWebSocket } from './upgrades.ts';
 import { Operations } from './operations.ts';
 import { startPings } from './pings.ts';
-import { chooseProtocol, createProtocol } from './protocol.ts';
-import type { SocketHandler } from './protocol.ts';
+import { chooseProtocol, createProtocol, type SocketHandler } from './protocol.ts';
 import type { IsBuilt } from '../../projections/runner/initial-build.ts';
 
 /** The timeout for the closing handshake. */

@@ -11,8 +11,7 @@ import { ImportFileError } from '../text/import-file-error.ts';
 import type { InputFile } from '../text/input-file.ts';
 import { columnName } from '../text/layout.ts';
 import { type FileUser, parseUser } from '../users.ts';
-import { findAddressHeader, readAddresses } from './addresses-file.ts';
-import type { FollowOptionsByHandle } from './addresses-file.ts';
+import { findAddressHeader, readAddresses, type FollowOptionsByHandle } from './addresses-file.ts';
 
 export interface FollowingFile {
   readonly file: InputFile;

@@ -7,8 +7,7 @@ import { findConversationWith } from '../../network/messaging/direct-messages/qu
 import { conversationIdOf } from '../../network/messaging/direct-messages/events.ts';
 import { resolveConversationId } from '../../network/messaging/groups/queries.ts';
 import { canWrite } from '../../network/messaging/direct-messages/policy.ts';
-import { plainArray } from '../../projections/postgres/database.ts';
-import type { Queryable } from '../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../projections/postgres/database.ts';
 import type { ImportContext } from '../context.ts';
 import type { ImageUploader } from '../images/intake.ts';
 import type { ArchivedMessage } from './messages-file.ts';

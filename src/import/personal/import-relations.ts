@@ -1,7 +1,6 @@
-import { type Handle } from '../../platform/handle.ts';
+import type { Handle } from '../../platform/handle.ts';
 import type { EventLog } from '../../events/event-log.ts';
-import { userIdOf, userStreamOf } from '../../events/ids.ts';
-import type { UserId } from '../../events/ids.ts';
+import { userIdOf, userStreamOf, type UserId } from '../../events/ids.ts';
 import { isInactive } from '../../network/visibility/accounts-sql.ts';
 import type { MuteTiming } from '../../network/graph/relationships/mute-term.ts';
 import { live } from '../../network/model/live-schema.ts';

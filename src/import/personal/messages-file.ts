@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path';
 import { isStorable } from '../../actors/decider.ts';
-import { type Handle } from '../../platform/handle.ts';
+import type { Handle } from '../../platform/handle.ts';
 import { parseHandle } from '../../events/ids.ts';
 import { limits } from '../../config/limits.ts';
 import type { MessageDetails, MessageId } from '../../network/messaging/direct-messages/events.ts';

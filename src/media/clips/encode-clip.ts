@@ -5,8 +5,7 @@ import type { Decoder } from '../decoder.ts';
 import { digestOf } from '../digest.ts';
 import type { Encoded } from '../image.ts';
 import type { Probed } from './probe.ts';
-import { runFfmpeg } from './run-ffmpeg.ts';
-import type { ClipTools, Options } from './run-ffmpeg.ts';
+import { runFfmpeg, type ClipTools, type Options } from './run-ffmpeg.ts';
 import { transcode } from './transcode.ts';
 
 export interface ClipJob {

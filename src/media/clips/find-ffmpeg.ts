@@ -3,10 +3,8 @@ import { dirname, join } from 'node:path';
 import { limits } from '../../config/limits.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { clipInterrupted } from './errors.ts';
-import { runConfined } from './run-confined.ts';
-import type { Exit } from './run-confined.ts';
-import { possibleSandboxes } from './sandbox.ts';
-import type { Sandbox } from './sandbox.ts';
+import { runConfined, type Exit } from './run-confined.ts';
+import { possibleSandboxes, type Sandbox } from './sandbox.ts';
 
 /** An installation of ffmpeg that has the encoders we need. */
 export interface Ffmpeg {

@@ -2,8 +2,7 @@ import { limits } from '../../config/limits.ts';
 import type { Playback, Size } from '../image.ts';
 import { clipDamaged, clipTooLong, clipUnsupported } from './errors.ts';
 import { audioCodecs, videoCodecs } from './formats.ts';
-import { runFfprobe } from './run-ffmpeg.ts';
-import type { ClipTools } from './run-ffmpeg.ts';
+import { runFfprobe, type ClipTools } from './run-ffmpeg.ts';
 
 /** The tracks that we use. Only numbers and flags leave this file, so that no text from an upload can reach a command line. */
 export interface Probed {

@@ -2,8 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { limits } from '../../config/limits.ts';
 import type { Clock } from '../../platform/clock.ts';
-import { sandboxPrefix } from './sandbox.ts';
-import type { FileAccess, Sandbox } from './sandbox.ts';
+import { sandboxPrefix, type FileAccess, type Sandbox } from './sandbox.ts';
 import type { Watchdog } from './watchdog.ts';
 
 /** Only the end of the output is kept, because a damaged file can cause any number of messages. */

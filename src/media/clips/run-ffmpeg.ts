@@ -5,8 +5,7 @@ import { MediaStoreUnavailable } from '../store/media-store.ts';
 import { clipDamaged, clipInterrupted, clipTooDemanding, clipTooLarge, clipUnsupported } from './errors.ts';
 import type { Ffmpeg } from './find-ffmpeg.ts';
 import { decoders, demuxers } from './formats.ts';
-import { runConfined } from './run-confined.ts';
-import type { Exit } from './run-confined.ts';
+import { runConfined, type Exit } from './run-confined.ts';
 import type { Watchdog } from './watchdog.ts';
 
 /** What all steps for one clip share. */

@@ -1,9 +1,7 @@
 import { limits } from '../../config/limits.ts';
 import { clipDamaged } from './errors.ts';
-import { durationMsMaxOf, probe } from './probe.ts';
-import type { Probed, VideoTrack } from './probe.ts';
-import { runFfmpeg } from './run-ffmpeg.ts';
-import type { ClipTools, Options } from './run-ffmpeg.ts';
+import { durationMsMaxOf, probe, type Probed, type VideoTrack } from './probe.ts';
+import { runFfmpeg, type ClipTools, type Options } from './run-ffmpeg.ts';
 
 const videoBitsPerSecondMax = 6_000_000;
 const audioBitsPerSecondPerChannel = 80_000;

@@ -2,8 +2,7 @@ import { createReadStream } from 'node:fs';
 import { access, mkdir, open, opendir, rename, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { syncPath } from '../../platform/disk/sync-path.ts';
-import { checkKey, isMediaKey, MediaStoreUnavailable } from './media-store.ts';
-import type { MediaKey, MediaStore, StoredFile } from './media-store.ts';
+import { checkKey, isMediaKey, MediaStoreUnavailable, type MediaKey, type MediaStore, type StoredFile } from './media-store.ts';
 
 /**
  * Stores media in a folder, which gateways can share. Files go into subfolders named after the first two characters of the key. The source

@@ -1,11 +1,8 @@
 import { addAbortSignal, Readable } from 'node:stream';
-import { variants } from '../image.ts';
-import type { Variant } from '../image.ts';
+import { variants, type Variant } from '../image.ts';
 import { toStoreError } from './file-store.ts';
-import type { MediaKey, MediaStore } from './media-store.ts';
-import { bufferedFileBytesMax, MediaStoreUnavailable } from './media-store.ts';
-import { digestOf } from '../digest.ts';
-import type { Digest } from '../digest.ts';
+import { bufferedFileBytesMax, MediaStoreUnavailable, type MediaKey, type MediaStore } from './media-store.ts';
+import { digestOf, type Digest } from '../digest.ts';
 
 /** Files are read concurrently to hide S3's latency. */
 const concurrency = 4;

@@ -3,8 +3,7 @@ import { AwsClient } from 'aws4fetch';
 import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
 import type { Bucket } from '../../config/addresses/media-store.ts';
-import { MediaStoreUnavailable } from './media-store.ts';
-import type { StoreJob } from './media-store.ts';
+import { MediaStoreUnavailable, type StoreJob } from './media-store.ts';
 
 const backoffMsMin = 100;
 const backoffMsMax = 5_000;

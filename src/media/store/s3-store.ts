@@ -3,10 +3,18 @@ import { readFile, rm } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import type { Clock } from '../../platform/clock.ts';
 import type { Bucket } from '../../config/addresses/media-store.ts';
-import { checkKey, isMediaKey, bufferedFileBytesMax, fileExtensions } from './media-store.ts';
-import type { ByteRange, MediaKey, MediaStore, StoredFile, StoreJob } from './media-store.ts';
-import { createS3Client, elementText, readText, S3Failure } from './s3-client.ts';
-import type { S3Request, S3Response } from './s3-client.ts';
+import {
+  checkKey,
+  isMediaKey,
+  bufferedFileBytesMax,
+  fileExtensions,
+  type ByteRange,
+  type MediaKey,
+  type MediaStore,
+  type StoredFile,
+  type StoreJob,
+} from './media-store.ts';
+import { createS3Client, elementText, readText, S3Failure, type S3Request, type S3Response } from './s3-client.ts';
 import { digestOf } from '../digest.ts';
 import { detectFileType } from './file-store.ts';
 

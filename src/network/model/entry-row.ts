@@ -1,10 +1,8 @@
 import type { UserId } from '../../events/ids.ts';
-import { unpackPosition } from '../../events/position.ts';
+import { unpackPosition, type Position } from '../../events/position.ts';
 import type { Rows } from '../../projections/pages.ts';
-import type { Position } from '../../events/position.ts';
 import { live } from './live-schema.ts';
-import { postColumns, postRow } from './post-row.ts';
-import type { PostRow, PostColumns } from './post-row.ts';
+import { postColumns, postRow, type PostRow, type PostColumns } from './post-row.ts';
 
 export interface EntryColumns extends PostColumns {
   readonly place: string;

@@ -1,7 +1,5 @@
-import { textParts } from '../../text/text-parts.ts';
-import type { TextPart } from '../../text/text-parts.ts';
-import { html } from '../../platform/html.ts';
-import type { Content } from '../../platform/html.ts';
+import { textParts, type TextPart } from '../../text/text-parts.ts';
+import { html, type Content } from '../../platform/html.ts';
 import type { UserRow } from './user-row.ts';
 
 /** Renders user-written text as HTML with links and line breaks. `siteUrl` has no trailing slash. */

@@ -1,15 +1,13 @@
 import DataLoader from 'dataloader';
 import type { PostId } from './post-id.ts';
 import type { UserId } from '../../events/ids.ts';
-import { comparePositions } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
+import { comparePositions, type Position } from '../../events/position.ts';
 import { FlagLoader } from './flag-loader.ts';
 import type { ViewerReactions, Relation } from './viewer-state.ts';
 import type { PostRow } from './post-row.ts';
 import type { UserRow } from './user-row.ts';
-import { when } from '../../platform/maybe-promise.ts';
+import { when, type MaybePromise } from '../../platform/maybe-promise.ts';
 import type { HydrationCache } from './hydration.ts';
-import type { MaybePromise } from '../../platform/maybe-promise.ts';
 import type { ReadModel } from './read-model.ts';
 
 /**

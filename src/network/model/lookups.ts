@@ -1,8 +1,7 @@
 import type { Handle } from '../../platform/handle.ts';
-import type { UserId } from '../../events/ids.ts';
 import { normalizeHandle } from '../../text/handles.ts';
 import { parsePostId } from './post-id.ts';
-import { userIdOf } from '../../events/ids.ts';
+import { userIdOf, type UserId } from '../../events/ids.ts';
 import type { PostRow } from './post-row.ts';
 import type { Context } from './context.ts';
 import { loadOrWait } from './read-your-writes.ts';

@@ -1,6 +1,5 @@
 import type { UserId } from '../../events/ids.ts';
-import { viewerOf } from '../../gateway/context.ts';
-import type { GatewayContext } from '../../gateway/context.ts';
+import { viewerOf, type GatewayContext } from '../../gateway/context.ts';
 import { apiError } from '../../gateway/errors.ts';
 import { serverMessage } from '../../i18n/server-message.ts';
 

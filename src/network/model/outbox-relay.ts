@@ -1,7 +1,6 @@
 import type { Command } from '../../actors/decider.ts';
 import { limits } from '../../config/limits.ts';
-import { LogUnavailable } from '../../events/event-log.ts';
-import type { EventLog, ExpectedVersion, NonEmpty } from '../../events/event-log.ts';
+import { LogUnavailable, type EventLog, type ExpectedVersion, type NonEmpty } from '../../events/event-log.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';

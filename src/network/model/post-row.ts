@@ -1,17 +1,13 @@
 import type { LogId, UserId } from '../../events/ids.ts';
-import type { PostId } from './post-id.ts';
-import { unpackPosition } from '../../events/position.ts';
+import { unpackPosition, type Position } from '../../events/position.ts';
 import type { DataJson } from './data.ts';
 import type { Image } from './image.ts';
 import type { Poll } from './poll.ts';
 import type { LinkPreview } from './link-preview.ts';
-import type { Position } from '../../events/position.ts';
-import { userColumns, userRow } from './user-row.ts';
-import type { UserRow, UserColumns, UserCounts } from './user-row.ts';
-import { column, selectList } from './selection.ts';
-import type { Complete, Selected } from './selection.ts';
+import { userColumns, userRow, type UserRow, type UserColumns, type UserCounts } from './user-row.ts';
+import { column, selectList, type Complete, type Selected } from './selection.ts';
 import type { QuoteRestriction } from './quote-policy.ts';
-import { postTime } from './post-id.ts';
+import { postTime, type PostId } from './post-id.ts';
 import type { RemoteContent } from './remote.ts';
 
 /** A post with its author. If you add a field, the compiler points at each function that has to set it. */

@@ -1,7 +1,6 @@
 import { isStorable } from '../../actors/decider.ts';
 import { isRecord } from '../../platform/json.ts';
-import { isImage } from './image.ts';
-import type { Image } from './image.ts';
+import { isImage, type Image } from './image.ts';
 
 /** Text refers to it as `:shortcode:`. */
 export interface CustomEmoji {

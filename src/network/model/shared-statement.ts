@@ -1,7 +1,6 @@
 import { SharedLoader } from '../../gateway/shared-loader.ts';
 import type { UserId } from '../../events/ids.ts';
-import { plainArray, textArray } from '../../projections/postgres/database.ts';
-import type { Queryable } from '../../projections/postgres/database.ts';
+import { plainArray, textArray, type Queryable } from '../../projections/postgres/database.ts';
 
 type QueryInput<List extends string> = { readonly viewer: UserId | null } & Readonly<Record<List, Parameters<typeof plainArray>[0]>>;
 

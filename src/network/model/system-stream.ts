@@ -1,5 +1,4 @@
-import { LogUnavailable, WrongExpectedVersion } from '../../events/event-log.ts';
-import type { EventLog, ExpectedVersion, NonEmpty } from '../../events/event-log.ts';
+import { LogUnavailable, WrongExpectedVersion, type EventLog, type ExpectedVersion, type NonEmpty } from '../../events/event-log.ts';
 import type { DomainEvent, EventType } from '../../events/event-types.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { Clock } from '../../platform/clock.ts';

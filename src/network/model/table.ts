@@ -1,5 +1,4 @@
-import { table } from '../../projections/tables/table.ts';
-import type { ColumnTypes, Table, TableDeclaration } from '../../projections/tables/table.ts';
+import { table, type ColumnTypes, type Table, type TableDeclaration } from '../../projections/tables/table.ts';
 
 /** What happens to the rows of a read-model table when an account is deleted. */
 export type DeletionPolicy<Column extends string = string> =

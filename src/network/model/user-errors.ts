@@ -1,5 +1,4 @@
-import { serverMessage } from '../../i18n/server-message.ts';
-import type { ServerMessage } from '../../i18n/server-message.ts';
+import { serverMessage, type ServerMessage } from '../../i18n/server-message.ts';
 import type { Declared } from './feature.ts';
 
 /** Errors that any feature can return. Features declare their own in `errors.ts`. */

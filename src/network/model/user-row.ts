@@ -1,8 +1,7 @@
 import type { Handle } from '../../platform/handle.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { Image } from './image.ts';
-import { column, selectList } from './selection.ts';
-import type { Complete, Selected } from './selection.ts';
+import { column, selectList, type Complete, type Selected } from './selection.ts';
 import type { RemoteProfile } from './remote.ts';
 
 /** A labeled line of plain text in a profile, such as a website or pronouns. */

@@ -1,7 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
 import type { PostRow } from '../model/post-row.ts';
-import { isBlocked, isMutedOrBlocked } from './accounts-policy.ts';
-import type { AccountState, Viewer } from './accounts-policy.ts';
+import { isBlocked, isMutedOrBlocked, type AccountState, type Viewer } from './accounts-policy.ts';
 
 // Post visibility in TypeScript, for pages from memory, cached posts, subscriptions and reports. sql.ts has the same functions in the same order.
 // Change both together, and add a row to test/network/visibility/cases.ts.

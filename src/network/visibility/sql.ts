@@ -1,6 +1,5 @@
 import { live } from '../model/live-schema.ts';
-import { isBlocked, isMutedOrBlocked, isInactive, isLimited } from './accounts-sql.ts';
-import type { UserSql } from './accounts-sql.ts';
+import { isBlocked, isMutedOrBlocked, isInactive, isLimited, type UserSql } from './accounts-sql.ts';
 
 // Post visibility in SQL. policy.ts explains the rules, and has the same functions in the same order.
 //

@@ -1,9 +1,7 @@
 import cluster from 'node:cluster';
 import { fileURLToPath } from 'node:url';
-import { settlesWithin } from '../../platform/clock.ts';
-import type { Clock } from '../../platform/clock.ts';
-import { Channel } from './channel.ts';
-import type { Frame, Remote } from './channel.ts';
+import { settlesWithin, type Clock } from '../../platform/clock.ts';
+import { Channel, type Frame, type Remote } from './channel.ts';
 import type { WorkerRole, WorkerService } from './worker.ts';
 import { ConfigError } from '../../config/config.ts';
 

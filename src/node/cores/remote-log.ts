@@ -1,6 +1,5 @@
 import { decodeEnvelope, toEnvelope } from '../../events/codec.ts';
-import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import { LogUnavailable } from '../../events/event-log.ts';
+import { LogUnavailable, type EventLog, type RecordedCommit } from '../../events/event-log.ts';
 import type { EventTypes } from '../../events/event-types.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';

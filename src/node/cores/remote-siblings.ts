@@ -1,5 +1,4 @@
-import { settlesWithin } from '../../platform/clock.ts';
-import type { Clock } from '../../platform/clock.ts';
+import { settlesWithin, type Clock } from '../../platform/clock.ts';
 import type { Siblings } from '../../gateway/siblings.ts';
 import type { Channel } from './channel.ts';
 

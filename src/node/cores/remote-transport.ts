@@ -1,10 +1,8 @@
-import { settlesWithin } from '../../platform/clock.ts';
-import type { Clock } from '../../platform/clock.ts';
+import { settlesWithin, type Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { createPendingReplies } from '../../transport/local-transport.ts';
 import { assertPattern, assertSubject } from '../../transport/subject-pattern.ts';
-import { TransportClosed, transportDrainMs } from '../../transport/transport.ts';
-import type { Message, Stop, Transport } from '../../transport/transport.ts';
+import { TransportClosed, transportDrainMs, type Message, type Stop, type Transport } from '../../transport/transport.ts';
 import type { Channel } from './channel.ts';
 
 // Gives workers access to the main process's transport. Each of a worker's responders and subscribers has a proxy in the main process.

@@ -1,5 +1,4 @@
-import { settlesWithin } from '../../platform/clock.ts';
-import type { Clock } from '../../platform/clock.ts';
+import { settlesWithin, type Clock } from '../../platform/clock.ts';
 import type { Config } from '../../config/config.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import type { EventTypes } from '../../events/event-types.ts';
@@ -10,8 +9,7 @@ import { readProjectionStatus } from '../../projections/runner/statuses.ts';
 import type { Transport } from '../../transport/transport.ts';
 import type { ReadSide } from '../read-side.ts';
 import type { ShutdownStack } from '../shutdown-stack.ts';
-import { forkWorker } from './fork.ts';
-import type { Forked } from './fork.ts';
+import { forkWorker, type Forked } from './fork.ts';
 import type { Plan } from './plan.ts';
 import { serveLog } from './remote-log.ts';
 import { serveSiblings } from './remote-siblings.ts';

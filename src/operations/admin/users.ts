@@ -10,8 +10,8 @@ import {
   setAccountPassword,
   setRateLimitExemption,
   suspendAccount,
+  type AccountResult,
 } from '../../network/moderation/administration/service/accounts.ts';
-import type { AccountResult } from '../../network/moderation/administration/service/accounts.ts';
 import { asOperator, toJobError } from './as-operator.ts';
 import { handleArg, integerArg, booleanArg, textArg, defineJob, optional, accountArg } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';

@@ -1,5 +1,4 @@
-import { LogCorrupt } from '../../events/event-log.ts';
-import type { EventLog } from '../../events/event-log.ts';
+import { LogCorrupt, type EventLog } from '../../events/event-log.ts';
 import { openLmdbLog } from '../../events/lmdb/log.ts';
 import { formatPosition } from '../../events/position.ts';
 import { silentLogger as logger } from '../../platform/logger.ts';

@@ -3,15 +3,13 @@ import { basename, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { exists } from '../../platform/disk/exists.ts';
 import type { Storage } from '../../media/storage.ts';
-import { isMediaKey } from '../../media/store/media-store.ts';
-import type { MediaKey, MediaStore } from '../../media/store/media-store.ts';
+import { isMediaKey, type MediaKey, type MediaStore } from '../../media/store/media-store.ts';
 import { readFiles } from '../../media/store/read-files.ts';
 import { readUploads } from '../../network/instance/media/uploads.ts';
 import { uploadsState } from '../../network/instance/media/feature.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { JobContext } from '../jobs/context.ts';
-import { createFileEntry } from './archive.ts';
-import type { Entry } from './archive.ts';
+import { createFileEntry, type Entry } from './archive.ts';
 import { damagedBackupError, digest } from './manifest.ts';
 import { formatRow } from './saved-tables.ts';
 

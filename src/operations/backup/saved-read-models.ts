@@ -12,13 +12,11 @@ import {
   rowsFile,
   snapshotFolder,
   writeHeader,
+  type SnapshotHeader,
 } from '../../projections/snapshot/format.ts';
-import type { SnapshotHeader } from '../../projections/snapshot/format.ts';
-import { estimateSnapshotBytes, saveSnapshot } from '../../projections/snapshot/save.ts';
-import type { SavePorts } from '../../projections/snapshot/save.ts';
+import { estimateSnapshotBytes, saveSnapshot, type SavePorts } from '../../projections/snapshot/save.ts';
 import { megabytes } from '../../text/megabytes.ts';
-import { findFileProblem } from './manifest.ts';
-import type { Manifest } from './manifest.ts';
+import { findFileProblem, type Manifest } from './manifest.ts';
 import { packingFactor } from './require-space.ts';
 
 // Snapshots of the read models only save time, so a problem with one never fails a backup or a restore. A restore leaves them in the data

@@ -1,5 +1,4 @@
-import { connect, createServer } from 'node:net';
-import type { Socket } from 'node:net';
+import { connect, createServer, type Socket } from 'node:net';
 
 /** Idle timeout for a client that still has data to read after the gateway closed the connection. */
 const lingerMs = 10_000;

@@ -1,5 +1,4 @@
-import { createServer } from 'node:net';
-import type { Server } from 'node:net';
+import { createServer, type Server } from 'node:net';
 
 /**
  * This range is below the ephemeral ports (32,768 and up on Linux, higher elsewhere), so an outgoing connection cannot take a chosen port.

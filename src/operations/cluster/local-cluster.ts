@@ -3,8 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import { DataDirectoryError } from '../../platform/disk/data-directory-error.ts';
 import { findLockHolder } from '../../platform/disk/directory-lock.ts';
 import { exists } from '../../platform/disk/exists.ts';
-import { roles } from '../../config/settings.ts';
-import type { SettingName } from '../../config/settings.ts';
+import { roles, type SettingName } from '../../config/settings.ts';
 import { logFolder } from '../../platform/disk/data-directory.ts';
 
 // `starling cluster` chooses its addresses at each start, and leaves them in its directory for the operator's commands. It does not pass the balancer's

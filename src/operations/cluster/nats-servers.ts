@@ -4,8 +4,7 @@ import { join } from 'node:path';
 import { folderBytes, freeBytes } from '../../platform/disk/disk-space.ts';
 import { parseRecord } from '../../platform/json.ts';
 import { freePorts } from './free-ports.ts';
-import { assessNatsHealth } from './nats-health.ts';
-import type { MetaCluster, NatsServerState, SupervisedServers } from './nats-health.ts';
+import { assessNatsHealth, type MetaCluster, type NatsServerState, type SupervisedServers } from './nats-health.ts';
 import type { Program } from './processes.ts';
 
 const monitorTimeoutMs = 2_000;

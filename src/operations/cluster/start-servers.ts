@@ -1,8 +1,6 @@
 import type { Clock } from '../../platform/clock.ts';
-import { narrowEnvironment, readProgramSearch } from '../../config/config.ts';
-import type { Config } from '../../config/config.ts';
-import { postgresFolder } from '../../platform/disk/data-directory.ts';
-import type { DataDirectory } from '../../platform/disk/data-directory.ts';
+import { narrowEnvironment, readProgramSearch, type Config } from '../../config/config.ts';
+import { postgresFolder, type DataDirectory } from '../../platform/disk/data-directory.ts';
 import { ensureSiteKey } from '../../platform/disk/site-key-file.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { ShutdownStack } from '../../node/shutdown-stack.ts';
@@ -10,8 +8,7 @@ import { startEmbeddedPostgres } from '../../projections/postgres/embedded/serve
 import { systemRandom } from '../../platform/random.ts';
 import { superviseNatsHealth } from './nats-health.ts';
 import { configureNatsServers } from './nats-servers.ts';
-import { superviseProcesses } from './processes.ts';
-import type { Supervisor } from './processes.ts';
+import { superviseProcesses, type Supervisor } from './processes.ts';
 import type { PidFiles } from './orphans.ts';
 import type { ClusterOutput } from './output.ts';
 

@@ -1,7 +1,7 @@
 import { type Socket, createConnection } from 'node:net';
 import { type ControlRequest, parseReply } from './protocol.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
-import { type Progress } from '../jobs/context.ts';
+import type { Progress } from '../jobs/context.ts';
 
 /** Nothing is listening on the control socket, so Starling is not running on that data directory. */
 export class NotRunning extends Error {

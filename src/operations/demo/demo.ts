@@ -1,5 +1,4 @@
-import { parseHandle, userStreamOf } from '../../events/ids.ts';
-import type { UserId } from '../../events/ids.ts';
+import { parseHandle, userStreamOf, type UserId } from '../../events/ids.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { createPasswords, hashPassword } from '../../gateway/sessions/passwords.ts';
 import type { Logger } from '../../platform/logger.ts';
@@ -8,8 +7,7 @@ import { findFirstRegistration } from '../jobs/first-registration.ts';
 import { readExamples } from './examples.ts';
 import { forEachConcurrently, simulateActivity, seedTown } from './simulation.ts';
 import { formerHandles, handles, people } from './people.ts';
-import { createTown } from './town.ts';
-import type { DemoNode } from './town.ts';
+import { createTown, type DemoNode } from './town.ts';
 
 const password = 'murmuration';
 

@@ -1,6 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { isBlank, readCells } from '../../import/text/rows.ts';
-import type { Row } from '../../import/text/rows.ts';
+import { isBlank, readCells, type Row } from '../../import/text/rows.ts';
 import type { Person } from './people.ts';
 import type { Thread } from './threads.ts';
 

@@ -1,7 +1,6 @@
 import type { ListId } from '../../network/feeds/lists/events.ts';
 import type { MessageId } from '../../network/messaging/direct-messages/events.ts';
-import { handles } from './people.ts';
-import type { Person } from './people.ts';
+import { handles, type Person } from './people.ts';
 import type { Town } from './town.ts';
 
 // Each scene demonstrates one feature, and all are visible to `june_moves`. The texts were written by a language model.

@@ -1,14 +1,11 @@
 import type { Command } from '../../actors/decider.ts';
-import { newTimedId, parseHandle, userIdOf } from '../../events/ids.ts';
-import type { UserId } from '../../events/ids.ts';
-import { isPublicOrUnlisted } from '../../network/content/posts/details.ts';
-import type { PostDetails } from '../../network/content/posts/details.ts';
+import { newTimedId, parseHandle, userIdOf, type UserId } from '../../events/ids.ts';
+import { isPublicOrUnlisted, type PostDetails } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import type { Node } from '../../node/node.ts';
 import type { Random } from '../../platform/random.ts';
 import { extractEntities } from '../../text/entities.ts';
-import { handles } from './people.ts';
-import type { Person } from './people.ts';
+import { handles, type Person } from './people.ts';
 import type { Thread } from './threads.ts';
 
 /** Demo users react only to this many of the newest posts. */

@@ -1,6 +1,5 @@
 import { LogUnavailable } from '../../events/event-log.ts';
-import { erasureStreams } from '../../network/instance/erasure/events.ts';
-import type { ErasureCompleted, ErasureFailed, ErasureStarted } from '../../network/instance/erasure/events.ts';
+import { erasureStreams, type ErasureCompleted, type ErasureFailed, type ErasureStarted } from '../../network/instance/erasure/events.ts';
 import { readErasureState } from '../../network/instance/erasure/state.ts';
 import { printableReason } from '../../network/instance/health/describe.ts';
 import { appendSystemEvent } from '../../network/model/system-stream.ts';

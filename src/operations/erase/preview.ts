@@ -5,8 +5,7 @@ import { waitUntilReadable } from '../jobs/wait.ts';
 import { assertNoObstacle } from './preconditions.ts';
 import { redactLog } from './redact-log.ts';
 import { chooseScope, planFor } from './scope.ts';
-import { summarize } from './summary.ts';
-import type { ErasureSummary } from './summary.ts';
+import { summarize, type ErasureSummary } from './summary.ts';
 import { readErasureState } from '../../network/instance/erasure/state.ts';
 
 export interface ErasurePreview extends ErasureSummary {

@@ -3,8 +3,7 @@ import { extensionProjectionName } from '../../network/extension/tables/schemas.
 import { withoutTimeouts } from '../../projections/postgres/database.ts';
 import { load } from '../../projections/replay/load.ts';
 import type { ReplayProgress } from '../../projections/replay/progress.ts';
-import { rebuild } from '../../projections/replay/replay.ts';
-import type { ProjectionReplay } from '../../projections/replay/replay.ts';
+import { rebuild, type ProjectionReplay } from '../../projections/replay/replay.ts';
 import { openBackground } from '../jobs/background.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { requireReadSide } from '../jobs/job.ts';

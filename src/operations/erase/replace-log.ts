@@ -6,8 +6,7 @@ import { readCommits } from '../log-copy/read-commits.ts';
 import { compareLiveData } from './checks/compare-live-data.ts';
 import { requireEditions } from './preconditions.ts';
 import { rebuildTables } from './rebuild-tables.ts';
-import { redactLog } from './redact-log.ts';
-import type { EventCounts, LockedErasure, PlannedErasure } from './redact-log.ts';
+import { redactLog, type EventCounts, type LockedErasure, type PlannedErasure } from './redact-log.ts';
 
 /**
  * Writes a redacted edition of the log, and switches to it if it gives the same live data. Both checks read the copy back from storage.

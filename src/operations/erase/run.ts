@@ -13,8 +13,7 @@ import { recordAttempt, recordCompletion } from './history.ts';
 import { assertNoObstacle, requireEditions, waitForReadModels } from './preconditions.ts';
 import { replaceLog } from './replace-log.ts';
 import { chooseScope, planFor } from './scope.ts';
-import { summarize } from './summary.ts';
-import type { ErasureSummary } from './summary.ts';
+import { summarize, type ErasureSummary } from './summary.ts';
 import type { ErasureScope } from './plan.ts';
 
 // An erasure replaces every file that can hold deleted content, while the system keeps serving:

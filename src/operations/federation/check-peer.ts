@@ -1,5 +1,4 @@
-import { failed, passed, reasonOf, warned } from './finding.ts';
-import type { Finding } from './finding.ts';
+import { failed, passed, reasonOf, warned, type Finding } from './finding.ts';
 import { lookUpAddress, webFingerUrl } from '../../network/federation/actors/webfinger.ts';
 import type { FederationClient } from '../../network/federation/protocol/client.ts';
 import { hostOf } from '../../network/federation/protocol/document.ts';

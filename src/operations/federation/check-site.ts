@@ -1,7 +1,5 @@
-import { createPublicKey } from 'node:crypto';
-import type { KeyObject } from 'node:crypto';
-import { failed, passed, reasonOf } from './finding.ts';
-import type { Finding } from './finding.ts';
+import { createPublicKey, type KeyObject } from 'node:crypto';
+import { failed, passed, reasonOf, type Finding } from './finding.ts';
 import { limits } from '../../config/limits.ts';
 import { serverActorName } from '../../network/federation/documents/actor.ts';
 import { activityMediaType, hostOf, parseDocument, stringOf, urisOf } from '../../network/federation/protocol/document.ts';
@@ -10,8 +8,7 @@ import { keyUri, serverActorUri } from '../../network/federation/protocol/local-
 import { signatureHeaders } from '../../network/federation/protocol/signatures/sign.ts';
 import { printableReason } from '../../network/instance/health/describe.ts';
 import type { Clock } from '../../platform/clock.ts';
-import { RequestRefused, createGuardedClient } from '../../platform/http/guarded-client.ts';
-import type { GuardedClient, GuardedResponse } from '../../platform/http/guarded-client.ts';
+import { RequestRefused, createGuardedClient, type GuardedClient, type GuardedResponse } from '../../platform/http/guarded-client.ts';
 import { noInternet } from '../../platform/http/internet.ts';
 
 export interface CheckedSite {

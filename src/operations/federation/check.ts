@@ -1,6 +1,5 @@
 import type { Node } from '../../node/node.ts';
-import { failed, passed, warned } from './finding.ts';
-import type { Finding } from './finding.ts';
+import { failed, passed, warned, type Finding } from './finding.ts';
 import { DomainRules } from '../../network/federation/domains/rules.ts';
 import { FederationClient } from '../../network/federation/protocol/client.ts';
 import { hostOf } from '../../network/federation/protocol/document.ts';
@@ -14,8 +13,7 @@ import { noInternet, systemInternet } from '../../platform/http/internet.ts';
 import { createSiteKey } from '../../platform/site-key.ts';
 import { hostOfHandle } from '../../text/addresses.ts';
 import { checkPeer } from './check-peer.ts';
-import { checkSite } from './check-site.ts';
-import type { CheckedSite } from './check-site.ts';
+import { checkSite, type CheckedSite } from './check-site.ts';
 
 /** Uses the settings of the running node, which the operator's shell may not have. */
 export async function checkFederation(node: Node, address: string | undefined, signal: AbortSignal): Promise<Finding[]> {

@@ -1,5 +1,4 @@
-import { Distribution } from './distribution.ts';
-import type { Latency } from './distribution.ts';
+import { Distribution, type Latency } from './distribution.ts';
 
 /** The measurements of one second or of the whole run. */
 export interface Figures {

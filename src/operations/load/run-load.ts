@@ -1,12 +1,9 @@
 import { setMaxListeners } from 'node:events';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import type { Clock } from '../../platform/clock.ts';
-import { seededRandom } from '../../platform/random.ts';
-import type { Random } from '../../platform/random.ts';
-import { Measurements } from './measurements.ts';
-import type { Figures } from './measurements.ts';
-import { OperationFailed, VirtualUser } from './virtual-user.ts';
-import type { Run } from './virtual-user.ts';
+import { seededRandom, type Random } from '../../platform/random.ts';
+import { Measurements, type Figures } from './measurements.ts';
+import { OperationFailed, VirtualUser, type Run } from './virtual-user.ts';
 import type { Records } from './records.ts';
 import type { Scenario } from '../../../bin/load.d.ts';
 import { SignUps } from './sign-ups.ts';

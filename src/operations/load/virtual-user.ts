@@ -1,14 +1,11 @@
 import type { Clock } from '../../platform/clock.ts';
 import type { Random } from '../../platform/random.ts';
-import { login, mutations } from './documents.ts';
-import type { Mutation } from './documents.ts';
-import { ConnectionFailed, createHttpClient } from './http-client.ts';
-import type { GraphqlResponse } from './http-client.ts';
+import { login, mutations, type Mutation } from './documents.ts';
+import { ConnectionFailed, createHttpClient, type GraphqlResponse } from './http-client.ts';
 import type { Measurements } from './measurements.ts';
 import type { Records } from './records.ts';
 import type { SignUps } from './sign-ups.ts';
-import { subscribeToHome } from './subscription.ts';
-import type { HomeSubscription } from './subscription.ts';
+import { subscribeToHome, type HomeSubscription } from './subscription.ts';
 
 const requestTimeoutMs = 15_000;
 const retryWindowMs = 30_000;

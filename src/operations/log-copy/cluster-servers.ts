@@ -1,24 +1,21 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { join } from 'node:path';
-import { readProgramSearch } from '../../config/config.ts';
-import type { Config } from '../../config/config.ts';
+import { readProgramSearch, type Config } from '../../config/config.ts';
 import { limits } from '../../config/limits.ts';
 import { versionMin } from '../../events/jetstream/server-version.ts';
 import type { ShutdownStack } from '../../node/shutdown-stack.ts';
 import { openDataDirectory } from '../../platform/disk/data-directory.ts';
 import { readSiteKey } from '../../platform/disk/site-key-file.ts';
 import { freePorts } from '../cluster/free-ports.ts';
-import { findLocalCluster, writeLocalCluster } from '../cluster/local-cluster.ts';
-import type { LocalCluster } from '../cluster/local-cluster.ts';
+import { findLocalCluster, writeLocalCluster, type LocalCluster } from '../cluster/local-cluster.ts';
 import { findNatsServer } from '../cluster/nats-server-binary.ts';
 import { countNatsServers } from '../cluster/nats-servers.ts';
 import { openPidFiles } from '../cluster/orphans.ts';
 import { startSharedServers } from '../cluster/start-servers.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import type { LogPorts } from './log-address.ts';
-import { givenSettings } from './system-location.ts';
-import type { SystemLocation } from './system-location.ts';
+import { givenSettings, type SystemLocation } from './system-location.ts';
 
 const pollMs = 50;
 

@@ -8,8 +8,7 @@ import { exists } from '../../platform/disk/exists.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 import { stateTables } from '../../network/state-tables.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import { formatRow, loadRows, readRows } from '../backup/saved-tables.ts';
-import type { SavedRow } from '../backup/saved-tables.ts';
+import { formatRow, loadRows, readRows, type SavedRow } from '../backup/saved-tables.ts';
 
 /** `log copy` leaves the state tables in this file of the target directory. The first start loads them into whichever database it uses. */
 export const copiedTablesName = 'copied-tables.ndjson';

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import { lastPositionOf } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
+import { lastPositionOf, type Position } from '../../events/position.ts';
 import { confirmedEnd } from '../../events/confirmed-end.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { JobFailed } from '../jobs/job-failed.ts';

@@ -5,14 +5,12 @@ import { describeState, stateTables } from '../../network/state-tables.ts';
 import { stateMigrations } from '../../network/tables.ts';
 import { migrate } from '../../projections/migrate.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
-import { readRows } from '../backup/saved-tables.ts';
-import type { SavedRow } from '../backup/saved-tables.ts';
+import { readRows, type SavedRow } from '../backup/saved-tables.ts';
 import { counted } from '../../text/counted.ts';
 import { replaceTables, writeCopiedTables } from './copied-tables.ts';
 import { redactRows } from './forget-rows.ts';
 import type { CopyPlan, PartResult } from './plan.ts';
-import { readDatabaseLogId } from './table-snapshot.ts';
-import type { TableSnapshot } from './table-snapshot.ts';
+import { readDatabaseLogId, type TableSnapshot } from './table-snapshot.ts';
 
 /** Writes the snapshot into the target directory or, for a log on servers, into DATABASE_URL. Never changes a database that a node has used. */
 export async function copyTables(plan: CopyPlan, snapshot: TableSnapshot | undefined): Promise<PartResult> {

@@ -1,5 +1,4 @@
-import { LogUnavailable } from '../../events/event-log.ts';
-import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
+import { LogUnavailable, type EventLog, type RecordedCommit } from '../../events/event-log.ts';
 import type { Position } from '../../events/position.ts';
 
 /**

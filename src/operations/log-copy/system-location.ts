@@ -1,8 +1,7 @@
 import { realpath } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import type { StoreAddress } from '../../config/addresses/media-store.ts';
-import { isSettingGiven } from '../../config/config.ts';
-import type { Config } from '../../config/config.ts';
+import { isSettingGiven, type Config } from '../../config/config.ts';
 import { UsageError } from '../../config/usage-error.ts';
 import { listImageIds } from '../../media/storage.ts';
 import { logFolder } from '../../platform/disk/data-directory.ts';
@@ -11,8 +10,7 @@ import { readSiteKey } from '../../platform/disk/site-key-file.ts';
 import { findLocalCluster } from '../cluster/local-cluster.ts';
 import { countNatsServers } from '../cluster/nats-servers.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
-import { parseLogAddress } from './log-address.ts';
-import type { LogAddress } from './log-address.ts';
+import { parseLogAddress, type LogAddress } from './log-address.ts';
 import type { CopyPlan } from './plan.ts';
 
 /** A system whose copies keep its positions. `cluster` is the directory of a `starling cluster`. */

@@ -7,18 +7,14 @@ import { replaceTables, writeCopiedTables } from '../log-copy/copied-tables.ts';
 import { copyFiles } from '../log-copy/copy-images.ts';
 import { copyLog } from '../log-copy/copy-log.ts';
 import { openCopyTarget } from '../log-copy/log-address.ts';
-import { requireSystem } from '../log-copy/system-location.ts';
-import type { SystemAddress } from '../log-copy/system-location.ts';
+import { requireSystem, type SystemAddress } from '../log-copy/system-location.ts';
 import { isRecovered, markRecovered } from '../recover/isolation.ts';
 import type { MoveContext } from './context.ts';
 import { requireSpace } from './require-space.ts';
 import { requireStopped } from './require-stopped.ts';
-import { openSource } from './source.ts';
-import type { MoveSource } from './source.ts';
-import { prepareTarget, refuseStoreOfOriginal } from './target.ts';
-import type { MoveTarget } from './target.ts';
-import { imagesToCopy, verifyMove } from './verify-move.ts';
-import type { VerifiedMove } from './verify-move.ts';
+import { openSource, type MoveSource } from './source.ts';
+import { prepareTarget, refuseStoreOfOriginal, type MoveTarget } from './target.ts';
+import { imagesToCopy, verifyMove, type VerifiedMove } from './verify-move.ts';
 
 export interface MovedSystem extends VerifiedMove {
   readonly media: StoreAddress | undefined;

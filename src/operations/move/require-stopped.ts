@@ -2,10 +2,8 @@ import { watchMembers } from '../../actors/cluster/watch-members.ts';
 import { findLockHolder } from '../../platform/disk/directory-lock.ts';
 import { exists } from '../../platform/disk/exists.ts';
 import { connectNats } from '../../transport/nats-transport.ts';
-import { nameOfSystem } from '../log-copy/system-location.ts';
-import type { SystemAddress } from '../log-copy/system-location.ts';
-import { refuse } from './context.ts';
-import type { MoveContext } from './context.ts';
+import { nameOfSystem, type SystemAddress } from '../log-copy/system-location.ts';
+import { refuse, type MoveContext } from './context.ts';
 
 /** @throws {JobFailed} if any node is running on the system. */
 export async function requireStopped(address: SystemAddress, context: MoveContext): Promise<void> {

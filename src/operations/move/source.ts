@@ -12,13 +12,10 @@ import { findCheckpoint } from '../../projections/runner/checkpoints.ts';
 import { startClusterServers } from '../log-copy/cluster-servers.ts';
 import { readOwners } from '../log-copy/copy-images.ts';
 import { openLogToRead } from '../log-copy/log-address.ts';
-import { findImages, givenSettings } from '../log-copy/system-location.ts';
-import type { StoredImages, SystemAddress, SystemLocation } from '../log-copy/system-location.ts';
-import { openSourceTables, takeSnapshot } from '../log-copy/table-snapshot.ts';
-import type { SourceTables, TableSnapshot } from '../log-copy/table-snapshot.ts';
+import { findImages, givenSettings, type StoredImages, type SystemAddress, type SystemLocation } from '../log-copy/system-location.ts';
+import { openSourceTables, takeSnapshot, type SourceTables, type TableSnapshot } from '../log-copy/table-snapshot.ts';
 import { allowsTemporaryTables } from '../verify/rebuild.ts';
-import { refuse } from './context.ts';
-import type { MoveContext } from './context.ts';
+import { refuse, type MoveContext } from './context.ts';
 
 export interface MoveSource {
   readonly address: SystemAddress;

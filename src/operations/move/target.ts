@@ -1,6 +1,5 @@
 import { join } from 'node:path';
-import { nameOfStore } from '../../config/addresses/media-store.ts';
-import type { StoreAddress } from '../../config/addresses/media-store.ts';
+import { nameOfStore, type StoreAddress } from '../../config/addresses/media-store.ts';
 import type { LogImport } from '../../events/copy/log-import.ts';
 import { listImageIds, openStorage } from '../../media/storage.ts';
 import { stateMigrations } from '../../network/tables.ts';
@@ -11,12 +10,10 @@ import { migrate } from '../../projections/migrate.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { startClusterServers } from '../log-copy/cluster-servers.ts';
-import { givenSettings } from '../log-copy/system-location.ts';
-import type { SystemAddress, SystemLocation } from '../log-copy/system-location.ts';
+import { givenSettings, type SystemAddress, type SystemLocation } from '../log-copy/system-location.ts';
 import { readDatabaseLogId } from '../log-copy/table-snapshot.ts';
 import { isRecovered } from '../recover/isolation.ts';
-import { refuse } from './context.ts';
-import type { MoveContext } from './context.ts';
+import { refuse, type MoveContext } from './context.ts';
 import type { MoveSource } from './source.ts';
 
 export interface MoveTarget {

@@ -1,7 +1,6 @@
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { nameOfStore } from '../../config/addresses/media-store.ts';
-import type { StoreAddress } from '../../config/addresses/media-store.ts';
+import { nameOfStore, type StoreAddress } from '../../config/addresses/media-store.ts';
 import { limits } from '../../config/limits.ts';
 import { confirmedEnd } from '../../events/confirmed-end.ts';
 import type { EventLog } from '../../events/event-log.ts';

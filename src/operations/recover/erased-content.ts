@@ -1,12 +1,10 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
-import type { StreamName } from '../../events/ids.ts';
-import { userStreamOf } from '../../events/ids.ts';
+import { userStreamOf, type StreamName } from '../../events/ids.ts';
 import { isRedacted, redactionOf } from '../../events/redaction.ts';
 import type { ContentKey } from '../../events/redaction-rules.ts';
 import { eventTypes } from '../../network/events.ts';
-import { repairs } from './repairs.ts';
-import type { Repair } from './repairs.ts';
+import { repairs, type Repair } from './repairs.ts';
 
 // Erasure empties an event because a later event deleted its content. Cutting the log between the two would revive a blank post, or an
 // account without its follows. This file finds such events, so that the recovered log can delete their content again.

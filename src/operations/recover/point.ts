@@ -1,7 +1,6 @@
 import { UsageError } from '../../config/usage-error.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import { parsePosition } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
+import { parsePosition, type Position } from '../../events/position.ts';
 import { commitNumberOf, Cursors } from '../../network/reporting/event-feed/cursor.ts';
 import { FeedError } from '../../network/reporting/event-feed/feed-error.ts';
 

@@ -1,27 +1,22 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { variants } from '../../media/image.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
-import { logFolder, openDataDirectory, unfinishedRestore } from '../../platform/disk/data-directory.ts';
-import type { DataDirectory } from '../../platform/disk/data-directory.ts';
+import { logFolder, openDataDirectory, unfinishedRestore, type DataDirectory } from '../../platform/disk/data-directory.ts';
 import { writeSiteKey } from '../../platform/disk/site-key-file.ts';
 import { syncPath } from '../../platform/disk/sync-path.ts';
 import { clearRestore } from '../backup/restore.ts';
 import { readRows } from '../backup/saved-tables.ts';
 import { writeCopiedTables } from '../log-copy/copied-tables.ts';
 import { copyFiles } from '../log-copy/copy-images.ts';
-import { findImages, findSiteKey } from '../log-copy/system-location.ts';
-import type { SystemAddress } from '../log-copy/system-location.ts';
+import { findImages, findSiteKey, type SystemAddress } from '../log-copy/system-location.ts';
 import { snapshotTables } from '../log-copy/table-snapshot.ts';
 import type { Fault } from '../verify/findings.ts';
 import { verifySystem } from '../verify/verify-system.ts';
 import { markRecovered } from './isolation.ts';
-import { resolveBounds } from './point.ts';
-import type { Until } from './point.ts';
+import { resolveBounds, type Until } from './point.ts';
 import { rewindRows } from './rewind-rows.ts';
-import { openSource } from './source.ts';
-import type { RecoveryContext, RecoverySource } from './source.ts';
-import { surveyLog } from './survey.ts';
-import type { Survey } from './survey.ts';
+import { openSource, type RecoveryContext, type RecoverySource } from './source.ts';
+import { surveyLog, type Survey } from './survey.ts';
 import { writeLog } from './write-log.ts';
 
 export interface RecoveryPreview extends Survey, Pick<RecoverySource, 'logId' | 'backupTime'> {}

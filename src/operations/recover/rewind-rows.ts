@@ -1,6 +1,5 @@
 import type { EventLog } from '../../events/event-log.ts';
-import { userStreamOf } from '../../events/ids.ts';
-import type { UserId } from '../../events/ids.ts';
+import { userStreamOf, type UserId } from '../../events/ids.ts';
 import { lastPositionOf, packEventPosition, toNumericId } from '../../events/position.ts';
 import { Cursors, parseCursor } from '../../network/reporting/event-feed/cursor.ts';
 import { stateTables } from '../../network/state-tables.ts';

@@ -8,10 +8,8 @@ import { restoreBackup } from '../backup/restore.ts';
 import { findLocalCluster } from '../cluster/local-cluster.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { locateCluster, startClusterServers } from '../log-copy/cluster-servers.ts';
-import { openLogToRead } from '../log-copy/log-address.ts';
-import type { LogPorts } from '../log-copy/log-address.ts';
-import { givenSettings, requireSystem } from '../log-copy/system-location.ts';
-import type { SystemAddress, SystemLocation } from '../log-copy/system-location.ts';
+import { openLogToRead, type LogPorts } from '../log-copy/log-address.ts';
+import { givenSettings, requireSystem, type SystemAddress, type SystemLocation } from '../log-copy/system-location.ts';
 
 export interface RecoveryContext {
   readonly config: Config;

@@ -1,8 +1,7 @@
 import { limits } from '../../config/limits.ts';
 import type { EventLog, NonEmpty } from '../../events/event-log.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
-import { newLogId } from '../../events/ids.ts';
-import type { StreamName } from '../../events/ids.ts';
+import { newLogId, type StreamName } from '../../events/ids.ts';
 import { openLmdbImport, openLmdbLog } from '../../events/lmdb/log.ts';
 import { eventTypes } from '../../network/events.ts';
 import { membersOnlyStream } from '../../network/instance/members-only/events.ts';
@@ -10,8 +9,7 @@ import { outboundStream } from '../../network/instance/outbound/events.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import type { RecoveryContext } from './source.ts';
-import { createRedactionDigest } from './survey.ts';
-import type { Survey } from './survey.ts';
+import { createRedactionDigest, type Survey } from './survey.ts';
 import { domainEventsPerCommit, domainRulesStream } from '../../network/federation/domains/events.ts';
 import { serverIdentityStream } from '../../network/federation/server/events.ts';
 

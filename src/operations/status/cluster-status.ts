@@ -25,13 +25,14 @@ import {
   findMediaProblems,
   toReadModelStatus,
   findReplicaWarnings,
+  type NodeStatus,
+  type ReadModelStatus,
+  type StatusReport,
 } from './node-status.ts';
-import type { NodeStatus, ReadModelStatus, StatusReport } from './node-status.ts';
 import { readMediaStatus } from '../../network/reporting/dashboard/media-status.ts';
 import { loadErasureStatus } from './erasure-status.ts';
 import { findStorageWarnings } from './storage-warnings.ts';
-import { measureStorage, mediaFolderOf } from '../../node/storage.ts';
-import type { StoreFolders } from '../../node/storage.ts';
+import { measureStorage, mediaFolderOf, type StoreFolders } from '../../node/storage.ts';
 import { findLocalCluster } from '../cluster/local-cluster.ts';
 import { unsupportedNodeWarnings } from '../../actors/cluster/unsupported-nodes.ts';
 import { findLagWarnings } from './lag-warnings.ts';

@@ -3,8 +3,7 @@ import type { EventLog } from '../../events/event-log.ts';
 import { extensionProjectionName, findExtensionSchemas } from '../../network/extension/tables/schemas.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { SchemaName } from '../../projections/projection.ts';
-import { readProjectionStatuses } from '../../projections/runner/statuses.ts';
-import type { ProjectionStatus } from '../../projections/runner/statuses.ts';
+import { readProjectionStatuses, type ProjectionStatus } from '../../projections/runner/statuses.ts';
 import { counted } from '../../text/counted.ts';
 
 /** The posts or records that currently have no row in a table for the same reason. */

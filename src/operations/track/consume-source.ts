@@ -1,5 +1,4 @@
-import { StreamRefused } from '../../network/reporting/trackers/message.ts';
-import type { Batch, Source } from '../../network/reporting/trackers/message.ts';
+import { StreamRefused, type Batch, type Source } from '../../network/reporting/trackers/message.ts';
 import type { Clock } from '../../platform/clock.ts';
 
 /** The pause before reconnecting. */

@@ -1,7 +1,6 @@
 import { createClient } from 'graphql-ws';
 import { WebSocket } from 'ws';
-import { BatchBuilder } from '../../network/reporting/trackers/message.ts';
-import type { Batch, Source } from '../../network/reporting/trackers/message.ts';
+import { BatchBuilder, type Batch, type Source } from '../../network/reporting/trackers/message.ts';
 import { createHttpClient } from '../load/http-client.ts';
 
 interface TimelineEvent {

@@ -1,9 +1,7 @@
 import { getHeapStatistics } from 'node:v8';
 import { live as schema } from '../../network/model/live-schema.ts';
 import { entriesPerOwnerMax } from '../../network/feeds/timelines/memory/entry-lists.ts';
-import { loadTimelineIndex } from '../../network/feeds/timelines/memory/load.ts';
-import type { TableSource } from '../../network/feeds/timelines/memory/load.ts';
-import type { IndexedPage } from '../../network/feeds/timelines/memory/pages.ts';
+import { loadTimelineIndex, type TableSource } from '../../network/feeds/timelines/memory/load.ts';
 import { limits } from '../../config/limits.ts';
 import { readHomeTimeline } from '../../network/feeds/timelines/home.ts';
 import { readPublicTimeline, readUserTimelines } from '../../network/feeds/timelines/queries.ts';
@@ -12,7 +10,7 @@ import type { Page } from '../../projections/pages.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
 import type { Comparison } from './compare-tables.ts';
 import type { Viewer } from './sample.ts';
-import { homePage, profilePage, publicPage } from '../../network/feeds/timelines/memory/pages.ts';
+import { homePage, profilePage, publicPage, type IndexedPage } from '../../network/feeds/timelines/memory/pages.ts';
 
 const range = { take: 'first', count: limits.pageSizeMax } as const;
 const wholeProfile = { replies: true, reposts: true };

@@ -1,7 +1,6 @@
 import type { LogId, UserId } from '../../events/ids.ts';
 import type { PostId } from '../../network/model/post-id.ts';
-import { comparePositions, packPosition } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
+import { comparePositions, packPosition, type Position } from '../../events/position.ts';
 import { limits } from '../../config/limits.ts';
 import { readUserLists } from '../../network/graph/relationships/user-lists.ts';
 import { readNotifications } from '../../network/feeds/notifications/queries.ts';
@@ -9,8 +8,7 @@ import { readHomeTimeline } from '../../network/feeds/timelines/home.ts';
 import type { Queryable } from '../../projections/postgres/database.ts';
 import { compareMemory } from './compare-memory.ts';
 import type { Comparison } from './compare-tables.ts';
-import { sampleViewers } from './sample.ts';
-import type { Sample, Viewer } from './sample.ts';
+import { sampleViewers, type Sample, type Viewer } from './sample.ts';
 import { networkProjection } from '../../network/tables.ts';
 
 const firstPage = { take: 'first', count: limits.pageSizeMax } as const;

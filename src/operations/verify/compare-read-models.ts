@@ -8,11 +8,9 @@ import type { Database, Queryable } from '../../projections/postgres/database.ts
 import type { Projection } from '../../projections/projection.ts';
 import { compareQueries } from './compare-queries.ts';
 import { compareSearch } from './compare-search.ts';
-import { compareTables } from './compare-tables.ts';
-import type { Comparison } from './compare-tables.ts';
+import { compareTables, type Comparison } from './compare-tables.ts';
 import { checkFollowersOnlyPosts } from './followers-only-check.ts';
-import { backgroundSettings, withRebuildConnection } from './rebuild.ts';
-import type { RebuildConnection } from './rebuild.ts';
+import { backgroundSettings, withRebuildConnection, type RebuildConnection } from './rebuild.ts';
 import type { Sample } from './sample.ts';
 
 interface Ports extends Omit<Comparison, 'live' | 'rebuilt'> {

@@ -2,8 +2,7 @@ import { searchSchema } from '../../network/feeds/search/projection.ts';
 import { live as networkSchema } from '../../network/model/live-schema.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { findTables } from '../../projections/replay/catalog.ts';
-import { streamRows } from './compare-tables.ts';
-import type { Comparison } from './compare-tables.ts';
+import { streamRows, type Comparison } from './compare-tables.ts';
 
 const publicTables: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   [networkSchema]: { hashtags: 'post_id = posts.id', reposts: 'post_id = posts.id', picture_uses: 'shown_by = posts.id and open' },

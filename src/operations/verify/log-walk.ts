@@ -1,8 +1,6 @@
 import { commitsPerBatchMax } from '../../events/batches.ts';
-import { LogCorrupt } from '../../events/event-log.ts';
-import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import { lastPositionOf } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
+import { LogCorrupt, type EventLog, type RecordedCommit } from '../../events/event-log.ts';
+import { lastPositionOf, type Position } from '../../events/position.ts';
 import type { PauseIfDue } from '../../platform/throttle.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import type { JobContext } from '../jobs/context.ts';

@@ -4,8 +4,7 @@ import { join } from 'node:path';
 import type { Clock } from '../../platform/clock.ts';
 import { postgresFolder } from '../../platform/disk/data-directory.ts';
 import { lowerPriority, lowerSessionPriority, useIdleTime } from '../../platform/disk/process-priority.ts';
-import { createPauser, createMachineThrottle } from '../../platform/throttle.ts';
-import type { Throttle } from '../../platform/throttle.ts';
+import { createPauser, createMachineThrottle, type Throttle } from '../../platform/throttle.ts';
 import type { Database, Queryable } from '../../projections/postgres/database.ts';
 import type { System } from './verify-system.ts';
 

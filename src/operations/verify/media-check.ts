@@ -1,23 +1,19 @@
 import { systemClock } from '../../platform/clock.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import { packEventPosition } from '../../events/position.ts';
-import { userStreamOf } from '../../events/ids.ts';
-import type { StreamName } from '../../events/ids.ts';
-import { variants } from '../../media/image.ts';
-import type { Encoded } from '../../media/image.ts';
+import { userStreamOf, type StreamName } from '../../events/ids.ts';
+import { variants, type Encoded } from '../../media/image.ts';
 import { scanImageIds, storeAt } from '../../media/storage.ts';
 import type { StoreAddress } from '../../config/addresses/media-store.ts';
 import { isErasedPreview } from '../../network/content/link-previews/events.ts';
 import { readFiles } from '../../media/store/read-files.ts';
 import { profileImageKinds } from '../../network/identity/accounts/events.ts';
 import { readUploads } from '../../network/instance/media/uploads.ts';
-import { uploadsAmong } from '../../network/model/image.ts';
-import type { Image } from '../../network/model/image.ts';
+import { uploadsAmong, type Image } from '../../network/model/image.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';
-import { createSorter } from './sorter.ts';
-import type { Sorter, SortContext } from './sorter.ts';
+import { createSorter, type Sorter, type SortContext } from './sorter.ts';
 
 // The log determines which files must exist, and the upload rows contain their checksums. As in a backup, the log, the store and the rows
 // are read in that order, so concurrent uploads are not reported as faults.

@@ -1,11 +1,9 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import { userIdOf, streamOwner } from '../../events/ids.ts';
+import { userIdOf, streamOwner, type UserId } from '../../events/ids.ts';
 import type { Handle } from '../../platform/handle.ts';
-import type { UserId } from '../../events/ids.ts';
 import { isPublicOrUnlisted, mentionedHandles } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
-import { comparePositions, packPosition, packEventPosition, unpackPosition } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
+import { comparePositions, packPosition, packEventPosition, unpackPosition, type Position } from '../../events/position.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import type { Findings } from './findings.ts';
 import type { Check } from './log-walk.ts';

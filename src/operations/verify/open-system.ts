@@ -1,6 +1,5 @@
 import { spawn } from 'node:child_process';
-import { readProgramSearch } from '../../config/config.ts';
-import type { Config } from '../../config/config.ts';
+import { readProgramSearch, type Config } from '../../config/config.ts';
 import { openDataDirectory, postgresFolder } from '../../platform/disk/data-directory.ts';
 import { DirectoryInUse } from '../../platform/disk/directory-lock.ts';
 import { openTemporaryDirectory } from '../../platform/disk/temporary-directory.ts';
@@ -10,8 +9,7 @@ import { findEmbeddedPostgres, startEmbeddedPostgres } from '../../projections/p
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import type { DatabaseTarget } from '../../config/addresses/database.ts';
 import type { ShutdownStack } from '../../node/shutdown-stack.ts';
-import { configuredLog, openLogToRead } from '../log-copy/log-address.ts';
-import type { LogPorts } from '../log-copy/log-address.ts';
+import { configuredLog, openLogToRead, type LogPorts } from '../log-copy/log-address.ts';
 import { allowsTemporaryTables } from './rebuild.ts';
 import type { System } from './verify-system.ts';
 

@@ -2,12 +2,10 @@ import { hash } from 'node:crypto';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { Database, Queryable, Statement } from '../../projections/postgres/database.ts';
 import { inSchema } from '../../projections/tables/table-sql.ts';
-import { tableSql } from '../../projections/projection.ts';
-import type { Projection } from '../../projections/projection.ts';
+import { tableSql, type Projection } from '../../projections/projection.ts';
 import { eventsPerReplayBatchMax } from '../../projections/replay/catch-up.ts';
 import { startLoad } from '../../projections/replay/shadow.ts';
-import { createLogWalk } from './log-walk.ts';
-import type { ThrottledJob } from './log-walk.ts';
+import { createLogWalk, type ThrottledJob } from './log-walk.ts';
 
 // Rebuilds rows like a replay, but in temporary tables. These are invisible to other connections, are not replicated, and are dropped when
 // the connection closes.

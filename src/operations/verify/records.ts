@@ -1,11 +1,8 @@
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { parseCommandId, parseHandle, parseUserId, userIdOf } from '../../events/ids.ts';
-import { parsePostId } from '../../network/model/post-id.ts';
-import type { CommandId, LogId, UserId } from '../../events/ids.ts';
-import type { PostId } from '../../network/model/post-id.ts';
-import { parsePosition } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
+import { parseCommandId, parseHandle, parseUserId, userIdOf, type CommandId, type LogId, type UserId } from '../../events/ids.ts';
+import { parsePostId, type PostId } from '../../network/model/post-id.ts';
+import { parsePosition, type Position } from '../../events/position.ts';
 import { parseCursor } from '../../gateway/cursors.ts';
 import { parseRecord } from '../../platform/json.ts';
 import { limits } from '../../config/limits.ts';

@@ -1,8 +1,6 @@
-import { streamOwner } from '../../events/ids.ts';
-import type { LogId, UserId } from '../../events/ids.ts';
+import { streamOwner, type LogId, type UserId } from '../../events/ids.ts';
 import type { PostId } from '../../network/model/post-id.ts';
-import { comparePositions } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
+import { comparePositions, type Position } from '../../events/position.ts';
 import type { Findings } from './findings.ts';
 import { createFollowTracker } from './follow-tracker.ts';
 import type { Check } from './log-walk.ts';

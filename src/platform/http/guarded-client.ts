@@ -1,12 +1,16 @@
-import { request as requestPlain } from 'node:http';
-import type { IncomingHttpHeaders, IncomingMessage, OutgoingHttpHeaders, RequestOptions } from 'node:http';
+import {
+  request as requestPlain,
+  type IncomingHttpHeaders,
+  type IncomingMessage,
+  type OutgoingHttpHeaders,
+  type RequestOptions,
+} from 'node:http';
 import { request as requestSecure } from 'node:https';
 import type { Clock } from '../clock.ts';
 import type { Internet } from './internet.ts';
 import { parseUrl } from '../../text/parse-url.ts';
 import { createAgents, createPublicAgents } from './public-agents.ts';
-import { acceptedEncodings, readBody } from './read-body.ts';
-import type { Body } from './read-body.ts';
+import { acceptedEncodings, readBody, type Body } from './read-body.ts';
 
 /**
  * The client for every URL that a user or another server can choose. It prevents server-side request forgery: no request leads into the

@@ -1,6 +1,5 @@
 import { Resolver } from 'node:dns/promises';
-import { connect, isIP } from 'node:net';
-import type { Socket } from 'node:net';
+import { connect, isIP, type Socket } from 'node:net';
 
 /** The resolver and the connector through which the guarded client reaches public hosts. */
 export interface Internet {

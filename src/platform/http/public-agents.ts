@@ -1,8 +1,6 @@
-import { Agent as PlainAgent } from 'node:http';
-import type { ClientRequestArgs } from 'node:http';
+import { Agent as PlainAgent, type ClientRequestArgs } from 'node:http';
 import { Agent as SecureAgent } from 'node:https';
-import { isIP } from 'node:net';
-import type { Socket } from 'node:net';
+import { isIP, type Socket } from 'node:net';
 import { connect as startTls } from 'node:tls';
 import type { Internet } from './internet.ts';
 import { isPublicAddress } from './public-address.ts';

@@ -1,11 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
-import { connect, ErrorCode, NatsError, nkeyAuthenticator } from 'nats';
-import type { ConnectionOptions, NatsConnection } from 'nats';
+import { connect, ErrorCode, NatsError, nkeyAuthenticator, type ConnectionOptions, type NatsConnection } from 'nats';
 import type { Random } from '../random.ts';
 import './close-abandoned-sockets.ts';
-import { parseNatsAddress } from './nats-address.ts';
-import type { NatsAddress } from './nats-address.ts';
+import { parseNatsAddress, type NatsAddress } from './nats-address.ts';
 import { toNatsUnreachable } from './nats-unreachable.ts';
 
 /**

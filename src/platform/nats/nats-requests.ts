@@ -1,8 +1,6 @@
-import { createInbox } from 'nats';
-import type { Msg, MsgHdrs, NatsConnection } from 'nats';
+import { createInbox, type Msg, type MsgHdrs, type NatsConnection } from 'nats';
 import type { Clock } from '../clock.ts';
-import { trackConnection } from './connection-state.ts';
-import type { ConnectionState } from './connection-state.ts';
+import { trackConnection, type ConnectionState } from './connection-state.ts';
 import { NatsRequestFailed, createPendingRequests } from './pending-requests.ts';
 import { watchConnection } from './watch-connection.ts';
 

@@ -1,5 +1,4 @@
-import { Events } from 'nats';
-import type { NatsConnection, Status } from 'nats';
+import { Events, type NatsConnection, type Status } from 'nats';
 
 /** Callbacks for changes in the status of a connection. */
 export interface ConnectionWatcher {

@@ -1,5 +1,14 @@
-import { ROOT_CONTEXT, SpanKind, SpanStatusCode, TraceFlags, context, trace } from '@opentelemetry/api';
-import type { Context, Span as ApiSpan, Tracer as ApiTracer } from '@opentelemetry/api';
+import {
+  ROOT_CONTEXT,
+  SpanKind,
+  SpanStatusCode,
+  TraceFlags,
+  context,
+  trace,
+  type Context,
+  type Span as ApiSpan,
+  type Tracer as ApiTracer,
+} from '@opentelemetry/api';
 import { parseTraceParent } from '@opentelemetry/core';
 import type { Clock } from '../clock.ts';
 import type { Attributes, Span, SpanOptions, Tracer } from './tracer.ts';

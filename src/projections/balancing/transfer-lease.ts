@@ -1,5 +1,4 @@
-import { runAll } from '../postgres/database.ts';
-import type { Database } from '../postgres/database.ts';
+import { runAll, type Database } from '../postgres/database.ts';
 import { leaseMs } from '../runner/lease.ts';
 import type { Move } from './next-move.ts';
 

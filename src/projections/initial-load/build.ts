@@ -1,8 +1,7 @@
 import type { EventLog } from '../../events/event-log.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { assertOwnsSchemas } from '../owner.ts';
-import { DatabaseUnavailable } from '../postgres/database.ts';
-import type { Database, Queryable } from '../postgres/database.ts';
+import { DatabaseUnavailable, type Database, type Queryable } from '../postgres/database.ts';
 import type { Projection } from '../projection.ts';
 import { dropSchema, shadowTablesSql } from '../replay/shadow.ts';
 import { lockTables } from '../replay/swap.ts';

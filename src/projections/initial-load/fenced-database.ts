@@ -1,5 +1,4 @@
-import { DatabaseUnavailable } from '../postgres/database.ts';
-import type { Database, Queryable } from '../postgres/database.ts';
+import { DatabaseUnavailable, type Database, type Queryable } from '../postgres/database.ts';
 import { limitConnections } from '../postgres/limit-connections.ts';
 import type { SchemaWriter } from '../runner/apply.ts';
 import { FenceLost } from '../runner/checkpoints.ts';

@@ -3,8 +3,7 @@ import { fullSpeed } from '../../platform/throttle.ts';
 import { load } from '../replay/load.ts';
 import { finishShadow } from '../replay/shadow.ts';
 import { cleanUpStep } from '../runner/apply.ts';
-import { buildInShadow } from './build.ts';
-import type { LoadContext } from './build.ts';
+import { buildInShadow, type LoadContext } from './build.ts';
 
 /** Fills an empty read model with the bulk loader. It is not throttled, because requests are waiting for the result. */
 export function loadFromLog(targetCommit: number, context: LoadContext): Promise<void> {

@@ -3,10 +3,8 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { finishSettingsSql } from '../replay/shadow.ts';
-import { hashDefinition, readHeader, rowsFile } from '../snapshot/format.ts';
-import type { SavedTable } from '../snapshot/format.ts';
-import { buildInShadow } from './build.ts';
-import type { LoadContext } from './build.ts';
+import { hashDefinition, readHeader, rowsFile, type SavedTable } from '../snapshot/format.ts';
+import { buildInShadow, type LoadContext } from './build.ts';
 import { inSchema } from '../tables/table-sql.ts';
 
 /**

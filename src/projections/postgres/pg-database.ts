@@ -1,13 +1,10 @@
 import type pg from 'pg';
-import { systemClock } from '../../platform/clock.ts';
-import type { Clock } from '../../platform/clock.ts';
+import { systemClock, type Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
 import type { DatabaseTarget } from '../../config/addresses/database.ts';
-import { DatabaseUnavailable } from './database.ts';
-import type { Database, Queryable, Statement, TransactionOptions, Write } from './database.ts';
+import { DatabaseUnavailable, type Database, type Queryable, type Statement, type TransactionOptions, type Write } from './database.ts';
 import { explainDatabaseUrlError, isReadTimeout, toDatabaseError } from './failures.ts';
-import { openConnections } from './pg-connections.ts';
-import type { Connections } from './pg-connections.ts';
+import { openConnections, type Connections } from './pg-connections.ts';
 import { createCopy } from './pg-copy.ts';
 import { createListener } from './pg-listener.ts';
 import { chooseServer, readTarget } from './pg-server.ts';

@@ -1,7 +1,6 @@
 import pg from 'pg';
 import type { Clock } from '../../platform/clock.ts';
-import { DatabaseUnavailable } from './database.ts';
-import type { Database } from './database.ts';
+import { DatabaseUnavailable, type Database } from './database.ts';
 import { toDatabaseError, toConnectError } from './failures.ts';
 
 /** The ping interval. A connection that only listens sends nothing, so it would not otherwise notice that the server has failed. */

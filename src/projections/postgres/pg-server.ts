@@ -1,6 +1,5 @@
 import pg from 'pg';
-import { parseDatabaseAddress } from '../../config/addresses/database.ts';
-import type { DatabaseTarget } from '../../config/addresses/database.ts';
+import { parseDatabaseAddress, type DatabaseTarget } from '../../config/addresses/database.ts';
 import { DatabaseUnavailable } from './database.ts';
 import { isTlsMismatch, mostInformative, toDatabaseError, toConnectError } from './failures.ts';
 import { readTls } from './tls.ts';

@@ -1,8 +1,7 @@
 import type { Clock } from '../../platform/clock.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { unpackPosition } from '../../events/position.ts';
-import { createPauser } from '../../platform/throttle.ts';
-import type { Throttle } from '../../platform/throttle.ts';
+import { createPauser, type Throttle } from '../../platform/throttle.ts';
 import type { Database } from '../postgres/database.ts';
 import { applyCommits } from '../runner/apply.ts';
 import { openCommitSource } from '../runner/commit-source.ts';

@@ -3,10 +3,8 @@ import type { RecordedCommit } from '../../events/event-log.ts';
 import { applyOrBisect, isCausedByEvent, writeUpTo } from '../runner/apply.ts';
 import { createPredecessorCheck } from '../runner/commit-source.ts';
 import type { WriteRows } from '../projection.ts';
-import { eventsPerReplayBatchMax, forEachCommit } from './catch-up.ts';
-import type { ReplayContext } from './catch-up.ts';
-import { startLoad } from './shadow.ts';
-import type { Shadow } from './shadow.ts';
+import { eventsPerReplayBatchMax, forEachCommit, type ReplayContext } from './catch-up.ts';
+import { startLoad, type Shadow } from './shadow.ts';
 
 /** The batch size while throttled. It is smaller because a batch is serialized without yielding to the event loop. */
 const eventsPerThrottledLoadMax = 1_024;

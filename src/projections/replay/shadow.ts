@@ -9,17 +9,15 @@ import {
   lockSchemas,
   assertDatabaseMatchesLog,
   rejectForeignSchema,
+  type Checkpoint,
 } from '../runner/checkpoints.ts';
-import type { Checkpoint } from '../runner/checkpoints.ts';
 import type { Database, Queryable } from '../postgres/database.ts';
 import { assertOwnsSchemas } from '../owner.ts';
 import { unpackCommitNumber } from '../../events/position.ts';
 import { inSchema } from '../tables/table-sql.ts';
-import { tableSql } from '../projection.ts';
-import type { Loader, Projection, SchemaName } from '../projection.ts';
+import { tableSql, type Loader, type Projection, type SchemaName } from '../projection.ts';
 import { findMissingPart } from './catalog.ts';
-import { digestTable } from './digest.ts';
-import type { TableDigest } from './digest.ts';
+import { digestTable, type TableDigest } from './digest.ts';
 
 /**
  * How many indexes a replay builds concurrently per projection. More would be faster on many cores, but would leave no connections for

@@ -1,8 +1,7 @@
 import type { Clock } from '../../platform/clock.ts';
 import { findCheckpoint, lockSchemas, notifySwap } from '../runner/checkpoints.ts';
 import { transferOwnership } from '../owner.ts';
-import { DatabaseUnavailable } from '../postgres/database.ts';
-import type { Database, Queryable } from '../postgres/database.ts';
+import { DatabaseUnavailable, type Database, type Queryable } from '../postgres/database.ts';
 import { databaseLockMs } from '../postgres/pg-database.ts';
 import type { Projection, SchemaName } from '../projection.ts';
 import { findTables } from './catalog.ts';

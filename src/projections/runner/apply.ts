@@ -1,8 +1,7 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { advanceCheckpoint, rethrowFenceError, FenceLost } from './checkpoints.ts';
-import { DatabaseUnavailable, runAll } from '../postgres/database.ts';
-import type { Database, Queryable } from '../postgres/database.ts';
+import { DatabaseUnavailable, runAll, type Database, type Queryable } from '../postgres/database.ts';
 import { packEventPosition } from '../../events/position.ts';
 import type { Projection, SchemaName, WriteRows } from '../projection.ts';
 

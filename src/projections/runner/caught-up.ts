@@ -1,9 +1,7 @@
 import type { Clock } from '../../platform/clock.ts';
-import { comparePositions } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
+import { comparePositions, type Position } from '../../events/position.ts';
 import type { ProjectionName } from '../projection.ts';
-import { swapped } from './checkpoints.ts';
-import type { Positions } from './checkpoints.ts';
+import { swapped, type Positions } from './checkpoints.ts';
 
 /** Polling backs off while a projection is not advancing: the interval is a sixteenth of the time since it last advanced. */
 const pollBackoffDivisor = 16;

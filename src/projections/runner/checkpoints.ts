@@ -1,14 +1,11 @@
 import { confirmedEnd } from '../../events/confirmed-end.ts';
-import { LogCorrupt } from '../../events/event-log.ts';
-import type { EventLog } from '../../events/event-log.ts';
+import { LogCorrupt, type EventLog } from '../../events/event-log.ts';
 import type { LogId } from '../../events/ids.ts';
-import { unpackPosition, positionOrNull } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
+import { unpackPosition, positionOrNull, type Position } from '../../events/position.ts';
 import type { Database, Queryable, Write } from '../postgres/database.ts';
 import { transferOwnership } from '../owner.ts';
 import { inSchema } from '../tables/table-sql.ts';
-import { tableSql } from '../projection.ts';
-import type { Projection, ProjectionName, SchemaName } from '../projection.ts';
+import { tableSql, type Projection, type ProjectionName, type SchemaName } from '../projection.ts';
 
 /** A row of `starling.checkpoints`. `epoch` is the fencing token of its writer, and `generation` counts the swaps that changed its rows. */
 export interface Checkpoint {

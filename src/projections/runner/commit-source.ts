@@ -1,6 +1,5 @@
-import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { Position } from '../../events/position.ts';
-import { LogCorrupt } from '../../events/event-log.ts';
+import { LogCorrupt, type EventLog, type RecordedCommit } from '../../events/event-log.ts';
 import type { StreamName } from '../../events/ids.ts';
 
 /** A bounded read-ahead buffer, which reads from the log while earlier commits are being applied. */

@@ -1,6 +1,5 @@
 import type { EventLog } from '../../events/event-log.ts';
-import { settlesWithin } from '../../platform/clock.ts';
-import type { Clock } from '../../platform/clock.ts';
+import { settlesWithin, type Clock } from '../../platform/clock.ts';
 import type { Queryable } from '../postgres/database.ts';
 import type { Projection } from '../projection.ts';
 import type { CaughtUp } from './caught-up.ts';

@@ -1,7 +1,6 @@
 import type { Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
-import { DatabaseUnavailable } from '../postgres/database.ts';
-import type { Database } from '../postgres/database.ts';
+import { DatabaseUnavailable, type Database } from '../postgres/database.ts';
 import type { SchemaName } from '../projection.ts';
 
 // Only the node that holds a projection's lease applies it (Gray and Cheriton, 1989). Correctness does not depend on the lease: if two

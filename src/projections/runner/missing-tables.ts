@@ -1,10 +1,9 @@
 import type { LogId } from '../../events/ids.ts';
 import type { Logger } from '../../platform/logger.ts';
-import { migrate } from '../migrate.ts';
+import { migrate, type StateTableSql } from '../migrate.ts';
 import type { Database } from '../postgres/database.ts';
 import type { Projection } from '../projection.ts';
 import { ensureLive } from './checkpoints.ts';
-import type { StateTableSql } from '../migrate.ts';
 
 /** Recreates the tables if they were dropped or the database came back empty. Returns whether any were missing. */
 export async function recreateMissingTables(

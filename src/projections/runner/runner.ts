@@ -1,19 +1,23 @@
-import { LogEndLost, LogUnavailable } from '../../events/event-log.ts';
-import type { RecordedCommit } from '../../events/event-log.ts';
+import { LogEndLost, LogUnavailable, type RecordedCommit } from '../../events/event-log.ts';
 import { fullSpeed } from '../../platform/throttle.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import { isMissingTable } from '../postgres/failures.ts';
 import type { ProjectionName } from '../projection.ts';
 import { createTableAnalyzer } from './analyze.ts';
-import { applyCommits, cleanUpStep } from './apply.ts';
-import { recordBatch, createRunner, registerMetrics, setPosition, readStatus } from './runner-state.ts';
+import { applyCommits, cleanUpStep, type SchemaWriter } from './apply.ts';
+import {
+  recordBatch,
+  createRunner,
+  registerMetrics,
+  setPosition,
+  readStatus,
+  type ProjectionOptions,
+  type Runner,
+} from './runner-state.ts';
 import { openCommitSource } from './commit-source.ts';
 import { pause, pauseMsAfter, retryMsAfter } from './pauses.ts';
-import type { SchemaWriter } from './apply.ts';
-import type { ProjectionOptions, Runner } from './runner-state.ts';
 import { claim, reclaim, ensureLive, FenceLost, findCheckpoint, ProjectionOutdated } from './checkpoints.ts';
-import { acquireLease, leaseRenewMs } from './lease.ts';
-import type { Lease } from './lease.ts';
+import { acquireLease, leaseRenewMs, type Lease } from './lease.ts';
 import type { ProjectionStatus } from './statuses.ts';
 
 // A projection turns events into the rows of a read model. It applies every event exactly once, and never skips one:

@@ -1,8 +1,6 @@
 import { isReplayLockedSql } from './checkpoints.ts';
-import { LogCorrupt } from '../../events/event-log.ts';
-import type { EventLog } from '../../events/event-log.ts';
-import { comparePositions, positionOrNull } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
+import { LogCorrupt, type EventLog } from '../../events/event-log.ts';
+import { comparePositions, positionOrNull, type Position } from '../../events/position.ts';
 import type { Database } from '../postgres/database.ts';
 import { isMissingTable } from '../postgres/failures.ts';
 import type { Projection, ProjectionName } from '../projection.ts';

@@ -1,5 +1,4 @@
-import { comparePositions } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
+import { comparePositions, type Position } from '../../events/position.ts';
 import { activeSpan, inSpan } from '../../platform/tracing/active-span.ts';
 import type { Span, Tracer } from '../../platform/tracing/tracer.ts';
 import type { ProjectionName } from '../projection.ts';

@@ -4,8 +4,7 @@ import { join, parse } from 'node:path';
 import type { EventLog } from '../../events/event-log.ts';
 import { unpackPosition } from '../../events/position.ts';
 import type { Queryable } from '../postgres/database.ts';
-import { tableSql } from '../projection.ts';
-import type { ProjectionName, SchemaName, TableSql } from '../projection.ts';
+import { tableSql, type ProjectionName, type SchemaName, type TableSql } from '../projection.ts';
 
 // A snapshot contains the rows of one read model at one checkpoint, in two files:
 //   NAME.json   a `SnapshotHeader`

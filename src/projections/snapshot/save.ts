@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
-import { mkdir, open } from 'node:fs/promises';
-import type { FileHandle } from 'node:fs/promises';
+import { mkdir, open, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { EventLog } from '../../events/event-log.ts';
 import type { PauseIfDue } from '../../platform/throttle.ts';
@@ -8,8 +7,7 @@ import type { Database, Queryable } from '../postgres/database.ts';
 import type { Projection, SchemaName, TableSql } from '../projection.ts';
 import { postponeSwaps } from '../replay/swap.ts';
 import { findCheckpoint } from '../runner/checkpoints.ts';
-import { hashDefinition, identifyCommit, rowsFile, writeHeader } from './format.ts';
-import type { SavedTable } from './format.ts';
+import { hashDefinition, identifyCommit, rowsFile, writeHeader, type SavedTable } from './format.ts';
 
 export interface SavePorts {
   readonly database: Database;

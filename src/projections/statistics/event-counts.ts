@@ -1,7 +1,6 @@
 import type { SchemaName } from '../projection.ts';
 import type { RunId } from '../../events/ids.ts';
-import { plainArray } from '../postgres/database.ts';
-import type { Queryable } from '../postgres/database.ts';
+import { plainArray, type Queryable } from '../postgres/database.ts';
 import { inSchema } from '../tables/table-sql.ts';
 import { toTableSql } from '../tables/table.ts';
 import type { AssignedEvent } from './runs.ts';

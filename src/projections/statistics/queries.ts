@@ -1,10 +1,7 @@
 import type { LogId, RunId } from '../../events/ids.ts';
-import { unpackPosition, positionOrNull } from '../../events/position.ts';
-import { readPage } from '../pages.ts';
-import type { List, Page, PageRange, Rows } from '../pages.ts';
-import { plainArray } from '../postgres/database.ts';
-import type { Queryable } from '../postgres/database.ts';
-import type { Position } from '../../events/position.ts';
+import { unpackPosition, positionOrNull, type Position } from '../../events/position.ts';
+import { readPage, type List, type Page, type PageRange, type Rows } from '../pages.ts';
+import { plainArray, type Queryable } from '../postgres/database.ts';
 import { statisticsSchema } from './projection.ts';
 
 // A fast clock may have produced timestamps in the future. So a run's start is capped at its earliest event, and an open run's end at the

@@ -3,8 +3,7 @@ import type { RecordedCommit } from '../../events/event-log.ts';
 import type { EventType } from '../../events/event-types.ts';
 import type { RunId } from '../../events/ids.ts';
 import { packEventPosition } from '../../events/position.ts';
-import { plainArray } from '../postgres/database.ts';
-import type { Queryable } from '../postgres/database.ts';
+import { plainArray, type Queryable } from '../postgres/database.ts';
 import { inSchema } from '../tables/table-sql.ts';
 import { toTableSql } from '../tables/table.ts';
 

@@ -1,17 +1,14 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import { streamOwner } from '../../events/ids.ts';
-import { runAll } from '../postgres/database.ts';
-import type { Write } from '../postgres/database.ts';
+import { runAll, type Write } from '../postgres/database.ts';
 import { packEventPosition } from '../../events/position.ts';
 import type { Loader, Projection, SchemaName } from '../projection.ts';
 import { completeSql, createAppend } from './append-rows.ts';
 import { countAllSql, collectCounts } from './count-sql.ts';
 import { writeRows } from './table-sql.ts';
-import type { RowChanges, Table } from './table.ts';
-import { toTableSql } from './table.ts';
+import { toTableSql, type RowChanges, type Table } from './table.ts';
 import type { EventType } from '../../events/event-types.ts';
-import { createRowFold } from './row-fold.ts';
-import type { RowFold } from './row-fold.ts';
+import { createRowFold, type RowFold } from './row-fold.ts';
 
 /**
  * Custom SQL for effects that a table declaration cannot express. It runs after the rows of any batch that contains one of the `after`

@@ -1,5 +1,4 @@
-import { runAll } from '../postgres/database.ts';
-import type { Queryable } from '../postgres/database.ts';
+import { runAll, type Queryable } from '../postgres/database.ts';
 import type { SchemaName } from '../projection.ts';
 import { collectCounts } from './count-sql.ts';
 import { writeRows } from './table-sql.ts';

@@ -1,9 +1,7 @@
-import { plainArray, textArray } from '../postgres/database.ts';
-import type { Write } from '../postgres/database.ts';
+import { plainArray, textArray, type Write } from '../postgres/database.ts';
 import type { SchemaName } from '../projection.ts';
 import type { Row, RowChanges, Table } from './table.ts';
-import { countingSql } from './count-sql.ts';
-import type { Count } from './count-sql.ts';
+import { countingSql, type Count } from './count-sql.ts';
 
 /** Rows that have the same columns, and can therefore share a statement. */
 export interface RowSet {

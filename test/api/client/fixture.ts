@@ -3,8 +3,7 @@ import { createClient } from '../../../client/src/node.ts';
 import type { Client, ClientOptions } from '../../../client/src/types.ts';
 import { register } from '../../support/graphql-client.ts';
 import { startLossyProxy } from '../../support/lossy-proxy.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 
 export const createPost = 'mutation ($text: String!) { createPost(input: { text: $text }) { post { id } } }';
 

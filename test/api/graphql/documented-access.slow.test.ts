@@ -1,11 +1,9 @@
 // Calls every query and mutation with each role, and compares the outcome with the "Access" and "Errors" lines of its description.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { areaOf, commonErrorCodes, errorCodesIn, operations } from '../../../scripts/reference/schema.ts';
-import type { Operation } from '../../../scripts/reference/schema.ts';
+import { areaOf, commonErrorCodes, errorCodesIn, operations, type Operation } from '../../../scripts/reference/schema.ts';
 import { gql, gqlResponse, register } from '../../support/graphql-client.ts';
 import { startSmtpServer } from '../../support/smtp-server.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 import { createUserToken, ensureUser, gqlAs, serverKey } from '../../support/server-api.ts';
 import { codesIn, documentFor } from './minimal-operation.ts';
 

@@ -8,8 +8,13 @@ import {
   isNonNullType,
   isObjectType,
   isScalarType,
+  type GraphQLArgument,
+  type GraphQLField,
+  type GraphQLInputField,
+  type GraphQLInputType,
+  type GraphQLObjectType,
+  type GraphQLSchema,
 } from 'graphql';
-import type { GraphQLArgument, GraphQLField, GraphQLInputField, GraphQLInputType, GraphQLObjectType, GraphQLSchema } from 'graphql';
 import type { Random } from '../../../src/platform/random.ts';
 
 // Generates random operations from the schema, so that new fields are covered automatically.

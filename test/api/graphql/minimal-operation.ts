@@ -1,5 +1,15 @@
-import { getNamedType, isEnumType, isInputObjectType, isLeafType, isListType, isNonNullType, isObjectType } from 'graphql';
-import type { GraphQLArgument, GraphQLInputField, GraphQLInputType } from 'graphql';
+import {
+  getNamedType,
+  isEnumType,
+  isInputObjectType,
+  isLeafType,
+  isListType,
+  isNonNullType,
+  isObjectType,
+  type GraphQLArgument,
+  type GraphQLInputField,
+  type GraphQLInputType,
+} from 'graphql';
 import type { Operation } from '../../../scripts/reference/schema.ts';
 import type { GraphqlResponse } from '../../support/graphql-client.ts';
 

@@ -4,8 +4,7 @@ import { formatPosition, parsePosition } from '../../../src/events/position.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
 import { unhandledRejections } from '../../support/unhandled-rejections.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { startSystem } from '../../integration/gateway/system.ts';
-import type { System } from '../../integration/gateway/system.ts';
+import { startSystem, type System } from '../../integration/gateway/system.ts';
 import { expectTiming } from '../../support/timing.ts';
 
 interface Page {

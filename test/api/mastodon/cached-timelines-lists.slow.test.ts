@@ -7,16 +7,13 @@ import { createShutdownStack } from '../../../src/node/shutdown-stack.ts';
 import { erase } from '../../../src/operations/erase/run.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
-import { joinWithApp } from '../../support/app-users.ts';
-import type { AppUser } from '../../support/app-users.ts';
+import { joinWithApp, type AppUser } from '../../support/app-users.ts';
 import { measureDatabaseCost } from '../../support/database-cost.ts';
 import { appAt } from '../../support/mastodon-app.ts';
 import { newApp } from '../../support/oauth-app.ts';
-import { startRemoteGateway } from '../../support/remote-gateway.ts';
-import type { RemoteGateway } from '../../support/remote-gateway.ts';
+import { startRemoteGateway, type RemoteGateway } from '../../support/remote-gateway.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 
 // Apps write through the gateway `first`. Its pages and those of `second` must match the pages of `uncached`, which reads only PostgreSQL.
 // Amy is the reader. She follows Bea and Cal, and has Bea and herself on a list. The tests build on each other.

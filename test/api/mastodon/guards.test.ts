@@ -2,12 +2,10 @@ import { once } from 'node:events';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { limits } from '../../../src/config/limits.ts';
-import { joinWithApp } from '../../support/app-users.ts';
-import type { AppUser } from '../../support/app-users.ts';
+import { joinWithApp, type AppUser } from '../../support/app-users.ts';
 import { gql, gqlResponse } from '../../support/graphql-client.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 import { appAt } from '../../support/mastodon-app.ts';
 
 let system: WholeSystem;

@@ -8,13 +8,11 @@ import { gql } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { password } from '../../support/lived-in/people.ts';
 import { appendAnnouncement } from '../../support/announcements.ts';
-import { appAt, requestLog } from '../../support/mastodon-app.ts';
-import type { App } from '../../support/mastodon-app.ts';
+import { appAt, requestLog, type App } from '../../support/mastodon-app.ts';
 import { schemaViolationsOf, hasSchema, templateOf } from '../../support/mastodon-schema.ts';
 import { download, formOf, sample } from '../../support/images.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 
 type User = App & { readonly id: string };
 

@@ -1,11 +1,9 @@
 import { createRestAPIClient } from 'masto';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
-import { joinWithApp } from '../../support/app-users.ts';
-import type { AppUser } from '../../support/app-users.ts';
+import { joinWithApp, type AppUser } from '../../support/app-users.ts';
 import type { AnyData } from '../../support/graphql-client.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 
 const v2 = '/api/v2/notifications';
 

@@ -4,11 +4,9 @@ import { WebSocket } from 'ws';
 import { limits } from '../../../src/config/limits.ts';
 import { register } from '../../support/graphql-client.ts';
 import { requestAsApp, newApp, untilSubscribed } from '../../support/oauth-app.ts';
-import { startPushService } from '../../support/push-service.ts';
-import type { PushService } from '../../support/push-service.ts';
+import { startPushService, type PushService } from '../../support/push-service.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 
 let system: WholeSystem;
 let service: PushService;

@@ -1,11 +1,9 @@
 import { beforeAll, expect, test } from 'vitest';
-import { signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
 import { sample } from '../../support/images.ts';
 import { eventually } from '../../support/wait-for.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
-import { axeViolations } from '../../support/windows.ts';
-import type { Window, Windows } from '../../support/windows.ts';
+import { axeViolations, type Window, type Windows } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
 const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });

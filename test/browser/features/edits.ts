@@ -1,10 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
-import { signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
 import { sample, upload } from '../../support/images.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
-import { axeViolations } from '../../support/windows.ts';
-import type { Window, Windows } from '../../support/windows.ts';
+import { axeViolations, type Window, type Windows } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
 export function edits(stage: () => Stage): void {

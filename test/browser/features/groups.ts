@@ -1,8 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
-import { signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
-import { axeViolations } from '../../support/windows.ts';
-import type { Window } from '../../support/windows.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
+import { axeViolations, type Window } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
 const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });

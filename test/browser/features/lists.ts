@@ -1,9 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
-import { signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
-import { axeViolations } from '../../support/windows.ts';
-import type { Window, Windows } from '../../support/windows.ts';
+import { axeViolations, type Window, type Windows } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
 export function lists(stage: () => Stage): void {

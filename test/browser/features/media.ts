@@ -3,8 +3,7 @@ import type { Locator } from 'playwright-core';
 import sharp from 'sharp';
 import { afterEach, beforeAll, expect, test } from 'vitest';
 import { gql, register } from '../../support/graphql-client.ts';
-import { axeViolations } from '../../support/windows.ts';
-import type { Window, Windows } from '../../support/windows.ts';
+import { axeViolations, type Window, type Windows } from '../../support/windows.ts';
 
 const addImages = /^Add images/;
 const phone = { viewport: { width: 390, height: 800 }, hasTouch: true, isMobile: true };

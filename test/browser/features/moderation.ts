@@ -3,8 +3,7 @@ import { gql } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { password } from '../../support/lived-in/people.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
-import { axeViolations } from '../../support/windows.ts';
-import type { Window, Windows } from '../../support/windows.ts';
+import { axeViolations, type Window, type Windows } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
 const hostile = `<img src=x onerror="alert('run')"> ${'W'.repeat(60)}`;

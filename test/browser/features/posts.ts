@@ -1,8 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { gql, register } from '../../support/graphql-client.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
-import { axeViolations } from '../../support/windows.ts';
-import type { Window, Windows } from '../../support/windows.ts';
+import { axeViolations, type Window, type Windows } from '../../support/windows.ts';
 import type { Stage } from './stage.ts';
 
 const pollOptions = { timeout: 20_000 };

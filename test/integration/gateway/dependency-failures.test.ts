@@ -3,8 +3,7 @@ import type { CommandReply } from '../../../src/actors/messages.ts';
 import { LogUnavailable } from '../../../src/events/event-log.ts';
 import { DatabaseUnavailable } from '../../../src/projections/postgres/database.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { startSystem } from './system.ts';
-import type { System } from './system.ts';
+import { startSystem, type System } from './system.ts';
 
 let system: System;
 let token: string;

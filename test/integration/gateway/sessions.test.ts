@@ -1,9 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { systemClock } from '../../../src/platform/clock.ts';
-import type { Clock } from '../../../src/platform/clock.ts';
-import { newLogId } from '../../../src/events/ids.ts';
-import type { UserId } from '../../../src/events/ids.ts';
+import { systemClock, type Clock } from '../../../src/platform/clock.ts';
+import { newLogId, type UserId } from '../../../src/events/ids.ts';
 import { createPostgresAttemptLimits, deleteOldAttempts } from '../../../src/gateway/attempts/attempt-limits-postgres.ts';
 import { closeRegistration, clearLockouts, openRegistration } from '../../../src/gateway/sessions/operator-locks.ts';
 import { createPostgresSessions } from '../../../src/gateway/sessions/sessions-postgres.ts';
@@ -16,8 +14,7 @@ import { stateMigrations, networkProjection } from '../../../src/network/tables.
 import { ensureLive } from '../../../src/projections/runner/checkpoints.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
-import { startTestPostgres } from '../../support/postgres.ts';
-import type { TestPostgres } from '../../support/postgres.ts';
+import { startTestPostgres, type TestPostgres } from '../../support/postgres.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { isRevoked } from '../../../src/network/identity/accounts/ended-sessions.ts';
 import { expectTiming } from '../../support/timing.ts';

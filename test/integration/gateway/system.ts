@@ -1,8 +1,7 @@
 import { createMemorySnapshots } from '../../../src/actors/snapshots/snapshots.ts';
 import { startActorHost } from '../../../src/actors/runtime/host.ts';
 import { beginRun } from '../../../src/actors/cluster/runs.ts';
-import { createCommandClient } from '../../../src/actors/command-client.ts';
-import type { CommandClient } from '../../../src/actors/command-client.ts';
+import { createCommandClient, type CommandClient } from '../../../src/actors/command-client.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
@@ -30,8 +29,7 @@ import { createPostgresSessions } from '../../../src/gateway/sessions/sessions-p
 import { MembersOnlyWatcher } from '../../../src/network/instance/members-only/watcher.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
-import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
-import type { CaughtUp } from '../../../src/projections/runner/caught-up.ts';
+import { createCaughtUp, type CaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import type { Database, Statement } from '../../../src/projections/postgres/database.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
 import { stateMigrations, projections } from '../../../src/network/tables.ts';

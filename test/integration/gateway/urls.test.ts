@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { startSystem } from './system.ts';
-import type { System } from './system.ts';
+import { startSystem, type System } from './system.ts';
 
 let system: System;
 let token: string;

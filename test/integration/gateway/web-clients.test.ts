@@ -2,11 +2,9 @@ import { createRequire } from 'node:module';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { Origins } from '../../../src/gateway/http/origins.ts';
-import { createGateway } from '../../../src/gateway/http/server.ts';
-import type { Gateway } from '../../../src/gateway/http/server.ts';
+import { createGateway, type Gateway } from '../../../src/gateway/http/server.ts';
 import { limits } from '../../../src/config/limits.ts';
-import { startSystem } from './system.ts';
-import type { System } from './system.ts';
+import { startSystem, type System } from './system.ts';
 import { networkApi } from '../../support/network-api.ts';
 import { networkRoutes } from '../../../src/api/routes.ts';
 

@@ -1,10 +1,8 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { createClient } from 'graphql-ws';
-import type { Client } from 'graphql-ws';
+import { createClient, type Client } from 'graphql-ws';
 import { WebSocket } from 'ws';
 import { systemClock } from '../../../src/platform/clock.ts';
-import type { UserId } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
 import type { NetworkServices } from '../../../src/network/model/context.ts';
 import { createErrorMask } from '../../../src/gateway/error-mask.ts';
@@ -15,12 +13,11 @@ import { attachWebSocket } from '../../../src/gateway/websocket/websocket.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import type { UserRow } from '../../../src/network/model/user-row.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
-import { userIdNumber, createWorld, postRow } from '../../network/feeds/timelines/subscriptions/world.ts';
-import type { World } from '../../network/feeds/timelines/subscriptions/world.ts';
+import { userIdNumber, createWorld, postRow, type World } from '../../network/feeds/timelines/subscriptions/world.ts';
 import { networkApi } from '../../support/network-api.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
 import { PushCounts } from '../../../src/gateway/live/push-counts.ts';
-import { userIdOf } from '../../../src/events/ids.ts';
+import { userIdOf, type UserId } from '../../../src/events/ids.ts';
 
 /** In-memory sessions. A user's token is `token-<id>`. */
 export function createFakeSessions() {

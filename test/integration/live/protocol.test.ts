@@ -5,8 +5,7 @@ import { Origins } from '../../../src/gateway/http/origins.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { DatabaseUnavailable } from '../../../src/projections/postgres/database.ts';
 import { userIdNumber } from '../../network/feeds/timelines/subscriptions/world.ts';
-import { startLiveGateway } from './live-gateway.ts';
-import type { LiveGateway } from './live-gateway.ts';
+import { startLiveGateway, type LiveGateway } from './live-gateway.ts';
 import { expectTiming } from '../../support/timing.ts';
 
 let gateway: LiveGateway;

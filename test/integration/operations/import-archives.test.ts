@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createFingerprinter, importedPostId } from '../../../src/import/authors.ts';
 import { type CommandId, userIdOf } from '../../../src/events/ids.ts';
-import { type Handle } from '../../../src/platform/handle.ts';
+import type { Handle } from '../../../src/platform/handle.ts';
 import {
   type Files,
   minute,

@@ -5,8 +5,7 @@ import type { Progress } from '../../../src/operations/jobs/context.ts';
 import type { ImportSummary } from '../../../src/import/import-network.ts';
 import { gql, register } from '../../support/graphql-client.ts';
 import { tempDir } from '../../support/temp-dir.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 
 let system: WholeSystem;
 beforeAll(async () => {

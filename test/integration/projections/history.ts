@@ -2,8 +2,7 @@ import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
-import { createWriter, handleOf, postIdOf, startTime } from './writer.ts';
-import type { Writer } from './writer.ts';
+import { createWriter, handleOf, postIdOf, startTime, type Writer } from './writer.ts';
 
 export const users = 8;
 const steps = 600;

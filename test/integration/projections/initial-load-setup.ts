@@ -1,8 +1,7 @@
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { systemClock as clock } from '../../../src/platform/clock.ts';
-import { silentLogger } from '../../../src/platform/logger.ts';
-import type { Logger } from '../../../src/platform/logger.ts';
+import { silentLogger, type Logger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { digestTable } from '../../../src/projections/replay/digest.ts';

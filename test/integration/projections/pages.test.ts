@@ -2,15 +2,13 @@ import { fc } from '../../support/fast-check.ts';
 import { describe, expect, it } from 'vitest';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
-import { comparePositions } from '../../../src/events/position.ts';
-import type { Position } from '../../../src/events/position.ts';
+import { comparePositions, type Position } from '../../../src/events/position.ts';
 import type { Page, PageRange } from '../../../src/projections/pages.ts';
 import type { PostRow } from '../../../src/network/model/post-row.ts';
 import type { RelatedUserRow } from '../../../src/network/graph/relationships/user-lists.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { usePostgres } from './setup.ts';
-import { createWriter, postIdOf } from './writer.ts';
-import type { Writer } from './writer.ts';
+import { createWriter, postIdOf, type Writer } from './writer.ts';
 import { sized } from '../../support/soak.ts';
 
 const postgres = usePostgres();

@@ -5,13 +5,11 @@ import type { EventLog } from '../../../src/events/event-log.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
-import { replay, rollback } from '../../../src/projections/replay/replay.ts';
-import type { ReplayOptions } from '../../../src/projections/replay/replay.ts';
+import { replay, rollback, type ReplayOptions } from '../../../src/projections/replay/replay.ts';
 import type { ReplayProgress } from '../../../src/projections/replay/progress.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { allProjections, usePostgres } from './setup.ts';
-import { createWriter, startTime } from './writer.ts';
-import type { Writer } from './writer.ts';
+import { createWriter, startTime, type Writer } from './writer.ts';
 import { sized } from '../../support/soak.ts';
 
 const postgres = usePostgres();

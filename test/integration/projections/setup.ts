@@ -6,18 +6,15 @@ import type { Position } from '../../../src/events/position.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
-import { createQueries } from '../../support/queries.ts';
+import { createQueries, type Queries } from '../../support/queries.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
 import { stateMigrations, networkProjection } from '../../../src/network/tables.ts';
 import type { Projection } from '../../../src/projections/projection.ts';
-import type { Queries } from '../../support/queries.ts';
-import { startProjection } from '../../../src/projections/runner/runner.ts';
-import type { RunningProjection } from '../../../src/projections/runner/runner.ts';
+import { startProjection, type RunningProjection } from '../../../src/projections/runner/runner.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
 import { searchProjection } from '../../../src/network/feeds/search/projection.ts';
-import { startTestPostgres } from '../../support/postgres.ts';
-import type { TestPostgres } from '../../support/postgres.ts';
+import { startTestPostgres, type TestPostgres } from '../../support/postgres.ts';
 
 export const allProjections = [networkProjection, statisticsProjection, searchProjection] as const;
 

@@ -2,17 +2,14 @@ import { fileURLToPath } from 'node:url';
 import { IdSet } from '../../../src/actors/id-set.ts';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import type { UserEvent } from '../../../src/events/event-types.ts';
-import { streamOwner } from '../../../src/events/ids.ts';
-import type { UserId } from '../../../src/events/ids.ts';
-import { decider } from '../../../src/network/commands.ts';
-import type { UserState } from '../../../src/network/commands.ts';
+import { streamOwner, type UserId } from '../../../src/events/ids.ts';
+import { decider, type UserState } from '../../../src/network/commands.ts';
 import { loadExtension } from '../../../src/network/extension/module/load.ts';
 import { createExtensionProjection } from '../../../src/network/extension/tables/projection.ts';
 import { projections } from '../../../src/network/tables.ts';
 import { inSchema } from '../../../src/projections/tables/table-sql.ts';
 import type { Database, Queryable } from '../../../src/projections/postgres/database.ts';
-import { tableSql } from '../../../src/projections/projection.ts';
-import type { Projection } from '../../../src/projections/projection.ts';
+import { tableSql, type Projection } from '../../../src/projections/projection.ts';
 
 /** The rows of every table, by `projection.table`. */
 export type Rows = Record<string, readonly Record<string, unknown>[]>;

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
-import { userStreamOf } from '../../../src/events/ids.ts';
-import type { CommandId } from '../../../src/events/ids.ts';
+import { userStreamOf, type CommandId } from '../../../src/events/ids.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import type { MessageId } from '../../../src/network/messaging/direct-messages/events.ts';
 import type { ReportId } from '../../../src/network/model/report-id.ts';

@@ -11,15 +11,12 @@ import { networkProjection } from '../../../src/network/tables.ts';
 import { redactDeleted } from '../../../src/operations/log-copy/forget.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
-import { tableSql } from '../../../src/projections/projection.ts';
-import type { SchemaName } from '../../../src/projections/projection.ts';
+import { tableSql, type SchemaName } from '../../../src/projections/projection.ts';
 import { inSchema } from '../../../src/projections/tables/table-sql.ts';
 import { postsOn } from '../../support/archives.ts';
-import { userClient, signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import { userClient, signUp, type UserClient } from '../../support/user-client.ts';
 import { download, upload } from '../../support/images.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 import { extractZip } from '../../support/zip.ts';
 
 let system: WholeSystem;

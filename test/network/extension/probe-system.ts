@@ -1,15 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, beforeEach } from 'vitest';
-import { silentLogger } from '../../../src/platform/logger.ts';
-import type { Logger } from '../../../src/platform/logger.ts';
+import { silentLogger, type Logger } from '../../../src/platform/logger.ts';
 import { gql, gqlResponse } from '../../support/graphql-client.ts';
 import { serverKey } from '../../support/server-api.ts';
 import { clientOf } from '../../support/system-client.ts';
-import { signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 import { probe } from './probe.ts';
 
 export const probePath = fileURLToPath(new URL('probe.ts', import.meta.url));

@@ -1,8 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { LogUnavailable } from '../../../src/events/event-log.ts';
-import type { EventLog } from '../../../src/events/event-log.ts';
+import { LogUnavailable, type EventLog } from '../../../src/events/event-log.ts';
 import { startStarling } from '../../../src/cli/embed.ts';
 import { compiledAfter } from '../../../src/gateway/graphql/compiled-operations.ts';
 import { loadExtension } from '../../../src/network/extension/module/load.ts';

@@ -1,18 +1,15 @@
 import { writeFile } from 'node:fs/promises';
 import { eventually } from '../../support/wait-for.ts';
-import { signUp } from '../../support/user-client.ts';
-import type { Json, ScriptedPeer, ScriptedUser } from '../../support/federation/scripted-peer.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { live } from '../../../src/network/model/live-schema.ts';
 import { isInactive } from '../../../src/network/visibility/accounts-sql.ts';
 import type { JobName } from '../../../src/operations/control/protocol.ts';
 import { relatedHandles } from '../../support/federation/reads.ts';
-import { startScriptedPeer } from '../../support/federation/scripted-peer.ts';
-import { startFederatedSystem } from '../../support/federation/system.ts';
-import type { FederatedSystem } from '../../support/federation/system.ts';
+import { startScriptedPeer, type Json, type ScriptedPeer, type ScriptedUser } from '../../support/federation/scripted-peer.ts';
+import { startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { tempDir } from '../../support/temp-dir.ts';
-import type { UserClient } from '../../support/user-client.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { quietJob } from '../../support/moderated-site.ts';
 

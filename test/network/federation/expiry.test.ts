@@ -9,14 +9,11 @@ import { erase } from '../../../src/operations/erase/run.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { exists } from '../../../src/platform/disk/exists.ts';
 import { arrivesAtHome, homePosts, readPost } from '../../support/federation/reads.ts';
-import { mentioning, startScriptedPeer } from '../../support/federation/scripted-peer.ts';
-import type { Json, ScriptedPeer, ScriptedUser } from '../../support/federation/scripted-peer.ts';
-import { startFederatedSystem } from '../../support/federation/system.ts';
-import type { FederatedSystem } from '../../support/federation/system.ts';
+import { mentioning, startScriptedPeer, type Json, type ScriptedPeer, type ScriptedUser } from '../../support/federation/scripted-peer.ts';
+import { startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { findMarkers, markerFor } from '../../support/find-markers.ts';
 import { sample } from '../../support/images.ts';
-import { signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
 
 let system: FederatedSystem, peer: ScriptedPeer;

@@ -2,8 +2,7 @@ import { expect, test } from 'vitest';
 import { messageTexts } from '../../support/federation/reads.ts';
 import type { Json } from '../../support/federation/scripted-peer.ts';
 import { useScriptedSite } from '../../support/federation/scripted-site.ts';
-import { signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
 
 const { system, peer, ada, ben, uriOf } = await useScriptedSite();
 const [cyd] = await signUp(system.origin, 'cyd');

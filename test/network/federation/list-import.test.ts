@@ -1,12 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
 import { relatedHandles } from '../../support/federation/reads.ts';
-import { startScriptedPeer } from '../../support/federation/scripted-peer.ts';
-import type { Json, ScriptedPeer } from '../../support/federation/scripted-peer.ts';
-import { startFederatedSystem } from '../../support/federation/system.ts';
-import type { FederatedSystem } from '../../support/federation/system.ts';
-import { signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import { startScriptedPeer, type Json, type ScriptedPeer } from '../../support/federation/scripted-peer.ts';
+import { startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { outbox, zipped } from '../../support/archives.ts';
 import { importClient } from '../../support/import-client.ts';

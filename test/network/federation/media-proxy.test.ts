@@ -4,13 +4,10 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
 import { findObject } from '../../../src/network/federation/objects/queries.ts';
 import { readPost } from '../../support/federation/reads.ts';
-import { mentioning, startScriptedPeer } from '../../support/federation/scripted-peer.ts';
-import type { Json, ScriptedPeer, ScriptedUser } from '../../support/federation/scripted-peer.ts';
-import { startFederatedSystem } from '../../support/federation/system.ts';
-import type { FederatedSystem } from '../../support/federation/system.ts';
+import { mentioning, startScriptedPeer, type Json, type ScriptedPeer, type ScriptedUser } from '../../support/federation/scripted-peer.ts';
+import { startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { sample } from '../../support/images.ts';
-import { signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
 
 let system: FederatedSystem;

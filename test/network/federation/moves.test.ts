@@ -1,12 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
 import { arrivesAtHome, relatedHandles } from '../../support/federation/reads.ts';
-import { startScriptedPeer } from '../../support/federation/scripted-peer.ts';
-import type { Json, ScriptedPeer, ScriptedUser } from '../../support/federation/scripted-peer.ts';
-import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
-import type { FederatedSystem } from '../../support/federation/system.ts';
-import { signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import { startScriptedPeer, type Json, type ScriptedPeer, type ScriptedUser } from '../../support/federation/scripted-peer.ts';
+import { freeOrigins, startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
 
 type Named = { readonly handle: string };
 

@@ -1,19 +1,15 @@
 import { once } from 'node:events';
-import { createServer, request as forward } from 'node:http';
-import type { IncomingMessage, ServerResponse } from 'node:http';
+import { createServer, request as forward, type IncomingMessage, type ServerResponse } from 'node:http';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { federationWarnings } from '../../../src/network/federation/peers/monitoring.ts';
 import { loadServerKey } from '../../../src/network/federation/server/identity.ts';
 import type { JobName } from '../../../src/operations/control/protocol.ts';
 import { checkSite } from '../../../src/operations/federation/check-site.ts';
 import type { Finding } from '../../../src/operations/federation/finding.ts';
-import { generateKeys, startScriptedPeer } from '../../support/federation/scripted-peer.ts';
-import type { ScriptedPeer } from '../../support/federation/scripted-peer.ts';
-import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
-import type { FederatedSystem } from '../../support/federation/system.ts';
+import { generateKeys, startScriptedPeer, type ScriptedPeer } from '../../support/federation/scripted-peer.ts';
+import { freeOrigins, startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { quietJob } from '../../support/moderated-site.ts';
-import { signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
 
 type Fault = (request: IncomingMessage, response: ServerResponse) => unknown;

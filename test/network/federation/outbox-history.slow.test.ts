@@ -5,16 +5,13 @@ import { runCommandLine } from '../../../src/cli/command-line.ts';
 import { postgresFolder } from '../../../src/platform/disk/data-directory.ts';
 import { outbox, postsOn, quiet, runImport, writeFiles } from '../../support/archives.ts';
 import { summarize } from '../../support/federation/deliveries.ts';
-import { startScriptedPeer } from '../../support/federation/scripted-peer.ts';
-import type { ScriptedPeer, ScriptedUser } from '../../support/federation/scripted-peer.ts';
-import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
-import type { FederatedSystem } from '../../support/federation/system.ts';
+import { startScriptedPeer, type ScriptedPeer, type ScriptedUser } from '../../support/federation/scripted-peer.ts';
+import { freeOrigins, startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { createFreshData, freshData } from '../../support/fresh-data.ts';
 import { importerFor } from '../../support/imported-history.ts';
 import { gql } from '../../support/graphql-client.ts';
 import { createTempDir } from '../../support/temp-dir.ts';
-import { signUp, userClient } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import { signUp, userClient, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
 
 // One site goes through everything that rereads or rewrites its history. The tests share it and must run in order.

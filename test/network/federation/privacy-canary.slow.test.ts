@@ -3,13 +3,16 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { live } from '../../../src/network/model/live-schema.ts';
 import { quiet } from '../../support/archives.ts';
 import { arrivesAtHome } from '../../support/federation/reads.ts';
-import { generateKeys, mentioning, startScriptedPeer } from '../../support/federation/scripted-peer.ts';
-import type { ScriptedPeer, ScriptedUser } from '../../support/federation/scripted-peer.ts';
-import { startFederatedSystem } from '../../support/federation/system.ts';
-import type { FederatedSystem } from '../../support/federation/system.ts';
+import {
+  generateKeys,
+  mentioning,
+  startScriptedPeer,
+  type ScriptedPeer,
+  type ScriptedUser,
+} from '../../support/federation/scripted-peer.ts';
+import { startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { upload } from '../../support/images.ts';
-import { signUp } from '../../support/user-client.ts';
-import type { CreatedPost, UserClient } from '../../support/user-client.ts';
+import { signUp, type CreatedPost, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { forgetRoutes, pathsOf, walk } from '../canary-walk.ts';
 

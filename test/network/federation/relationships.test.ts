@@ -1,11 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { arrivesAtHome, relatedHandles } from '../../support/federation/reads.ts';
-import { startScriptedPeer } from '../../support/federation/scripted-peer.ts';
-import type { Json, ScriptedPeer } from '../../support/federation/scripted-peer.ts';
-import { startFederatedSystem } from '../../support/federation/system.ts';
-import type { FederatedSystem } from '../../support/federation/system.ts';
-import { signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import { startScriptedPeer, type Json, type ScriptedPeer } from '../../support/federation/scripted-peer.ts';
+import { startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
 
 let system: FederatedSystem;
 let peer: ScriptedPeer;

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Json } from '../../support/federation/scripted-peer.ts';
 import { useScriptedSite } from '../../support/federation/scripted-site.ts';
-import { signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
 
 const { system, peer, other, ada, ben, uriOf } = await useScriptedSite();
 const [hermit] = await signUp(system.origin, 'hermit');

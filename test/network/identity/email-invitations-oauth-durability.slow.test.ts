@@ -16,14 +16,11 @@ import type { RunningProjection } from '../../../src/projections/runner/runner.t
 import { establishAddressesSql } from '../../support/email-addresses.ts';
 import { createFreshData } from '../../support/fresh-data.ts';
 import { newApp, requestAsApp } from '../../support/oauth-app.ts';
-import { startSmtpServer } from '../../support/smtp-server.ts';
-import type { SmtpServer } from '../../support/smtp-server.ts';
+import { startSmtpServer, type SmtpServer } from '../../support/smtp-server.ts';
 import { clientOf, input, password } from '../../support/system-client.ts';
-import { createTempDir } from '../../support/temp-dir.ts';
-import type { TempDir } from '../../support/temp-dir.ts';
+import { createTempDir, type TempDir } from '../../support/temp-dir.ts';
 import { readAll } from '../../support/whole-log.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 
 // The tests follow one site in order: normal use, interrupted writes, a restart with old rows, and the loss of its database.
 

@@ -4,12 +4,10 @@ import { applyRetention } from '../../../src/network/retention.ts';
 import { issueResetLink } from '../../../src/network/identity/password-reset/link.ts';
 import { gql, gqlResponse, register } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
-import { startSmtpServer } from '../../support/smtp-server.ts';
-import type { SmtpServer } from '../../support/smtp-server.ts';
+import { startSmtpServer, type SmtpServer } from '../../support/smtp-server.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { readAll } from '../../support/whole-log.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 import { establishAddressesSql } from '../../support/email-addresses.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
 

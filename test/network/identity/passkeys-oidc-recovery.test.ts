@@ -7,12 +7,9 @@ import { live } from '../../../src/network/model/live-schema.ts';
 import { passkeyDomainWarnings } from '../../../src/network/identity/passkeys/queries.ts';
 import { createAuthenticator } from '../../support/authenticator.ts';
 import { gql, gqlResponse, register } from '../../support/graphql-client.ts';
-import { startIdentityProvider } from '../../support/identity-provider.ts';
-import type { TestProvider } from '../../support/identity-provider.ts';
-import { startSmtpServer } from '../../support/smtp-server.ts';
-import type { SmtpServer } from '../../support/smtp-server.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { startIdentityProvider, type TestProvider } from '../../support/identity-provider.ts';
+import { startSmtpServer, type SmtpServer } from '../../support/smtp-server.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 import { establishAddressesSql } from '../../support/email-addresses.ts';
 
 const origin = 'https://social.test';

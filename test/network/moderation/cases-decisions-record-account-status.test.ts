@@ -11,12 +11,9 @@ import { gql, gqlResponse, register } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { password } from '../../support/lived-in/people.ts';
 import { download, postImages, upload } from '../../support/images.ts';
-import { startPushService } from '../../support/push-service.ts';
-import type { PushService } from '../../support/push-service.ts';
-import { startSmtpServer } from '../../support/smtp-server.ts';
-import type { SmtpServer } from '../../support/smtp-server.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { startPushService, type PushService } from '../../support/push-service.ts';
+import { startSmtpServer, type SmtpServer } from '../../support/smtp-server.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const tokens: Record<string, string> = {};

@@ -9,15 +9,12 @@ import { LiveFeed } from '../../../src/network/feeds/timelines/subscriptions/liv
 import { newPostId } from '../../../src/network/model/post-id.ts';
 import { createQueries } from '../../support/queries.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
-import { userClient, signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import { userClient, signUp, type UserClient } from '../../support/user-client.ts';
 import { download, upload } from '../../support/images.ts';
-import { startPushService } from '../../support/push-service.ts';
-import type { PushService } from '../../support/push-service.ts';
+import { startPushService, type PushService } from '../../support/push-service.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 import { extractZip } from '../../support/zip.ts';
 
 let system: WholeSystem;

@@ -1,8 +1,7 @@
 import type { LogId } from '../../../src/events/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { findPosts } from '../../../src/network/content/posts/queries.ts';
-import { homePage, profilePage, publicPage } from '../../../src/network/feeds/timelines/memory/pages.ts';
-import type { IndexedPage } from '../../../src/network/feeds/timelines/memory/pages.ts';
+import { homePage, profilePage, publicPage, type IndexedPage } from '../../../src/network/feeds/timelines/memory/pages.ts';
 import type { TimelineIndex } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
 import { createTimelineReads } from '../../../src/network/feeds/timelines/reads.ts';
 import type { LiveFeed, PostStream } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';

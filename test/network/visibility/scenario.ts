@@ -1,12 +1,10 @@
 import type { DomainEvent } from '../../../src/events/event-types.ts';
-import { userStreamOf } from '../../../src/events/ids.ts';
-import type { UserId } from '../../../src/events/ids.ts';
+import { userStreamOf, type UserId } from '../../../src/events/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
 import type { PostDetails } from '../../../src/network/content/posts/details.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import { extractEntities } from '../../../src/text/entities.ts';
-import { handleOf, postIdOf } from '../../integration/projections/writer.ts';
-import type { Writer } from '../../integration/projections/writer.ts';
+import { handleOf, postIdOf, type Writer } from '../../integration/projections/writer.ts';
 import type { Case, Role, Step } from './cases.ts';
 
 const roles: readonly Role[] = ['author', 'viewer', 'reposter', 'other'];

@@ -1,6 +1,5 @@
 import { beforeAll, expect, test, vi } from 'vitest';
-import { comparePositions } from '../../../src/events/position.ts';
-import type { Position } from '../../../src/events/position.ts';
+import { comparePositions, type Position } from '../../../src/events/position.ts';
 import { IndexedHydrationCache } from '../../../src/network/feeds/timelines/hydration/cache.ts';
 import { LogSubscriber } from '../../../src/network/feeds/timelines/log/subscriber.ts';
 import { loadTimelineIndex } from '../../../src/network/feeds/timelines/memory/load.ts';
@@ -11,11 +10,9 @@ import { systemClock } from '../../../src/platform/clock.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
-import { usePostgres } from '../../integration/projections/setup.ts';
-import type { Projected } from '../../integration/projections/setup.ts';
+import { usePostgres, type Projected } from '../../integration/projections/setup.ts';
 import { createWriter, startTime } from '../../integration/projections/writer.ts';
-import { cases } from './cases.ts';
-import type { Surface } from './cases.ts';
+import { cases, type Surface } from './cases.ts';
 import { subscribe, visibleInMemory, visibleInSql } from './read-paths.ts';
 import { Scenario } from './scenario.ts';
 

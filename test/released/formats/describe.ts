@@ -5,8 +5,7 @@ import { layOutTables, layoutVersion } from '../../../src/network/extension/tabl
 import { projections, stateMigrations } from '../../../src/network/tables.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
-import { tableSql } from '../../../src/projections/projection.ts';
-import type { TableSql } from '../../../src/projections/projection.ts';
+import { tableSql, type TableSql } from '../../../src/projections/projection.ts';
 import { readFieldTypes } from './field-types.ts';
 
 /** Everything that a version of Starling stores or sends to other nodes under a number or a name. */

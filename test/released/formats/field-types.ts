@@ -1,6 +1,5 @@
 import { resolve } from 'node:path';
-import { API, SymbolFlags, TypeFlags } from 'typescript/unstable/sync';
-import type { Checker, Type, TypeReference } from 'typescript/unstable/sync';
+import { API, SymbolFlags, TypeFlags, type Checker, type Type, type TypeReference } from 'typescript/unstable/sync';
 
 /**
  * Lists the fields of each event and command, by name. A field is a path and the values that it can have, such as

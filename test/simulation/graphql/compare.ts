@@ -1,5 +1,4 @@
-import { execute, parse, specifiedRules, validate } from 'graphql';
-import type { ExecutionResult, GraphQLError, GraphQLFormattedError } from 'graphql';
+import { execute, parse, specifiedRules, validate, type ExecutionResult, type GraphQLError, type GraphQLFormattedError } from 'graphql';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { createErrorMask } from '../../../src/gateway/error-mask.ts';
 import { createGateway } from '../../../src/gateway/http/server.ts';

@@ -9,8 +9,13 @@ import {
   isListType,
   isNonNullType,
   isObjectType,
+  type GraphQLArgument,
+  type GraphQLCompositeType,
+  type GraphQLField,
+  type GraphQLInputType,
+  type GraphQLNamedInputType,
+  type GraphQLSchema,
 } from 'graphql';
-import type { GraphQLArgument, GraphQLCompositeType, GraphQLField, GraphQLInputType, GraphQLNamedInputType, GraphQLSchema } from 'graphql';
 import { formatPosition } from '../../../src/events/position.ts';
 import type { Random } from '../../../src/platform/random.ts';
 import { oneOf } from '../../api/graphql/generate-operation.ts';

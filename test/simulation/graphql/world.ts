@@ -1,11 +1,18 @@
 import { crc32 } from 'node:zlib';
-import { getNullableType, isAbstractType, isEnumType, isListType, isObjectType } from 'graphql';
-import type { GraphQLObjectType, GraphQLOutputType, GraphQLSchema } from 'graphql';
+import {
+  getNullableType,
+  isAbstractType,
+  isEnumType,
+  isListType,
+  isObjectType,
+  type GraphQLObjectType,
+  type GraphQLOutputType,
+  type GraphQLSchema,
+} from 'graphql';
 import { apiError } from '../../../src/gateway/errors.ts';
 import { networkApi } from '../../support/network-api.ts';
 import { attachResolvers, createSchema } from '../../../src/gateway/graphql/schema.ts';
-import { seededRandom } from '../../../src/platform/random.ts';
-import type { Random } from '../../../src/platform/random.ts';
+import { seededRandom, type Random } from '../../../src/platform/random.ts';
 import { oneOf } from '../../api/graphql/generate-operation.ts';
 
 // Starling's schema with synthetic resolvers. A field's value depends only on the seed, its path and its arguments, so every executor gets

@@ -4,8 +4,7 @@ import type { JobContext } from '../../../src/operations/jobs/context.ts';
 import type { JobFailed } from '../../../src/operations/jobs/job-failed.ts';
 import type { ErasureStatus } from '../../../src/operations/status/erasure-status.ts';
 import { controlSocketOf } from '../../../src/platform/disk/data-directory.ts';
-import { endOrphans, runStarling, startStarling } from '../starling-process.ts';
-import type { Finished, StarlingOptions, StarlingProcess } from '../starling-process.ts';
+import { endOrphans, runStarling, startStarling, type Finished, type StarlingOptions, type StarlingProcess } from '../starling-process.ts';
 import { eventually } from '../wait-for.ts';
 
 /** A Starling process that can be restarted, and whose erasures can be interrupted. */

@@ -1,8 +1,7 @@
 import { expect } from 'vitest';
 import type { CommandRecord } from '../../../src/operations/verify/records.ts';
 import type { AnyData } from '../graphql-client.ts';
-import { createRetryingClient } from '../retrying-client.ts';
-import type { Acknowledged, CommandField, RetryingClient } from '../retrying-client.ts';
+import { createRetryingClient, type Acknowledged, type CommandField, type RetryingClient } from '../retrying-client.ts';
 import { eventually } from '../wait-for.ts';
 
 export interface Writer {

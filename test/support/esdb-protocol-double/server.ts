@@ -4,11 +4,9 @@ import type { SupportedMethods } from '@eventstore/db-client/generated/serverfea
 import type { Empty } from '@eventstore/db-client/generated/shared_pb.js';
 import type { AppendReq, AppendResp, ReadReq, ReadResp } from '@eventstore/db-client/generated/streams_pb.js';
 import { features, gossip, GossipService, grpc, ServerFeaturesService, StreamsService } from './generated.ts';
-import { appendHeader, appendResponse, proposedEvent, refusals } from './messages.ts';
-import type { Refusal } from './messages.ts';
+import { appendHeader, appendResponse, proposedEvent, refusals, type Refusal } from './messages.ts';
 import { handleRead } from './reading.ts';
-import { Store } from './store.ts';
-import type { ProposedEvent } from './store.ts';
+import { Store, type ProposedEvent } from './store.ts';
 
 /**
  * A fault to inject once an append has been fully received:

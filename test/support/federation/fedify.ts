@@ -4,8 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { once } from 'node:events';
 import { vi } from 'vitest';
 import { eventually } from '../wait-for.ts';
-import { fedify, runtime, vocab } from './fedify-library.ts';
-import type { FedifyObject } from './fedify-library.ts';
+import { fedify, runtime, vocab, type FedifyObject } from './fedify-library.ts';
 
 export type Fedify = Awaited<ReturnType<typeof startFedify>>;
 

@@ -1,8 +1,6 @@
 import { afterAll, afterEach } from 'vitest';
-import { signUp } from '../user-client.ts';
-import type { UserClient } from '../user-client.ts';
-import { startScriptedPeer } from './scripted-peer.ts';
-import type { Json, ScriptedUser } from './scripted-peer.ts';
+import { signUp, type UserClient } from '../user-client.ts';
+import { startScriptedPeer, type Json, type ScriptedUser } from './scripted-peer.ts';
 import { startFederatedSystem } from './system.ts';
 
 /** Starts a Starling with the users ada and ben, and two scripted peers, for all tests of a file. */

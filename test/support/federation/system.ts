@@ -2,8 +2,7 @@ import { positionParameter } from '../../../src/events/position.ts';
 import type { FederatingServices } from '../../../src/network/federation/server/services.ts';
 import { freePorts } from '../../../src/operations/cluster/free-ports.ts';
 import { eventually } from '../wait-for.ts';
-import { startWholeSystem } from '../whole-system.ts';
-import type { WholeSystem } from '../whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../whole-system.ts';
 
 export interface FederatedSystem extends WholeSystem {
   readonly origin: string;

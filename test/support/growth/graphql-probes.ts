@@ -1,6 +1,5 @@
 import { listShare } from './collections.ts';
-import { field, fieldPages } from './probe.ts';
-import type { Probe } from './probe.ts';
+import { field, fieldPages, type Probe } from './probe.ts';
 
 const user = 'id handle followerCount viewerFollows';
 const post = `id text likeCount replyCount viewerLikes author { ${user} }`;

@@ -1,5 +1,4 @@
-import { measureDatabaseCost, totalCost } from '../database-cost.ts';
-import type { DatabaseCost } from '../database-cost.ts';
+import { measureDatabaseCost, totalCost, type DatabaseCost } from '../database-cost.ts';
 import { createOwners, growCollections } from './collections.ts';
 import { graphqlProbes } from './graphql-probes.ts';
 import { mutationProbes } from './mutation-probes.ts';

@@ -1,5 +1,4 @@
-import { buildSchema, getNamedType, isObjectType } from 'graphql';
-import type { GraphQLField } from 'graphql';
+import { buildSchema, getNamedType, isObjectType, type GraphQLField } from 'graphql';
 import { readSchemaText } from '../../../src/api/graphql/schema-text.ts';
 import { endpoints as mastodonRoutes } from '../../../src/api/mastodon/endpoints/all.ts';
 import { endpoints as restRoutes } from '../../../src/api/rest/endpoints/all.ts';

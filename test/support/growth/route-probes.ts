@@ -1,6 +1,5 @@
 import { listShare } from './collections.ts';
-import { route, routePages } from './probe.ts';
-import type { Probe } from './probe.ts';
+import { route, routePages, type Probe } from './probe.ts';
 
 /** Returns a probe's name, user and path. `id` fills the route's parameter. */
 function request(name: string, user: string, id = ''): [string, string, string] {

@@ -2,8 +2,7 @@ import assert from 'node:assert/strict';
 import { readConfig } from '../../../src/config/config.ts';
 import { runNode } from '../../../src/operations/run-node.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
-import { gql } from '../graphql-client.ts';
-import type { AnyData } from '../graphql-client.ts';
+import { gql, type AnyData } from '../graphql-client.ts';
 import { schema } from './operations.ts';
 
 const serverKey = 'the-server-key-of-the-growth-test';

@@ -1,11 +1,9 @@
 import type { Command } from '../../../src/actors/decider.ts';
 import type { Clock } from '../../../src/platform/clock.ts';
-import { newPostId } from '../../../src/network/model/post-id.ts';
+import { newPostId, type PostId } from '../../../src/network/model/post-id.ts';
 import { newReportId } from '../../../src/network/model/report-id.ts';
-import { parseHandle, userIdOf } from '../../../src/events/ids.ts';
+import { parseHandle, userIdOf, type UserId } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
-import type { UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { Random } from '../../../src/platform/random.ts';
 import { statusChanges, languageGroups, blocksAndMutes } from './people.ts';
 

@@ -8,8 +8,7 @@ import { appAt } from '../mastodon-app.ts';
 import { runScripted, runStarling } from '../starling-process.ts';
 import { userClient } from '../user-client.ts';
 import { eventually } from '../wait-for.ts';
-import { markSite } from './mark-site.ts';
-import type { MarkedSite } from './mark-site.ts';
+import { markSite, type MarkedSite } from './mark-site.ts';
 import type { Client, Site } from './site.ts';
 
 /** Marks a new site, deletes content, erases it under load, and checks what has gone and what still works. */

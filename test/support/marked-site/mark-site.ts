@@ -3,13 +3,10 @@ import { gql } from '../graphql-client.ts';
 import { formOf, sample, upload } from '../images.ts';
 import { runScripted } from '../starling-process.ts';
 import { eventually } from '../wait-for.ts';
-import { Markers } from './markers.ts';
-import type { Fate } from './markers.ts';
+import { Markers, type Fate } from './markers.ts';
 import { findUnmarkedFields, readPersonalValues } from './personal-fields.ts';
-import { clientOf, password, toLiteral } from './site.ts';
-import type { Client, Site } from './site.ts';
-import { writers } from './user-content.ts';
-import type { MarkedUser } from './user-content.ts';
+import { clientOf, password, toLiteral, type Client, type Site } from './site.ts';
+import { writers, type MarkedUser } from './user-content.ts';
 import { markRemoteContent } from './remote-content.ts';
 import { noPassword } from '../../../src/network/identity/accounts/login-methods.ts';
 

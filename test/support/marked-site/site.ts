@@ -1,17 +1,13 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import { gql } from '../graphql-client.ts';
-import type { AnyData } from '../graphql-client.ts';
-import { startIdentityProvider } from '../identity-provider.ts';
+import { gql, type AnyData } from '../graphql-client.ts';
+import { startIdentityProvider, type TestProvider } from '../identity-provider.ts';
 import { startLinkedSite } from '../linked-site.ts';
-import type { TestProvider } from '../identity-provider.ts';
 import { serverKey } from '../server-api.ts';
-import { startSmtpServer } from '../smtp-server.ts';
-import type { SmtpServer } from '../smtp-server.ts';
+import { startSmtpServer, type SmtpServer } from '../smtp-server.ts';
 import { tempDir } from '../temp-dir.ts';
-import { startScriptedPeer } from '../federation/scripted-peer.ts';
-import type { ScriptedPeer } from '../federation/scripted-peer.ts';
+import { startScriptedPeer, type ScriptedPeer } from '../federation/scripted-peer.ts';
 
 export const password = 'correct horse battery';
 

@@ -2,8 +2,7 @@ import { expect } from 'vitest';
 import { createAuthenticator } from '../authenticator.ts';
 import { gqlAs, serverKey } from '../server-api.ts';
 import { eventually } from '../wait-for.ts';
-import { clientOf, password, toLiteral } from './site.ts';
-import type { Client, Site } from './site.ts';
+import { clientOf, password, toLiteral, type Client, type Site } from './site.ts';
 
 export interface MarkedUser extends Client {
   readonly handle: string;

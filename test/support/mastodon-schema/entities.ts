@@ -16,8 +16,8 @@ import {
   string,
   time,
   url,
+  type Type,
 } from './notation.ts';
-import type { Type } from './notation.ts';
 
 /** Gives each of several fields the same type. */
 const all = (type: Type, names: string): Record<string, Type> => Object.fromEntries(names.split(' ').map((name) => [name, type]));

@@ -1,6 +1,5 @@
 import * as entities from './entities.ts';
-import { boolean, integer, string } from './notation.ts';
-import type { Type } from './notation.ts';
+import { boolean, integer, string, type Type } from './notation.ts';
 
 const { account, status } = entities;
 

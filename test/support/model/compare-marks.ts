@@ -1,7 +1,5 @@
-import type { CompareContext } from './compare-rows.ts';
-import { rowsOf } from './compare-rows.ts';
-import { markTables } from './marks-model.ts';
-import type { MarksModel, MarkTable } from './marks-model.ts';
+import { rowsOf, type CompareContext } from './compare-rows.ts';
+import { markTables, type MarksModel, type MarkTable } from './marks-model.ts';
 
 /** Compares likes, reposts, bookmarks, hashtags, blocks and mutes with the model, row by row. */
 export async function compareMarks(comparing: CompareContext, marks: MarksModel): Promise<void> {

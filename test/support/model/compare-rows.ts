@@ -6,8 +6,7 @@ import type { Queryable } from '../../../src/projections/postgres/database.ts';
 import type { JobContext } from '../../../src/operations/jobs/context.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
 import type { NetworkModel } from './network-model.ts';
-import { digestOf, digestsOf } from './model-rows.ts';
-import type { ModelUser } from './model-rows.ts';
+import { digestOf, digestsOf, type ModelUser } from './model-rows.ts';
 
 // Compares the tables of the network with the model, row by row, in the order of their keys.
 

@@ -6,8 +6,7 @@ import { splitName, userWordsSql } from '../../../src/network/feeds/search/table
 import { authorWord } from '../../../src/network/feeds/search/terms.ts';
 import { textArray } from '../../../src/projections/postgres/database.ts';
 import { tokenizeForIndex } from '../../../src/text/search-words.ts';
-import type { CompareContext } from './compare-rows.ts';
-import { rowsOf } from './compare-rows.ts';
+import { rowsOf, type CompareContext } from './compare-rows.ts';
 
 /** The number of sampled words, for posts and for users. */
 const wordsCounted = 100;

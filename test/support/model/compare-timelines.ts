@@ -1,7 +1,6 @@
 import type { LogId, UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
-import { comparePositions, packPosition } from '../../../src/events/position.ts';
-import type { Position } from '../../../src/events/position.ts';
+import { comparePositions, packPosition, type Position } from '../../../src/events/position.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { readHomeTimeline } from '../../../src/network/feeds/timelines/home.ts';
 import type { PostRow } from '../../../src/network/model/post-row.ts';

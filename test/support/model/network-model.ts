@@ -1,16 +1,13 @@
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import type { UserEvent } from '../../../src/events/event-types.ts';
-import { userIdOf, streamOwner } from '../../../src/events/ids.ts';
+import { userIdOf, streamOwner, type UserId } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
-import type { UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import { packPosition } from '../../../src/events/position.ts';
 import { extractEntities } from '../../../src/text/entities.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';
-import { digestOf, digestsOf } from './model-rows.ts';
-import type { ModelPost, ModelUser, When } from './model-rows.ts';
-import { applyReport } from './reports.ts';
-import type { ReportModel } from './reports.ts';
+import { digestOf, digestsOf, type ModelPost, type ModelUser, type When } from './model-rows.ts';
+import { applyReport, type ReportModel } from './reports.ts';
 import { isErasureEvent } from '../../../src/network/instance/erasure/events.ts';
 
 // A reference model of users, follows and posts. It applies one event at a time, as simply as possible, whereas the real projection uses

@@ -1,6 +1,5 @@
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
-import { runsStream } from '../../../src/events/ids.ts';
-import type { RunId } from '../../../src/events/ids.ts';
+import { runsStream, type RunId } from '../../../src/events/ids.ts';
 import type { Queryable } from '../../../src/projections/postgres/database.ts';
 import { packEventPosition } from '../../../src/events/position.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';

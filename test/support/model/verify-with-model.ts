@@ -1,5 +1,4 @@
-import { createFindings } from '../../../src/operations/verify/findings.ts';
-import type { Fault } from '../../../src/operations/verify/findings.ts';
+import { createFindings, type Fault } from '../../../src/operations/verify/findings.ts';
 import { createLogWalk } from '../../../src/operations/verify/log-walk.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';

@@ -8,9 +8,8 @@ import { readPage } from '../../support/page-links.ts';
 import { download, formOf, sample, upload } from '../../support/images.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { eventually } from '../../support/wait-for.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 import { importClient } from '../../support/import-client.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
 
 // deploy/nginx.conf in a real nginx, changed only in its ports, its file paths and TLS.
 

@@ -1,14 +1,10 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { fedifySkipNote, isFedifyMissing, vocab } from '../../support/federation/fedify-library.ts';
-import type { FedifyObject } from '../../support/federation/fedify-library.ts';
-import { startFedify } from '../../support/federation/fedify.ts';
-import type { Fedify } from '../../support/federation/fedify.ts';
+import { fedifySkipNote, isFedifyMissing, vocab, type FedifyObject } from '../../support/federation/fedify-library.ts';
+import { startFedify, type Fedify } from '../../support/federation/fedify.ts';
 import { relatedHandles, messageTexts, readPost, repliesTo, arrivesAtHome } from '../../support/federation/reads.ts';
-import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
-import type { FederatedSystem } from '../../support/federation/system.ts';
+import { freeOrigins, startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { upload, download } from '../../support/images.ts';
-import { signUp } from '../../support/user-client.ts';
-import type { UserClient, CreatedPost } from '../../support/user-client.ts';
+import { signUp, type UserClient, type CreatedPost } from '../../support/user-client.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
 
 let system: FederatedSystem;

@@ -1,11 +1,8 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { relatedHandles } from '../../support/federation/reads.ts';
-import { startScriptedPeer } from '../../support/federation/scripted-peer.ts';
-import type { ScriptedPeer } from '../../support/federation/scripted-peer.ts';
-import { hasSnac, startSnac } from '../../support/federation/snac.ts';
-import type { Snac } from '../../support/federation/snac.ts';
-import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
-import type { FederatedSystem } from '../../support/federation/system.ts';
+import { startScriptedPeer, type ScriptedPeer } from '../../support/federation/scripted-peer.ts';
+import { hasSnac, startSnac, type Snac } from '../../support/federation/snac.ts';
+import { freeOrigins, startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { signUp } from '../../support/user-client.ts';
 
 /** snac2 works through its queues every few seconds. */

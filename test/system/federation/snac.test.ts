@@ -1,12 +1,9 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { relatedHandles, messageTexts, notificationKinds, readPost, repliesTo, arrivesAtHome } from '../../support/federation/reads.ts';
-import { hasSnac, startSnac } from '../../support/federation/snac.ts';
-import type { Snac } from '../../support/federation/snac.ts';
-import { freeOrigins, startFederatedSystem } from '../../support/federation/system.ts';
-import type { FederatedSystem } from '../../support/federation/system.ts';
+import { hasSnac, startSnac, type Snac } from '../../support/federation/snac.ts';
+import { freeOrigins, startFederatedSystem, type FederatedSystem } from '../../support/federation/system.ts';
 import { download, upload } from '../../support/images.ts';
-import { signUp } from '../../support/user-client.ts';
-import type { UserClient } from '../../support/user-client.ts';
+import { signUp, type UserClient } from '../../support/user-client.ts';
 
 /** snac2 works through its queues every few seconds. */
 const patiently = { timeout: 40_000, interval: 200 };

@@ -7,8 +7,7 @@ import { codeBlocksOf, findExample, runShell } from '../../support/code-blocks.t
 import { gql, register } from '../../support/graphql-client.ts';
 import { findPages, readPage } from '../../support/page-links.ts';
 import { tempDir } from '../../support/temp-dir.ts';
-import { startWholeSystem } from '../../support/whole-system.ts';
-import type { WholeSystem } from '../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 
 const schema = buildSchema(readSchemaText());
 const operations = findPages('docs/building').flatMap((page) =>

@@ -2,8 +2,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { silentLogger } from '../../../src/platform/logger.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
-import { startPostgresWithTls } from '../../support/postgres-with-tls.ts';
-import type { PostgresWithTls } from '../../support/postgres-with-tls.ts';
+import { startPostgresWithTls, type PostgresWithTls } from '../../support/postgres-with-tls.ts';
 import { eventually } from '../../support/wait-for.ts';
 
 const password = 'p@ss/w:o?r#d%';

@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { live } from '../../../src/network/model/live-schema.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
-import type { Logger } from '../../../src/platform/logger.ts';
-import { silentLogger } from '../../../src/platform/logger.ts';
+import { silentLogger, type Logger } from '../../../src/platform/logger.ts';
 import { createReadiness } from '../../../src/node/readiness.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';

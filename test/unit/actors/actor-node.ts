@@ -1,14 +1,11 @@
 import { onTestFinished } from 'vitest';
 import type { Command } from '../../../src/actors/decider.ts';
-import type { CommandReply } from '../../../src/actors/messages.ts';
 import type { Deadline } from '../../../src/actors/deadline.ts';
-import { commandMessage } from '../../../src/actors/messages.ts';
-import { startActorHost } from '../../../src/actors/runtime/host.ts';
-import type { ActorHostLimits } from '../../../src/actors/runtime/host.ts';
+import { commandMessage, type CommandReply } from '../../../src/actors/messages.ts';
+import { startActorHost, type ActorHostLimits } from '../../../src/actors/runtime/host.ts';
 import { createMemorySnapshots } from '../../../src/actors/snapshots/snapshots.ts';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
-import { newCommandId, parseHandle, userIdOf, userStreamOf } from '../../../src/events/ids.ts';
-import type { CommandId, UserId } from '../../../src/events/ids.ts';
+import { newCommandId, parseHandle, userIdOf, userStreamOf, type CommandId, type UserId } from '../../../src/events/ids.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import type { Logger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';

@@ -1,11 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { hashCommandId } from '../../../src/actors/runtime/recent-commands.ts';
-import { AppendOutcomeUnknown, LogUnavailable } from '../../../src/events/event-log.ts';
-import type { EventLog } from '../../../src/events/event-log.ts';
+import { AppendOutcomeUnknown, LogUnavailable, type EventLog } from '../../../src/events/event-log.ts';
 import { newPostId } from '../../../src/network/model/post-id.ts';
 import { eventTypes } from '../../../src/network/events.ts';
-import { userStreamOf } from '../../../src/events/ids.ts';
-import type { CommandId } from '../../../src/events/ids.ts';
+import { userStreamOf, type CommandId } from '../../../src/events/ids.ts';
 import { lastPositionOf } from '../../../src/events/position.ts';
 import { createGate, startNode } from './actor-node.ts';
 import { bob, deadlineIn } from '../../support/given.ts';

@@ -1,10 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import type { CommandRequest } from '../../../src/actors/command-attempt.ts';
-import type { CommandReply, CommandEnvelope } from '../../../src/actors/messages.ts';
-import { replyMessage, newestFormat, readCommandMessage, refusalMessage } from '../../../src/actors/messages.ts';
+import {
+  replyMessage,
+  newestFormat,
+  readCommandMessage,
+  refusalMessage,
+  type CommandReply,
+  type CommandEnvelope,
+} from '../../../src/actors/messages.ts';
 import { commandDriftMs } from '../../../src/actors/deadline.ts';
 import type { Command } from '../../../src/actors/decider.ts';
-import { CommandRefused } from '../../../src/actors/command-attempt.ts';
+import { CommandRefused, type CommandRequest } from '../../../src/actors/command-attempt.ts';
 import {
   commandBackoffMsMax,
   commandBackoffMsMin,
@@ -16,8 +21,14 @@ import type { CommandId } from '../../../src/events/ids.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
-import { MessageTooLarge, NoResponders, RequestTimeout, TransportClosed } from '../../../src/transport/transport.ts';
-import type { Message, Transport } from '../../../src/transport/transport.ts';
+import {
+  MessageTooLarge,
+  NoResponders,
+  RequestTimeout,
+  TransportClosed,
+  type Message,
+  type Transport,
+} from '../../../src/transport/transport.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 import { fixedMembership } from '../../support/fixed-membership.ts';
 import { ann, bob, post1 } from '../../support/given.ts';

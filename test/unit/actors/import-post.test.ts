@@ -3,8 +3,7 @@ import { generationOf } from '../../../src/events/codec.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import type { ImportPost } from '../../../src/network/content/posts/commands.ts';
-import { postEvents } from '../../../src/network/content/posts/events.ts';
-import type { PostCreated } from '../../../src/network/content/posts/events.ts';
+import { postEvents, type PostCreated } from '../../../src/network/content/posts/events.ts';
 import { annRegistered, bob, given, post1, post2 } from '../../support/given.ts';
 
 const command: ImportPost = { type: 'ImportPost', postId: post1, text: 'old', history: { editedAt: 5, parentUnavailable: true } };

@@ -1,6 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { heartbeatMessage } from '../../../src/actors/cluster/heartbeat.ts';
-import type { Generations, Heartbeat } from '../../../src/actors/cluster/heartbeat.ts';
+import { heartbeatMessage, type Generations, type Heartbeat } from '../../../src/actors/cluster/heartbeat.ts';
 import { checkVersion, NodeOutdated } from '../../../src/actors/cluster/check-version.ts';
 import { startMembership, heartbeatMs } from '../../../src/actors/cluster/membership.ts';
 import { oldestSupported } from '../../../src/actors/cluster/oldest-supported.ts';

@@ -1,10 +1,8 @@
 import { expect, test } from 'vitest';
 import { beginRun, endRun } from '../../../src/actors/cluster/runs.ts';
 import { joinRun, runRetryMs } from '../../../src/actors/cluster/join-run.ts';
-import { AppendOutcomeUnknown, LogUnavailable } from '../../../src/events/event-log.ts';
-import type { EventLog } from '../../../src/events/event-log.ts';
-import { runsStream, userStreamOf } from '../../../src/events/ids.ts';
-import type { RunId } from '../../../src/events/ids.ts';
+import { AppendOutcomeUnknown, LogUnavailable, type EventLog } from '../../../src/events/event-log.ts';
+import { runsStream, userStreamOf, type RunId } from '../../../src/events/ids.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { seededRandom } from '../../../src/platform/random.ts';

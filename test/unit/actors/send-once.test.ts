@@ -1,15 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { commandDriftMs } from '../../../src/actors/deadline.ts';
-import { readCommandMessage } from '../../../src/actors/messages.ts';
-import type { CommandReply, CommandEnvelope } from '../../../src/actors/messages.ts';
-import type { Deadline } from '../../../src/actors/deadline.ts';
+import { commandDriftMs, type Deadline } from '../../../src/actors/deadline.ts';
+import { readCommandMessage, type CommandReply, type CommandEnvelope } from '../../../src/actors/messages.ts';
 import { createSendOnce, suspectMs } from '../../../src/actors/command-attempt.ts';
 import type { Peer } from '../../../src/actors/cluster/members.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
-import { NoResponders } from '../../../src/transport/transport.ts';
+import { NoResponders, type Message, type Transport } from '../../../src/transport/transport.ts';
 import { shardOf } from '../../../src/transport/subjects.ts';
-import type { Message, Transport } from '../../../src/transport/transport.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 import { fixedMembership } from '../../support/fixed-membership.ts';
 import { ann, bob } from '../../support/given.ts';

@@ -1,10 +1,15 @@
 import { fc } from '../../support/fast-check.ts';
 import { describe, expect, test } from 'vitest';
-import { replyMessage, commandMessage, newestFormat, readReplyMessage, readCommandMessage } from '../../../src/actors/messages.ts';
+import {
+  replyMessage,
+  commandMessage,
+  newestFormat,
+  readReplyMessage,
+  readCommandMessage,
+  type CommandReply,
+} from '../../../src/actors/messages.ts';
 import { oldestSupported } from '../../../src/actors/cluster/oldest-supported.ts';
-import type { Command } from '../../../src/actors/decider.ts';
-import type { CommandReply } from '../../../src/actors/messages.ts';
-import { fingerprintOf, isStorable } from '../../../src/actors/decider.ts';
+import { fingerprintOf, isStorable, type Command } from '../../../src/actors/decider.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { ann, bob, post1, post2, registerAnn } from '../../support/given.ts';

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { CommandSpec } from '../../../src/cli/terminal/arguments.ts';
 import { UsageError } from '../../../src/config/usage-error.ts';
-import { helpText, parseArguments, unknownVariableText } from '../../../src/cli/terminal/arguments.ts';
+import { helpText, parseArguments, unknownVariableText, type CommandSpec } from '../../../src/cli/terminal/arguments.ts';
 
 const spec: CommandSpec = {
   name: 'fly',

@@ -9,8 +9,7 @@ import { NotRunning, requestJob } from '../../../src/operations/control/client.t
 import type { Progress } from '../../../src/operations/jobs/context.ts';
 import { JobFailed } from '../../../src/operations/jobs/job-failed.ts';
 import { jobNames } from '../../../src/operations/control/protocol.ts';
-import type { RunJob } from '../../../src/operations/control/server.ts';
-import { controlConnectionsMax, controlRequestBytesMax, serveControl } from '../../../src/operations/control/server.ts';
+import { controlConnectionsMax, controlRequestBytesMax, serveControl, type RunJob } from '../../../src/operations/control/server.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { eventually } from '../../support/wait-for.ts';

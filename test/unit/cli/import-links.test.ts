@@ -5,8 +5,7 @@ import { describe, expect, it } from 'vitest';
 import type { CommandClient } from '../../../src/actors/command-client.ts';
 import type { Command } from '../../../src/actors/decider.ts';
 import { importNetwork } from '../../../src/import/import-network.ts';
-import type { UserId } from '../../../src/events/ids.ts';
-import { parseHandle, userIdOf } from '../../../src/events/ids.ts';
+import { parseHandle, userIdOf, type UserId } from '../../../src/events/ids.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 

@@ -1,5 +1,4 @@
-import { createServer } from 'node:net';
-import type { AddressInfo, Socket } from 'node:net';
+import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { subscribeToHome } from '../../../src/operations/load/subscription.ts';
 import { systemClock } from '../../../src/platform/clock.ts';

@@ -6,8 +6,9 @@ import {
   natsHealthPollMs,
   natsLeaderlessPolls,
   superviseNatsHealth,
+  type MetaCluster,
+  type NatsHealth,
 } from '../../../src/operations/cluster/nats-health.ts';
-import type { MetaCluster, NatsHealth } from '../../../src/operations/cluster/nats-health.ts';
 import { configureNatsServers, countNatsServers } from '../../../src/operations/cluster/nats-servers.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 import { tempDir } from '../../support/temp-dir.ts';

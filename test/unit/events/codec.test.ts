@@ -1,9 +1,8 @@
 import { fc } from '../../support/fast-check.ts';
 import { describe, expect, it, test } from 'vitest';
 import { decodeCommit, encodeCommit } from '../../../src/events/codec.ts';
-import { LogCorrupt } from '../../../src/events/event-log.ts';
+import { LogCorrupt, type RecordedCommit } from '../../../src/events/event-log.ts';
 import type { ListId } from '../../../src/network/feeds/lists/events.ts';
-import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import { extensionStream } from '../../../src/network/extension/rule/events.ts';
 import { registrationStream } from '../../../src/network/identity/registration/events.ts';
 import { webhookStream } from '../../../src/network/reporting/webhooks/events.ts';

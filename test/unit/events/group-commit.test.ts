@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { AppendOutcomeUnknown, LogUnavailable, WrongExpectedVersion } from '../../../src/events/event-log.ts';
-import type { NewCommit, StreamHead } from '../../../src/events/event-log.ts';
+import {
+  AppendOutcomeUnknown,
+  LogUnavailable,
+  WrongExpectedVersion,
+  type NewCommit,
+  type StreamHead,
+} from '../../../src/events/event-log.ts';
 import { appendsPerGroupMax } from '../../../src/events/lmdb/append-queue.ts';
 import { createGroupCommit } from '../../../src/events/lmdb/group-commit.ts';
 import type { EncodedCommit } from '../../../src/events/lmdb/format.ts';

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { WrongExpectedVersion } from '../../../src/events/event-log.ts';
 import type { LogId, StreamName } from '../../../src/events/ids.ts';
-import { JetStreamError } from '../../../src/events/jetstream/api.ts';
-import type { JetStreamApi } from '../../../src/events/jetstream/api.ts';
+import { JetStreamError, type JetStreamApi } from '../../../src/events/jetstream/api.ts';
 import { createAppend } from '../../../src/events/jetstream/append.ts';
 import type { KnownCommits } from '../../../src/events/jetstream/known-commits.ts';
 import { eventTypes } from '../../../src/network/events.ts';

@@ -2,8 +2,7 @@ import { expect, test } from 'vitest';
 import { LogUnavailable } from '../../../src/events/event-log.ts';
 import type { StreamInfo } from '../../../src/events/jetstream/api.ts';
 import { createLeadership, unresponsiveReplicas } from '../../../src/events/jetstream/leadership.ts';
-import { silentLogger } from '../../../src/platform/logger.ts';
-import type { Logger } from '../../../src/platform/logger.ts';
+import { silentLogger, type Logger } from '../../../src/platform/logger.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
 /** A fake leader whose replicas were last active at these times. Undefined means never. */

@@ -1,7 +1,6 @@
 import { fc } from '../../support/fast-check.ts';
 import { describe, expect, it } from 'vitest';
-import { parseLogId } from '../../../src/events/ids.ts';
-import type { LogId } from '../../../src/events/ids.ts';
+import { parseLogId, type LogId } from '../../../src/events/ids.ts';
 import {
   comparePositions,
   formatPosition,
@@ -9,8 +8,8 @@ import {
   parsePosition,
   packPosition,
   unpackPosition,
+  type Position,
 } from '../../../src/events/position.ts';
-import type { Position } from '../../../src/events/position.ts';
 import { limits } from '../../../src/config/limits.ts';
 
 const positions: fc.Arbitrary<Position> = fc.record({

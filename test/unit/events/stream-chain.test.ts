@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { LogCorrupt } from '../../../src/events/event-log.ts';
+import { LogCorrupt, type RecordedCommit } from '../../../src/events/event-log.ts';
 import { createChainCheck } from '../../../src/events/stream-chain.ts';
-import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import type { StreamName } from '../../../src/events/ids.ts';
 
 const stream = 'user-a' as StreamName;

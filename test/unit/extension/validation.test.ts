@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readSchemaText } from '../../../src/api/graphql/schema-text.ts';
 import { loadExtension } from '../../../src/network/extension/module/load.ts';
-import { systemClock } from '../../../src/platform/clock.ts';
-import type { Clock } from '../../../src/platform/clock.ts';
+import { systemClock, type Clock } from '../../../src/platform/clock.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 const moduleWith = (properties: string): string => `export default { apiVersion: 1, name: 'shop', version: 1, ${properties} };`;

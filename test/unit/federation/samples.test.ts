@@ -2,13 +2,11 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { decider } from '../../../src/network/commands.ts';
 import { isPostDetails } from '../../../src/network/content/posts/details.ts';
-import { documentOf, parseDocument } from '../../../src/network/federation/protocol/document.ts';
-import type { Document } from '../../../src/network/federation/protocol/document.ts';
+import { documentOf, parseDocument, type Document } from '../../../src/network/federation/protocol/document.ts';
 import { readActor } from '../../../src/network/federation/vocabulary/actor.ts';
 import { readAuthor, readNote } from '../../../src/network/federation/vocabulary/note.ts';
 import { endlessPollTime } from '../../../src/network/model/poll.ts';
-import { outsideSamples } from '../../support/federation/outside-samples.ts';
-import type { SampleSet } from '../../support/federation/outside-samples.ts';
+import { outsideSamples, type SampleSet } from '../../support/federation/outside-samples.ts';
 import { readRecordings } from '../../support/federation/recordings.ts';
 
 // test/samples/README.md says where the documents come from, and what is peculiar about them.

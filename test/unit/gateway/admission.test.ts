@@ -1,12 +1,10 @@
 import { once } from 'node:events';
 import { IncomingMessage, ServerResponse, createServer } from 'node:http';
-import { Socket, connect } from 'node:net';
-import type { AddressInfo } from 'node:net';
+import { Socket, connect, type AddressInfo } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { fastify } from 'fastify';
 import { expect, test } from 'vitest';
-import { systemClock } from '../../../src/platform/clock.ts';
-import type { Clock } from '../../../src/platform/clock.ts';
+import { systemClock, type Clock } from '../../../src/platform/clock.ts';
 import type { GatewayServices } from '../../../src/gateway/context.ts';
 import { Admission } from '../../../src/gateway/http/admission.ts';
 import { guardRequests } from '../../../src/gateway/http/guards.ts';

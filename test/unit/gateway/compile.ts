@@ -1,5 +1,4 @@
-import { getOperationAST, parse } from 'graphql';
-import type { GraphQLSchema } from 'graphql';
+import { getOperationAST, parse, type GraphQLSchema } from 'graphql';
 import { CompiledOperations, compiledAfter } from '../../../src/gateway/graphql/compiled-operations.ts';
 
 /** Returns a function that executes the query through its compiled plan. */

@@ -1,10 +1,8 @@
 import { fc } from '../../support/fast-check.ts';
 import { describe, expect, test } from 'vitest';
 import type { LogId, UserId } from '../../../src/events/ids.ts';
-import { packPosition } from '../../../src/events/position.ts';
-import type { Position } from '../../../src/events/position.ts';
-import { formatCursor, parseCursor } from '../../../src/gateway/cursors.ts';
-import type { CursorKind } from '../../../src/gateway/cursors.ts';
+import { packPosition, type Position } from '../../../src/events/position.ts';
+import { formatCursor, parseCursor, type CursorKind } from '../../../src/gateway/cursors.ts';
 
 const logId = '0b1f3a52-7c7e-4d7a-9a5b-0f3a1c2d4e5f' as LogId;
 const otherLog = '1b1f3a52-7c7e-4d7a-9a5b-0f3a1c2d4e5f' as LogId;

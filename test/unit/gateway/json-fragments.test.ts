@@ -1,5 +1,4 @@
-import { graphql } from 'graphql';
-import type { GraphQLScalarType } from 'graphql';
+import { graphql, type GraphQLScalarType } from 'graphql';
 import { expect, test, vi } from 'vitest';
 import { toBuffer } from '../../../src/gateway/graphql/compiled-operations.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';

@@ -1,5 +1,4 @@
-import { GraphQLInt, buildSchema, getNamedType, getNullableType, isListType, isObjectType } from 'graphql';
-import type { GraphQLNamedType } from 'graphql';
+import { GraphQLInt, buildSchema, getNamedType, getNullableType, isListType, isObjectType, type GraphQLNamedType } from 'graphql';
 import { expect, test } from 'vitest';
 import { assumedSizeOf } from '../../../src/gateway/graphql/measure.ts';
 import { readSchemaText } from '../../../src/api/graphql/schema-text.ts';

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import { PushCounts } from '../../../src/gateway/live/push-counts.ts';
-import { Throughput } from '../../../src/gateway/live/throughput.ts';
-import type { ThroughputSample, ThroughputStream } from '../../../src/gateway/live/throughput.ts';
+import { Throughput, type ThroughputSample, type ThroughputStream } from '../../../src/gateway/live/throughput.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 

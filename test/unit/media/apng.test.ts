@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { composeApng, parseApng } from '../../../src/media/apng.ts';
-import type { ApngFrame } from '../../../src/media/apng.ts';
+import { composeApng, parseApng, type ApngFrame } from '../../../src/media/apng.ts';
 import { sample } from '../../support/images.ts';
 
 const [red, blue, halfBlue, purple, clear] = ['ff0000ff', '0000ffff', '0000ff80', '7f0080ff', '00000000'];

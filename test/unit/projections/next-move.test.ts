@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { projections } from '../../../src/network/tables.ts';
-import { chooseNextMove } from '../../../src/projections/balancing/next-move.ts';
-import type { Move, Placement } from '../../../src/projections/balancing/next-move.ts';
+import { chooseNextMove, type Move, type Placement } from '../../../src/projections/balancing/next-move.ts';
 import { fc } from '../../support/fast-check.ts';
 
 const nodes = ['a', 'b', 'c', 'd', 'e'];

@@ -5,8 +5,7 @@ import type { UserId } from '../../../src/events/ids.ts';
 import { follows } from '../../../src/network/graph/follows/table.ts';
 import { posts } from '../../../src/network/content/posts/tables.ts';
 import { createRowFold } from '../../../src/projections/tables/row-fold.ts';
-import { table } from '../../../src/projections/tables/table.ts';
-import type { Table } from '../../../src/projections/tables/table.ts';
+import { table, type Table } from '../../../src/projections/tables/table.ts';
 
 const ann = '00000000-0000-5000-8000-00000000000a' as UserId;
 const bob = '00000000-0000-5000-8000-00000000000b' as UserId;

@@ -1,7 +1,13 @@
 import { expect, it } from 'vitest';
 import { createLocalTransport } from '../../../src/transport/local-transport.ts';
-import { NoResponders, RequestTimeout, TransportClosed, requestsRunningMax, transportDrainMs } from '../../../src/transport/transport.ts';
-import type { Message } from '../../../src/transport/transport.ts';
+import {
+  NoResponders,
+  RequestTimeout,
+  TransportClosed,
+  requestsRunningMax,
+  transportDrainMs,
+  type Message,
+} from '../../../src/transport/transport.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
 const message = (body: unknown): Message => ({ type: 'ask', format: 1, body });

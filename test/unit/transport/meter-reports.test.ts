@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { createLocalTransport } from '../../../src/transport/local-transport.ts';
-import { startMeters, subscribeMeters } from '../../../src/meters/meter-reports.ts';
-import type { MeterReport } from '../../../src/meters/meter-reports.ts';
+import { startMeters, subscribeMeters, type MeterReport } from '../../../src/meters/meter-reports.ts';
 import { metersSubject } from '../../../src/transport/subjects.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildRows } from '../../../web/site/feeds/timelines/rows.ts';
-import type { Entry } from '../../../web/site/feeds/timelines/rows.ts';
+import { buildRows, type Entry } from '../../../web/site/feeds/timelines/rows.ts';
 
 const ada = { handle: 'ada', name: 'Ada' };
 const bob = { handle: 'bob', name: 'Bob' };

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { areas, importCycles } from '../../support/import-order.ts';
-import { importsOf, sourceFiles } from '../../support/source-files.ts';
-import type { SourceFile } from '../../support/source-files.ts';
+import { importsOf, sourceFiles, type SourceFile } from '../../support/source-files.ts';
 
 const featureAreas = areas.slice(areas.indexOf('instance'));
 const site = ['navigation', 'model', 'components', ...featureAreas, 'app', 'main.tsx'].map((name) => `site/${name}`);

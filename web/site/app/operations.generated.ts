@@ -1,13 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../base/operation.ts';
-import type { Post } from '../model/fragments.generated.ts';
-import type { Profile } from '../model/fragments.generated.ts';
-import { mediaFragment } from '../model/fragments.generated.ts';
-import { postContentFragment } from '../model/fragments.generated.ts';
-import { postFragment } from '../model/fragments.generated.ts';
-import { profileFragment } from '../model/fragments.generated.ts';
-import { remoteOriginFragment } from '../model/fragments.generated.ts';
-import { userFragment } from '../model/fragments.generated.ts';
+import { mediaFragment, postContentFragment, postFragment, profileFragment, remoteOriginFragment, type Post, type Profile, userFragment } from '../model/fragments.generated.ts';
 
 export type Joining = 'APPROVAL' | 'CLOSED' | 'INVITED' | 'OPEN';
 

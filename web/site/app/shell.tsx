@@ -1,8 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { siteUrl } from '../../base/urls.ts';
 import { t } from '../../base/texts.ts';
-import { Icon } from '../../ui/icon.tsx';
-import type { IconName } from '../../ui/icon.tsx';
+import { Icon, type IconName } from '../../ui/icon.tsx';
 import { LanguageButton } from '../../ui/language-picker.tsx';
 import { lazy } from '../../ui/lazy.tsx';
 import { Toasts } from '../../ui/toast.tsx';

@@ -11,8 +11,7 @@ import { DemoUsers } from '../identity/accounts/demo-users.tsx';
 import { Empty } from '../components/empty.tsx';
 import { publicTimeline } from '../feeds/timelines/timeline.ts';
 import { savedInvitation } from '../identity/registration/invitation.ts';
-import { welcomeRegistrationQuery } from './operations.generated.ts';
-import type { Joining } from './operations.generated.ts';
+import { welcomeRegistrationQuery, type Joining } from './operations.generated.ts';
 import './welcome.css';
 
 /** The front page for logged-out visitors: a hero section and, on a public site, the timeline. */

@@ -1,7 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { execute } from '../../base/api.ts';
-import type { ApiError } from '../../base/api.ts';
+import { execute, type ApiError } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
 import { Spinner } from '../../ui/spinner.tsx';
 import { Empty } from './empty.tsx';

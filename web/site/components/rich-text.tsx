@@ -4,8 +4,7 @@ import { isUnknownHandle } from '../model/unknown-handles.ts';
 import { shortLink } from './short-link.ts';
 import { isRemoteHandle, textPartsWithAddresses } from '../../../src/text/addresses.ts';
 import { site } from '../../base/site.ts';
-import { EmojiText } from './emoji-text.tsx';
-import type { TextProps } from './emoji-text.tsx';
+import { EmojiText, type TextProps } from './emoji-text.tsx';
 
 const partsOf = (text: string): TextPart[] => textPartsWithAddresses(text, () => true);
 

@@ -1,13 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../base/operation.ts';
-import type { Post } from './fragments.generated.ts';
-import type { Profile } from './fragments.generated.ts';
-import { mediaFragment } from './fragments.generated.ts';
-import { postContentFragment } from './fragments.generated.ts';
-import { postFragment } from './fragments.generated.ts';
-import { profileFragment } from './fragments.generated.ts';
-import { remoteOriginFragment } from './fragments.generated.ts';
-import { userFragment } from './fragments.generated.ts';
+import { mediaFragment, postContentFragment, postFragment, profileFragment, remoteOriginFragment, type Post, type Profile, userFragment } from './fragments.generated.ts';
 
 export type CreatePostInput = {
   readonly commandId?: string | null;

@@ -1,8 +1,7 @@
 import { computed } from '@preact/signals';
 import { storedSignal } from '../../base/storage.ts';
 import { viewer } from './viewer.ts';
-import { emptyDraft, drafts, draftOf, saveDraft, isDraftEmpty, draftsOf } from './drafts.ts';
-import type { Attachment } from './drafts.ts';
+import { emptyDraft, drafts, draftOf, saveDraft, isDraftEmpty, draftsOf, type Attachment } from './drafts.ts';
 import type { CreatePostInput } from './operations.generated.ts';
 
 /** A post that the server has not accepted yet. It keeps its `commandId`, so a retry after a lost response or a reload posts nothing twice. */

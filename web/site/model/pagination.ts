@@ -1,5 +1,4 @@
-import { batch, signal } from '@preact/signals';
-import type { ReadonlySignal, Signal } from '@preact/signals';
+import { batch, signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import { ApiError, execute } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
 import type { Operation } from '../../base/operation.ts';

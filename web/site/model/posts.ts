@@ -1,5 +1,4 @@
-import { signal } from '@preact/signals';
-import type { Signal } from '@preact/signals';
+import { signal, type Signal } from '@preact/signals';
 import { execute } from '../../base/api.ts';
 import { storeUser } from './users.ts';
 import type { Post } from './fragments.generated.ts';

@@ -1,6 +1,5 @@
 import { execute } from '../../base/api.ts';
-import { resolveQuery } from './resolve.generated.ts';
-import type { ResolveQuery } from './resolve.generated.ts';
+import { resolveQuery, type ResolveQuery } from './resolve.generated.ts';
 import { normalizeAddress } from '../../../src/text/addresses.ts';
 import { site } from '../../base/site.ts';
 import { storePost } from './posts.ts';

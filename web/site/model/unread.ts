@@ -1,7 +1,6 @@
 import { execute } from '../../base/api.ts';
 import { signal } from '@preact/signals';
-import type { UnreadConversationsQuery } from './operations.generated.ts';
-import { unreadNotificationsQuery } from './operations.generated.ts';
+import { unreadNotificationsQuery, type UnreadConversationsQuery } from './operations.generated.ts';
 
 export const unread = signal(0);
 

@@ -1,5 +1,4 @@
-import { signal } from '@preact/signals';
-import type { Signal } from '@preact/signals';
+import { signal, type Signal } from '@preact/signals';
 import type { Relationship, Profile, User } from './fragments.generated.ts';
 
 export type CachedUser = User & Partial<Profile & Relationship>;

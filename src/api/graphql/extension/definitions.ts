@@ -1,5 +1,16 @@
-import { GraphQLError, Kind, assertValidSchema, buildASTSchema, parse, parseType } from 'graphql';
-import type { ConstDirectiveNode, DefinitionNode, FieldDefinitionNode, InputValueDefinitionNode, NameNode } from 'graphql';
+import {
+  GraphQLError,
+  Kind,
+  assertValidSchema,
+  buildASTSchema,
+  parse,
+  parseType,
+  type ConstDirectiveNode,
+  type DefinitionNode,
+  type FieldDefinitionNode,
+  type InputValueDefinitionNode,
+  type NameNode,
+} from 'graphql';
 import { limits } from '../../../config/limits.ts';
 import { InvalidExtension } from '../../../network/extension/module/invalid.ts';
 import type { LoadedExtension } from '../../../network/extension/module/load.ts';

@@ -4,8 +4,7 @@ import { createRecord, deleteRecord } from '../../../network/content/records/ser
 import { describeUserError } from '../../../network/errors.ts';
 import type { Guard } from '../../../network/extension/context/call.ts';
 import { WrongUsage } from '../../../network/extension/context/failures.ts';
-import { unknownProperties } from '../../../network/extension/module/problems.ts';
-import type { Properties } from '../../../network/extension/module/problems.ts';
+import { unknownProperties, type Properties } from '../../../network/extension/module/problems.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { Result } from '../../../network/model/result.ts';
 import { isRecord } from '../../../platform/json.ts';

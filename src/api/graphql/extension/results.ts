@@ -1,5 +1,4 @@
-import { getNullableType, isLeafType, isListType, isNonNullType } from 'graphql';
-import type { GraphQLNamedType, GraphQLOutputType } from 'graphql';
+import { getNullableType, isLeafType, isListType, isNonNullType, type GraphQLNamedType, type GraphQLOutputType } from 'graphql';
 import { limits } from '../../../config/limits.ts';
 import { WrongUsage, describeValue, isThenable } from '../../../network/extension/context/failures.ts';
 import type { References } from '../../../network/extension/context/references.ts';

@@ -1,11 +1,12 @@
-import { Kind, specifiedScalarTypes } from 'graphql';
-import type {
-  DefinitionNode,
-  FieldDefinitionNode,
-  InputValueDefinitionNode,
-  ObjectTypeDefinitionNode,
-  ObjectTypeExtensionNode,
-  TypeNode,
+import {
+  Kind,
+  specifiedScalarTypes,
+  type DefinitionNode,
+  type FieldDefinitionNode,
+  type InputValueDefinitionNode,
+  type ObjectTypeDefinitionNode,
+  type ObjectTypeExtensionNode,
+  type TypeNode,
 } from 'graphql';
 import type { Resolvers } from '../../../../bin/extension.d.ts';
 import { limits } from '../../../config/limits.ts';

@@ -1,7 +1,6 @@
 import { listVisibleStaff } from '../../../network/feeds/directory/service/staff.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { toAccount } from '../entities/account.ts';
-import type { Account } from '../entities/account.ts';
+import { toAccount, type Account } from '../entities/account.ts';
 
 /** The operator with the oldest account. Anyone can read the instance document, so a members-only site names nobody. */
 export async function loadContactAccount(context: Context): Promise<Account | null> {

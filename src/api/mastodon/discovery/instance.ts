@@ -1,19 +1,16 @@
 import { limits } from '../../../config/limits.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
-import { privacyParagraphs } from '../../../i18n/privacy.ts';
+import { privacyParagraphs, type PrivacyFacts } from '../../../i18n/privacy.ts';
 import { mailtoOf } from '../../../text/contact.ts';
 import type { About } from '../../../network/instance/about/about.ts';
 import { pollSecondsMax, pollSecondsMin } from '../../../network/model/poll.ts';
 import type { Account } from '../entities/account.ts';
 import { formatTime } from '../entities/time.ts';
-import { route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { route, type Call } from '../route.ts';
 import { loadContactAccount } from './contact.ts';
-import { readSiteInfo } from './site-info.ts';
-import type { SiteInfo } from './site-info.ts';
+import { readSiteInfo, type SiteInfo } from './site-info.ts';
 import { linkLengthMax } from '../../../text/text-length.ts';
 import { textToHtml } from '../../../network/model/text-html.ts';
-import type { PrivacyFacts } from '../../../i18n/privacy.ts';
 import { readPrivacyFacts } from '../../../network/instance/about/privacy-facts.ts';
 import { listKnownServers } from '../../../network/federation/peers/service.ts';
 

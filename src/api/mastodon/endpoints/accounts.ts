@@ -14,8 +14,7 @@ import { formatTimeOrNull } from '../entities/time.ts';
 import { requirePost, findUserByNumericId, requireUser } from '../ids.ts';
 import { respondWithPage, parseLimit, awaitNonNull } from '../pagination.ts';
 import { fromPages } from '../readers.ts';
-import { publicRoute, route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { publicRoute, route, type Call } from '../route.ts';
 import { orNotFound, invalid } from '../transport/errors.ts';
 
 type Serializer = (user: UserRow, context: Context) => Promise<object>;

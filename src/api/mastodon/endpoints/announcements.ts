@@ -1,8 +1,7 @@
 import { dismissAnnouncement, listAnnouncements } from '../../../network/moderation/announcements/service/read.ts';
 import { completeWrite } from '../complete-write.ts';
 import { toAnnouncement } from '../entities/announcement.ts';
-import { publicRoute, route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { publicRoute, route, type Call } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
 
 export const announcementRoutes = [

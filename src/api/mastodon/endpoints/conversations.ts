@@ -7,8 +7,8 @@ import {
   loadConversation,
   loadMembers,
   pageConversations,
+  type ListedConversation,
 } from '../../../network/messaging/direct-messages/service/conversations.ts';
-import type { ListedConversation } from '../../../network/messaging/direct-messages/service/conversations.ts';
 import { archiveConversation, muteConversation } from '../../../network/messaging/conversation-settings/service.ts';
 import { markConversationRead } from '../../../network/messaging/direct-messages/service/markers.ts';
 import { pageInbox, pageMessages } from '../../../network/messaging/direct-messages/service/read.ts';
@@ -21,8 +21,7 @@ import { numericIdToHex } from '../../../network/model/numeric-ids.ts';
 import { findMessageByNumericId } from '../messages.ts';
 import { respondWithPage } from '../pagination.ts';
 import { fromPages, mergeReaders } from '../readers.ts';
-import { route } from '../route.ts';
-import type { Call, Route } from '../route.ts';
+import { route, type Call, type Route } from '../route.ts';
 import { hasScope } from '../transport/access.ts';
 import { orNotFound, unsupported, notFound } from '../transport/errors.ts';
 import { completeWrite } from '../complete-write.ts';

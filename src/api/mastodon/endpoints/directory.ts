@@ -2,8 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import { listDirectory } from '../../../network/feeds/directory/service/directory.ts';
 import { toAccount } from '../entities/account.ts';
 import { parseLimit } from '../pagination.ts';
-import { publicRoute } from '../route.ts';
-import type { Call } from '../route.ts';
+import { publicRoute, type Call } from '../route.ts';
 
 export const directoryRoutes = [publicRoute('GET directory', 'read:accounts', list)];
 

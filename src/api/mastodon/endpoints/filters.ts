@@ -1,12 +1,17 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { FilterInput, KeywordInput } from '../../../network/graph/filters/apply-input.ts';
-import { areFilterContexts, filterContexts, isFilterAction } from '../../../network/graph/filters/filter.ts';
-import type { Filter, FilterContext, Keyword } from '../../../network/graph/filters/filter.ts';
+import {
+  areFilterContexts,
+  filterContexts,
+  isFilterAction,
+  type Filter,
+  type FilterContext,
+  type Keyword,
+} from '../../../network/graph/filters/filter.ts';
 import { toPattern } from '../../../network/graph/filters/patterns.ts';
 import { createFilter, deleteFilter, updateFilter, getFilters } from '../../../network/graph/filters/service/manage.ts';
 import { toFilter, toKeyword, toV1Filter } from '../entities/filter.ts';
-import { route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { route, type Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { orNotFound, invalid } from '../transport/errors.ts';
 import { completeWrite } from '../complete-write.ts';

@@ -1,6 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { defaultReplyPolicy, parseReplyPolicy, replyPolicies } from '../../../network/feeds/lists/events.ts';
-import type { ListId, ReplyPolicy } from '../../../network/feeds/lists/events.ts';
+import { defaultReplyPolicy, parseReplyPolicy, replyPolicies, type ListId, type ReplyPolicy } from '../../../network/feeds/lists/events.ts';
 import type { ListRow } from '../../../network/feeds/lists/queries.ts';
 import {
   addToList,
@@ -17,8 +16,7 @@ import { toAccount } from '../entities/account.ts';
 import { findUserByNumericId, requireUser } from '../ids.ts';
 import { respondWithPage } from '../pagination.ts';
 import { fromConnection, fromPages } from '../readers.ts';
-import { route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { route, type Call } from '../route.ts';
 import { orNotFound, invalid, unsupported } from '../transport/errors.ts';
 import { completeWrite } from '../complete-write.ts';
 import { parseIds } from './accounts.ts';

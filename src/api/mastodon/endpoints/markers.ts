@@ -4,8 +4,7 @@ import { createAppStateStore } from '../../../network/identity/oauth/app-state.t
 import type { Context } from '../../../network/model/context.ts';
 import { formatTime } from '../entities/time.ts';
 import { parseBound } from '../pagination.ts';
-import { route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { route, type Call } from '../route.ts';
 
 /** The default marker. Elk fails if one is missing. */
 const neverRead = { last_read_id: '0', version: 0, updated_at: formatTime(0) };

@@ -10,8 +10,7 @@ import type { Caption, Image, Purpose } from '../../../network/model/image.ts';
 import { uploadImage, keepForRedraft } from '../../../network/instance/media/service/uploads.ts';
 import { toAttachment, toPendingAttachment, toRedraftAttachment } from '../entities/attachment.ts';
 import { numericIdToHex, hexToNumericId } from '../../../network/model/numeric-ids.ts';
-import { route } from '../route.ts';
-import type { Call, Route } from '../route.ts';
+import { route, type Call, type Route } from '../route.ts';
 import { Params } from '../transport/params.ts';
 import { orNotFound, invalid, MastodonError } from '../transport/errors.ts';
 import { withValidationErrors } from '../complete-write.ts';
@@ -25,8 +24,8 @@ import {
   isPending,
   startUpload,
   waitForUpload,
+  type UploadState,
 } from '../../../network/instance/media/service/upload-states.ts';
-import type { UploadState } from '../../../network/instance/media/service/upload-states.ts';
 import { parseCaption } from '../../../network/instance/media/caption.ts';
 
 export const mediaRoutes: readonly Route[] = [

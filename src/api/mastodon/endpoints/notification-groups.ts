@@ -4,13 +4,11 @@ import { toAccount } from '../entities/account.ts';
 import { groupsToJson } from '../entities/notification-groups.ts';
 import { dismissals } from '../notifications/dismissals.ts';
 import { actorOf } from '../notifications/group-key.ts';
-import { addOlder, findGroup, readGroups } from '../notifications/groups.ts';
-import type { Group } from '../notifications/groups.ts';
+import { addOlder, findGroup, readGroups, type Group } from '../notifications/groups.ts';
 import { selectNotifications } from '../notifications/selection.ts';
 import { boundedByIds, parseLimit, respondWithPage, setLinks } from '../pagination.ts';
 import { fromRows } from '../readers.ts';
-import { route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { route, type Call } from '../route.ts';
 import { MastodonError, orNotFound } from '../transport/errors.ts';
 
 export const notificationGroupRoutes = [

@@ -6,12 +6,10 @@ import { completeWrite } from '../complete-write.ts';
 import { toNotification } from '../entities/notification.ts';
 import { formatTime } from '../entities/time.ts';
 import { findUserByNumericId } from '../ids.ts';
-import { dismissRequest, listRequests } from '../notifications/requests.ts';
-import type { NotificationRequest } from '../notifications/requests.ts';
+import { dismissRequest, listRequests, type NotificationRequest } from '../notifications/requests.ts';
 import { awaitNonNull, respondWithPage } from '../pagination.ts';
 import { fromRows } from '../readers.ts';
-import { route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { route, type Call } from '../route.ts';
 import { orNotFound, unsupported } from '../transport/errors.ts';
 import { parseIds } from './accounts.ts';
 

@@ -6,10 +6,8 @@ import { dismissals } from '../notifications/dismissals.ts';
 import type { NotificationSource } from '../notifications/group-key.ts';
 import { findNotification, selectNotifications } from '../notifications/selection.ts';
 import { respondWithPage, parseLimit } from '../pagination.ts';
-import { filterReader } from '../readers.ts';
-import type { Reader } from '../readers.ts';
-import { route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { filterReader, type Reader } from '../readers.ts';
+import { route, type Call } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
 
 export const notificationRoutes = [

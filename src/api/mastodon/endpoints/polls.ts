@@ -1,8 +1,7 @@
 import { toPoll } from '../entities/poll.ts';
 import { requirePost } from '../ids.ts';
 import { isOutsideScopes } from '../redaction.ts';
-import { publicRoute, route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { publicRoute, route, type Call } from '../route.ts';
 import { orNotFound, invalid } from '../transport/errors.ts';
 import { completeWrite } from '../complete-write.ts';
 import { voteInPoll } from '../../../network/content/polls/service.ts';

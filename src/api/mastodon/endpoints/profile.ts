@@ -4,8 +4,7 @@ import { setAccountLocked } from '../../../network/graph/follow-requests/service
 import { ownUserConnection } from '../../../network/graph/relationships/service.ts';
 import { getViewer, updateProfile } from '../../../network/identity/accounts/service/profile.ts';
 import { choosePostingDefault, getPostingDefaults } from '../../../network/identity/posting-defaults/service.ts';
-import { privacyName } from '../../../network/identity/posting-defaults/setting.ts';
-import type { Privacy, Setting } from '../../../network/identity/posting-defaults/setting.ts';
+import { privacyName, type Privacy, type Setting } from '../../../network/identity/posting-defaults/setting.ts';
 import { changePrivacySettings, getPrivacySettings } from '../../../network/identity/privacy/service.ts';
 import type { ProfileField } from '../../../network/model/user-row.ts';
 import { parseProfileFields } from '../../../network/identity/accounts/names.ts';
@@ -13,8 +12,7 @@ import type { ProfileDetails } from '../../../network/identity/accounts/profile-
 import type { Context } from '../../../network/model/context.ts';
 import { toAccount } from '../entities/account.ts';
 import { toOwnRole } from '../entities/role.ts';
-import { route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { route, type Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { orNotFound, invalid, unsupported } from '../transport/errors.ts';
 import { completeWrite } from '../complete-write.ts';

@@ -3,8 +3,7 @@ import { mastodonTypeByKind } from '../../../network/feeds/web-push/apps/notific
 import { getAppSubscription, replaceSealedToken, subscribeToPush, unsubscribeFromPush } from '../../../network/feeds/web-push/service.ts';
 import type { AppAlerts } from '../../../network/feeds/web-push/subscriptions.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { route, type Call } from '../route.ts';
 import { readAccessToken } from '../transport/bearer.ts';
 import type { Params } from '../transport/params.ts';
 import { orNotFound, invalid } from '../transport/errors.ts';

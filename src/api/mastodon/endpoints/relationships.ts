@@ -5,8 +5,7 @@ import { setPrivateNote } from '../../../network/graph/private-notes/service.ts'
 import type { ChangeRelationship } from '../../../network/graph/relationships/service.ts';
 import { toRelationship } from '../entities/relationship.ts';
 import { findAnyUserByNumericId, requireUser } from '../ids.ts';
-import { route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { route, type Call } from '../route.ts';
 import { orNotFound, unsupported } from '../transport/errors.ts';
 import { completeWrite } from '../complete-write.ts';
 import { pickOptions } from '../../../network/graph/follow-options/commands.ts';

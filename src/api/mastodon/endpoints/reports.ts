@@ -1,12 +1,10 @@
 import { toNumericId, parseNumericId } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { reportItems } from '../../../network/moderation/reports/service/file.ts';
-import type { ReportedItem } from '../../../network/moderation/reports/service/file.ts';
+import { reportItems, type ReportedItem } from '../../../network/moderation/reports/service/file.ts';
 import { toAccount } from '../entities/account.ts';
 import { formatTime } from '../entities/time.ts';
 import { findAnyUserByNumericId, findPostByNumericId } from '../ids.ts';
-import { route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { route, type Call } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
 import { completeWrite } from '../complete-write.ts';
 import { parseIds } from './accounts.ts';

@@ -1,14 +1,17 @@
 import type { CreatePostInput } from '../../../network/content/posts/service/create.ts';
 import type { ScheduledPost } from '../../../network/content/scheduled-posts/queries.ts';
-import { cancelScheduledPost, schedulePost, updateScheduledPost } from '../../../network/content/scheduled-posts/service/manage.ts';
-import type { ScheduleResult } from '../../../network/content/scheduled-posts/service/manage.ts';
+import {
+  cancelScheduledPost,
+  schedulePost,
+  updateScheduledPost,
+  type ScheduleResult,
+} from '../../../network/content/scheduled-posts/service/manage.ts';
 import { getScheduledPost, listScheduledPosts } from '../../../network/content/scheduled-posts/service/read.ts';
 import { parseIsoTime } from '../../../platform/iso-time.ts';
 import { completeWrite } from '../complete-write.ts';
 import { scheduledStatusId, toScheduledStatus } from '../entities/scheduled-status.ts';
 import { linkToId, parseLimit } from '../pagination.ts';
-import { route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { route, type Call } from '../route.ts';
 import { invalid, MastodonError, orNotFound } from '../transport/errors.ts';
 
 export const scheduledStatusRoutes = [

@@ -1,8 +1,13 @@
 import { limits } from '../../../config/limits.ts';
 import type { Position } from '../../../events/position.ts';
 import type { Connection } from '../../../gateway/connections.ts';
-import { searchCursorKind, searchForHashtags, searchForPosts, searchForUsers } from '../../../network/feeds/search/service.ts';
-import type { SearchInput } from '../../../network/feeds/search/service.ts';
+import {
+  searchCursorKind,
+  searchForHashtags,
+  searchForPosts,
+  searchForUsers,
+  type SearchInput,
+} from '../../../network/feeds/search/service.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { parseHandleInput } from '../../../network/model/lookups.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
@@ -14,8 +19,7 @@ import { findUserByNumericId } from '../ids.ts';
 import { boundedByIds, parseLimit, awaitNonNull } from '../pagination.ts';
 import { fromConnection } from '../readers.ts';
 import { isOutsideScopes } from '../redaction.ts';
-import { publicRoute, route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { publicRoute, route, type Call } from '../route.ts';
 import { orNotFound, MastodonError } from '../transport/errors.ts';
 import { withoutHost } from './accounts.ts';
 import { findKnownReference, isLookupFailure, resolveReference } from '../../../network/feeds/search/resolve.ts';

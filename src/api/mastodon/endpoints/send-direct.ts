@@ -1,5 +1,4 @@
-import { positionParameter } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { positionParameter, type Position } from '../../../events/position.ts';
 import { normalizeText } from '../../../network/content/posts/input.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
 import { loadMessageConversation } from '../../../network/messaging/direct-messages/service/conversations.ts';

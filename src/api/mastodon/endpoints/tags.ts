@@ -1,8 +1,7 @@
 import { followTag, listFollowedTags, unfollowTag } from '../../../network/graph/followed-tags/service.ts';
 import { parseHashtag } from '../../../text/entities.ts';
 import { toTag } from '../entities/tag.ts';
-import { publicRoute, route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { publicRoute, route, type Call } from '../route.ts';
 import { orNotFound } from '../transport/errors.ts';
 import { completeWrite } from '../complete-write.ts';
 

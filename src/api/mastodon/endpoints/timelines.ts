@@ -1,19 +1,15 @@
-import { extractEntities, parseHashtag } from '../../../text/entities.ts';
-import type { Hashtag } from '../../../text/entities.ts';
+import { extractEntities, parseHashtag, type Hashtag } from '../../../text/entities.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import { getHashtagTimeline, getHomeTimeline, getPublicTimeline, getUserTimeline } from '../../../network/feeds/timelines/service.ts';
 import { toStatus } from '../entities/status.ts';
 import { requireUser } from '../ids.ts';
 import { respondWithPage, parseLimit, awaitNonNull } from '../pagination.ts';
-import { fromConnection, mergeReaders, filterReader } from '../readers.ts';
-import type { Reader } from '../readers.ts';
-import { publicRoute, route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { fromConnection, mergeReaders, filterReader, type Reader } from '../readers.ts';
+import { publicRoute, route, type Call } from '../route.ts';
 import { invalid } from '../transport/errors.ts';
 import { listPinnedPosts } from '../../../network/content/pins/service.ts';
 import { listBookmarkedPosts, listLikedPosts } from '../../../network/content/reactions/service.ts';
-import { isInScope } from '../../../network/feeds/timelines/scope.ts';
-import type { TimelineScope } from '../../../network/feeds/timelines/scope.ts';
+import { isInScope, type TimelineScope } from '../../../network/feeds/timelines/scope.ts';
 
 /** Mastodon's limit for each of `any`, `all` and `none`. */
 const extraTagsMax = 4;

@@ -1,11 +1,9 @@
-import { listTrendingHashtags, listTrendingPosts } from '../../../network/feeds/trends/service/read.ts';
-import type { TrendsInput } from '../../../network/feeds/trends/service/read.ts';
+import { listTrendingHashtags, listTrendingPosts, type TrendsInput } from '../../../network/feeds/trends/service/read.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { toPostStatus } from '../entities/status.ts';
 import { toTrendingTag } from '../entities/tag.ts';
 import { linkToId, parseLimit } from '../pagination.ts';
-import { publicRoute } from '../route.ts';
-import type { Call } from '../route.ts';
+import { publicRoute, type Call } from '../route.ts';
 
 export const trendRoutes = [
   publicRoute('GET trends', 'read:statuses', tags),

@@ -9,16 +9,14 @@ import type { Context } from '../../../network/model/context.ts';
 import { visibleRoleOf } from '../../../network/feeds/directory/service/staff.ts';
 import type { Role } from '../../../network/identity/roles/roles.ts';
 import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
-import type { UserRow } from '../../../network/model/user-row.ts';
 import { packedPositionToNumericId } from '../ids.ts';
 import { toRoleBadges } from './role.ts';
 import { formatDay } from './time.ts';
-import { when } from '../../../platform/maybe-promise.ts';
+import { when, type MaybePromise } from '../../../platform/maybe-promise.ts';
 import { lineToHtml, textToHtml } from '../../../network/model/text-html.ts';
-import { joinedAt } from '../../../network/model/user-row.ts';
+import { joinedAt, type UserRow } from '../../../network/model/user-row.ts';
 import { addressOfHandle } from '../../../text/addresses.ts';
 import { toEmojis } from './emoji.ts';
-import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 
 export type Account = ReturnType<typeof serialize>;
 

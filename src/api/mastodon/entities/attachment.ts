@@ -1,8 +1,7 @@
 import type { Context } from '../../../network/model/context.ts';
-import { redraftSigningInput, imageUrl } from '../../../network/instance/media/urls.ts';
+import { redraftSigningInput, imageUrl, type Attachment } from '../../../network/instance/media/urls.ts';
 import type { Image } from '../../../network/model/image.ts';
 import { hexToNumericId } from '../../../network/model/numeric-ids.ts';
-import type { Attachment } from '../../../network/instance/media/urls.ts';
 import { mainFileOf } from '../../../network/instance/media/clips/playback.ts';
 import type { Playback } from '../../../media/image.ts';
 import type { PendingClip } from '../../../network/instance/media/clips/transcodes.ts';

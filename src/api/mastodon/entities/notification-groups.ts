@@ -3,8 +3,7 @@ import type { Context } from '../../../network/model/context.ts';
 import { actorOf } from '../notifications/group-key.ts';
 import type { Group } from '../notifications/groups.ts';
 import { awaitNonNull } from '../pagination.ts';
-import { toAccount } from './account.ts';
-import type { Account } from './account.ts';
+import { toAccount, type Account } from './account.ts';
 import { toAnyNotification } from './notification.ts';
 
 /** The same as in Mastodon. */

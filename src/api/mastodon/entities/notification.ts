@@ -6,8 +6,7 @@ import { mastodonTypeByKind } from '../../../network/feeds/web-push/apps/notific
 import { toPostStatus } from './status.ts';
 import { formatTime } from './time.ts';
 import { toDirectNotification } from './direct.ts';
-import { groupKeyOf } from '../notifications/group-key.ts';
-import type { NotificationSource } from '../notifications/group-key.ts';
+import { groupKeyOf, type NotificationSource } from '../notifications/group-key.ts';
 
 /** Returns null if the post is no longer available, because apps fail on a notification without its status. */
 export async function toNotification(row: NotificationRow, context: Context) {

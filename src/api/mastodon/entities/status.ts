@@ -3,7 +3,6 @@ import { translatorOf } from '../../../i18n/catalogue.ts';
 import { when } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { matchingFilters } from '../../../network/graph/filters/service/matches.ts';
-import type { PostRow } from '../../../network/model/post-row.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
 import { toMastodonLanguage } from '../languages.ts';
 import { toAccount } from './account.ts';
@@ -20,7 +19,7 @@ import { getPostPositions } from '../../../network/content/posts/service/positio
 import { getRepostTime } from '../../../network/content/reactions/service.ts';
 import { canQuote, quotePolicyOf } from '../../../network/content/quotes/policy.ts';
 import { toQuoteApproval } from '../quote-policy.ts';
-import { writtenAt } from '../../../network/model/post-row.ts';
+import { writtenAt, type PostRow } from '../../../network/model/post-row.ts';
 import { renderQuoteLink, textToHtml } from '../../../network/model/text-html.ts';
 import { toEmojis } from './emoji.ts';
 

@@ -1,7 +1,6 @@
 import { toNumericId } from '../../../events/position.ts';
 import { createAppStateStore } from '../../../network/identity/oauth/app-state.ts';
-import { groupKeyOf } from './group-key.ts';
-import type { NotificationSource } from './group-key.ts';
+import { groupKeyOf, type NotificationSource } from './group-key.ts';
 
 /**
  * Dismissed notifications by id. The key "all", and a group key, hold the id up to which everything or that group was dismissed. The

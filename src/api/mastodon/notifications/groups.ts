@@ -1,12 +1,9 @@
-import { comparePositions } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { comparePositions, type Position } from '../../../events/position.ts';
 import { getNewestOfGroup } from '../../../network/feeds/notifications/service.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import type { Call } from '../route.ts';
-import { groupKeyOf, parseGroupKey } from './group-key.ts';
-import type { NotificationSource } from './group-key.ts';
-import { findNotification, scan, selectNotifications } from './selection.ts';
-import type { Selection } from './selection.ts';
+import { groupKeyOf, parseGroupKey, type NotificationSource } from './group-key.ts';
+import { findNotification, scan, selectNotifications, type Selection } from './selection.ts';
 
 // A page of groups covers a contiguous range of notifications, which ends before the first one that would start a group too many. Pages
 // therefore have neither gaps nor overlaps. As in Mastodon, a group can continue on another page, and apps merge the parts by key.

@@ -1,18 +1,15 @@
 import { limits } from '../../../config/limits.ts';
-import { comparePositions, parseNumericId } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { comparePositions, parseNumericId, type Position } from '../../../events/position.ts';
 import { getNotification, listNotifications } from '../../../network/feeds/notifications/service.ts';
 import { mastodonTypeByKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import { findUserByNumericId } from '../ids.ts';
 import { findNotifyingMessage, notifyingMessages } from '../messages.ts';
-import { fromPages, mergeReaders } from '../readers.ts';
-import type { Reader } from '../readers.ts';
+import { fromPages, mergeReaders, type Reader } from '../readers.ts';
 import type { Call } from '../route.ts';
 import { dismissals, isDismissed } from './dismissals.ts';
-import { actorOf, typeOf } from './group-key.ts';
-import type { NotificationSource } from './group-key.ts';
+import { actorOf, typeOf, type NotificationSource } from './group-key.ts';
 
 /** The notifications that a request asks for: those of `read` that are wanted. */
 export interface Selection {

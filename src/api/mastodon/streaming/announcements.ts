@@ -1,8 +1,7 @@
 import { getAnnouncementPlace, listAnnouncements, watchAnnouncements } from '../../../network/moderation/announcements/service/read.ts';
 import { AnnouncementItem } from '../../../network/moderation/announcements/watchers.ts';
 import { toAnnouncement } from '../entities/announcement.ts';
-import { relay } from './sources.ts';
-import type { Listener } from './sources.ts';
+import { relay, type Listener } from './sources.ts';
 
 /** All listeners share an item, so a removal costs one lookup however many apps are connected. */
 const places = new WeakMap<AnnouncementItem, Promise<string | undefined>>();

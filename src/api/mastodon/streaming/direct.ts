@@ -4,8 +4,7 @@ import { getMessagePosition, loadNotifyingMessage, watchMessages } from '../../.
 import type { MessageChange } from '../../../network/messaging/direct-messages/watchers.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { toConversation, toDirectNotification } from '../entities/direct.ts';
-import { relay } from './sources.ts';
-import type { Listener } from './sources.ts';
+import { relay, type Listener } from './sources.ts';
 
 /** Renders a change for an app, by the name of the streaming event. */
 const payloads = {

@@ -3,11 +3,9 @@ import { finished, PassThrough } from 'node:stream';
 import { createConnectionLimit } from '../../../gateway/connection-limit.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Routes } from '../../../gateway/http/server.ts';
-import { shareOf } from '../../../gateway/siblings.ts';
-import type { Siblings } from '../../../gateway/siblings.ts';
+import { shareOf, type Siblings } from '../../../gateway/siblings.ts';
 import { limits } from '../../../config/limits.ts';
-import { route } from '../route.ts';
-import type { Call, Route } from '../route.ts';
+import { route, type Call, type Route } from '../route.ts';
 import { MastodonError } from '../transport/errors.ts';
 import { openStream, parseStream, requiredStreamScope, streamKinds } from './streams.ts';
 

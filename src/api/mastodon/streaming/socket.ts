@@ -1,8 +1,7 @@
 import { createConnectionLimit, whenClosed } from '../../../gateway/connection-limit.ts';
 import { findScopedSession } from '../../../gateway/sessions/find-session.ts';
 import type { Session } from '../../../gateway/sessions/sessions.ts';
-import { tryAgainCode } from '../../../gateway/websocket/client.ts';
-import type { Client } from '../../../gateway/websocket/client.ts';
+import { tryAgainCode, type Client } from '../../../gateway/websocket/client.ts';
 import type { SocketHandler } from '../../../gateway/websocket/protocol.ts';
 import type { SocketRoute } from '../../../gateway/websocket/websocket.ts';
 import { limits } from '../../../config/limits.ts';
@@ -10,8 +9,7 @@ import type { NetworkServices } from '../../../network/model/context.ts';
 import { parseJsonFields } from '../transport/json-fields.ts';
 import { Params } from '../transport/params.ts';
 import { MastodonError, toMastodonError } from '../transport/errors.ts';
-import { openStream, parseStream } from './streams.ts';
-import type { StreamName } from './streams.ts';
+import { openStream, parseStream, type StreamName } from './streams.ts';
 import { createNetworkContext } from '../../context.ts';
 
 /** The close code "Policy Violation" (RFC 6455). */

@@ -1,5 +1,4 @@
-import { toNumericId } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { toNumericId, type Position } from '../../../events/position.ts';
 import { createNetworkContext } from '../../context.ts';
 import type { LiveStream, LiveItem } from '../../../gateway/live/live-stream.ts';
 import { waitForPosition } from '../../../network/model/read-your-writes.ts';

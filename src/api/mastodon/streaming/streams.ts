@@ -5,12 +5,10 @@ import type { Params } from '../transport/params.ts';
 import { MastodonError } from '../transport/errors.ts';
 import { relayAnnouncements } from './announcements.ts';
 import { relayMessages } from './direct.ts';
-import { relayEdits, relayFilterChanges, relayNotifications, relayPosts } from './sources.ts';
-import type { Listener } from './sources.ts';
+import { relayEdits, relayFilterChanges, relayNotifications, relayPosts, type Listener } from './sources.ts';
 import { watchHashtagTimeline, watchHomeTimelineChanges, watchPublicTimeline } from '../../../network/feeds/timelines/service.ts';
 import { watchListTimeline } from '../../../network/feeds/lists/service/read.ts';
-import { isInScope } from '../../../network/feeds/timelines/scope.ts';
-import type { TimelineScope } from '../../../network/feeds/timelines/scope.ts';
+import { isInScope, type TimelineScope } from '../../../network/feeds/timelines/scope.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 
 /** A stream's name as it appears in messages, such as `["user"]` or `["hashtag", "cats"]`. */

@@ -6,8 +6,7 @@ import { imageUrl } from '../../../network/instance/media/urls.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { loadUserAt } from '../../../network/model/read-your-writes.ts';
 import type { Success } from '../../../network/model/result.ts';
-import { defineEndpoint } from '../endpoint.ts';
-import type { Endpoint } from '../endpoint.ts';
+import { defineEndpoint, type Endpoint } from '../endpoint.ts';
 import { fromUserError, unwrap } from '../errors.ts';
 import { formatUser, requireUser, userExample, userInput } from '../users.ts';
 

@@ -1,10 +1,8 @@
 import { viewerOf } from '../../../gateway/context.ts';
 import { acceptFollower, removeFollower, setAccountLocked } from '../../../network/graph/follow-requests/service.ts';
-import { hasRelationship, ownUserConnection } from '../../../network/graph/relationships/service.ts';
-import type { ChangeRelationship } from '../../../network/graph/relationships/service.ts';
+import { hasRelationship, ownUserConnection, type ChangeRelationship } from '../../../network/graph/relationships/service.ts';
 import { loadUserAt, waitForAtLeast } from '../../../network/model/read-your-writes.ts';
-import { defineEndpoint, toPage } from '../endpoint.ts';
-import type { Endpoint } from '../endpoint.ts';
+import { defineEndpoint, toPage, type Endpoint } from '../endpoint.ts';
 import { unwrap } from '../errors.ts';
 import { requireAccount, userInput } from '../users.ts';
 

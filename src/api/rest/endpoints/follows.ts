@@ -1,9 +1,7 @@
 import { followUser, unfollowUser } from '../../../network/graph/follows/service.ts';
-import { hasRelationship, userConnection } from '../../../network/graph/relationships/service.ts';
-import type { ChangeRelationship } from '../../../network/graph/relationships/service.ts';
+import { hasRelationship, userConnection, type ChangeRelationship } from '../../../network/graph/relationships/service.ts';
 import { loadUserAt } from '../../../network/model/read-your-writes.ts';
-import { defineEndpoint, toPage } from '../endpoint.ts';
-import type { Endpoint } from '../endpoint.ts';
+import { defineEndpoint, toPage, type Endpoint } from '../endpoint.ts';
 import { unwrap } from '../errors.ts';
 import { formatUser, requireAccount, requireSelf, requireUser, userExample, userInput } from '../users.ts';
 

@@ -1,8 +1,7 @@
 import { muteUser, unmuteUser } from '../../../network/graph/blocks/service.ts';
 import { listMutedWords, muteWord, unmuteWord } from '../../../network/graph/filters/service/muted-words.ts';
 import { waitForAtLeast } from '../../../network/model/read-your-writes.ts';
-import { defineEndpoint } from '../endpoint.ts';
-import type { Endpoint } from '../endpoint.ts';
+import { defineEndpoint, type Endpoint } from '../endpoint.ts';
 import { malformed, unwrap } from '../errors.ts';
 import { requireAccount, userInput } from '../users.ts';
 

@@ -1,6 +1,5 @@
 import { listSuggestions } from '../../../network/feeds/suggestions/service.ts';
-import { RestPage, defineEndpoint } from '../endpoint.ts';
-import type { Endpoint } from '../endpoint.ts';
+import { RestPage, defineEndpoint, type Endpoint } from '../endpoint.ts';
 
 export const suggestionEndpoints: readonly Endpoint[] = [
   defineEndpoint({

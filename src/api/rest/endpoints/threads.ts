@@ -1,14 +1,12 @@
 import { getPost } from '../../../network/content/posts/service/read.ts';
-import { parseReplyRule } from '../../../network/content/threads/events.ts';
-import type { ReplyRule } from '../../../network/content/threads/events.ts';
+import { parseReplyRule, type ReplyRule } from '../../../network/content/threads/events.ts';
 import type { ThreadLine } from '../../../network/content/threads/lines.ts';
 import { hideReply, unhideReply } from '../../../network/content/threads/service/hide.ts';
 import { getLinePost, listDescendantLines } from '../../../network/content/threads/service/read.ts';
 import { setReplyRule } from '../../../network/content/threads/service/settings.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { waitForAtLeast } from '../../../network/model/read-your-writes.ts';
-import { RestPage, defineEndpoint } from '../endpoint.ts';
-import type { Endpoint } from '../endpoint.ts';
+import { RestPage, defineEndpoint, type Endpoint } from '../endpoint.ts';
 import { fromUserError, malformed, unwrap } from '../errors.ts';
 import { formatTweet, tweetExample } from '../tweets.ts';
 

@@ -1,5 +1,4 @@
-import { createInbox } from 'nats';
-import type { Msg } from 'nats';
+import { createInbox, type Msg } from 'nats';
 import type { StoredMessage } from '../api.ts';
 import { commitOf } from '../message.ts';
 import { createConsumer } from './create-consumer.ts';

@@ -3,8 +3,7 @@ import { commitsPerReadMax } from '../../batches.ts';
 import { LogCorrupt, LogUnavailable } from '../../event-log.ts';
 import type { StoredMessage } from '../api.ts';
 import { commitOf } from '../message.ts';
-import { openConsumer } from './consumer.ts';
-import type { Consumer } from './consumer.ts';
+import { openConsumer, type Consumer } from './consumer.ts';
 import { readOneByOne } from './one-by-one.ts';
 import type { DeliveryOptions, DeliveryPorts } from './options.ts';
 

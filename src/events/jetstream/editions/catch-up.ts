@@ -4,8 +4,7 @@ import type { LogPorts } from '../edition-log.ts';
 import { commitOf, natsStreamOf } from '../message.ts';
 import { withRetries } from '../retry.ts';
 import { windowMessagesMax } from '../write-messages.ts';
-import { copyMessages, copyRange, lastSequenceOf } from './switch.ts';
-import type { CopyRoute } from './switch.ts';
+import { copyMessages, copyRange, lastSequenceOf, type CopyRoute } from './switch.ts';
 
 /** The commits that arrive during a round this short can be copied while writers wait. */
 const lastRoundMs = 250;

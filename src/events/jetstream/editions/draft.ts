@@ -1,10 +1,7 @@
 import type { DraftEdition } from '../../editions.ts';
-import { LogCorrupt, LogUnavailable } from '../../event-log.ts';
-import type { RecordedCommit } from '../../event-log.ts';
-import { orUnavailable } from '../api.ts';
-import type { StreamInfo } from '../api.ts';
-import { createEditionLog } from '../edition-log.ts';
-import type { LogPorts } from '../edition-log.ts';
+import { LogCorrupt, LogUnavailable, type RecordedCommit } from '../../event-log.ts';
+import { orUnavailable, type StreamInfo } from '../api.ts';
+import { createEditionLog, type LogPorts } from '../edition-log.ts';
 import { descriptorSubject, natsStreamOf, subjectOf } from '../message.ts';
 import { withRetries } from '../retry.ts';
 import { writeCommits } from '../write-messages.ts';
@@ -15,8 +12,7 @@ import { fencedFor } from './fence-edition.ts';
 import { findAbsentReplicas, findNoHeadroom } from './obstacles.ts';
 import { assertHasCommit } from './readers.ts';
 import { changeState } from './state.ts';
-import { completeSwitch, settleState } from './switch.ts';
-import type { CopyRoute } from './switch.ts';
+import { completeSwitch, settleState, type CopyRoute } from './switch.ts';
 
 /** How often new commits are copied while the draft waits to be synced. */
 const catchUpIntervalMs = 1_000;

@@ -1,7 +1,6 @@
 import { settlesWithin } from '../../../platform/clock.ts';
 import { NatsRequestFailed } from '../../../platform/nats/pending-requests.ts';
-import { hasErrorCode } from '../api.ts';
-import type { StreamInfo } from '../api.ts';
+import { hasErrorCode, type StreamInfo } from '../api.ts';
 import { descriptorSequence, descriptorSubject, formatVersion, natsStreamOf } from '../message.ts';
 import { withRetries } from '../retry.ts';
 import type { SpacePorts } from '../write-messages.ts';

@@ -1,5 +1,4 @@
-import { hasErrorCode, ignoreMissingStream } from '../api.ts';
-import type { StreamInfo } from '../api.ts';
+import { hasErrorCode, ignoreMissingStream, type StreamInfo } from '../api.ts';
 import type { LogPorts } from '../edition-log.ts';
 import { natsStreamOf } from '../message.ts';
 import { isOlder, versionMinReplicatedErasure } from '../server-version.ts';

@@ -1,8 +1,6 @@
-import { assertSameLog, LogUnavailable } from '../../event-log.ts';
-import type { RecordedCommit } from '../../event-log.ts';
+import { assertSameLog, LogUnavailable, type RecordedCommit } from '../../event-log.ts';
 import type { StreamName } from '../../ids.ts';
-import { lastPositionOf } from '../../position.ts';
-import type { Position } from '../../position.ts';
+import { lastPositionOf, type Position } from '../../position.ts';
 import type { EditionLog, LogPorts } from '../edition-log.ts';
 import { commitDiffers } from '../ends.ts';
 import type { CurrentEdition } from './current.ts';

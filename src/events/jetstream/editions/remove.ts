@@ -9,10 +9,8 @@ import { fencedFor, findEnd } from './fence-edition.ts';
 import { findAbsentReplicas } from './obstacles.ts';
 import { withProbeStream } from './probe-stream.ts';
 import { isSameCommit } from './readers.ts';
-import { changeState, readState, stateStreamOf, stateSubjectOf } from './state.ts';
-import type { StoredState } from './state.ts';
-import { settleState } from './switch.ts';
-import type { CopyRoute } from './switch.ts';
+import { changeState, readState, stateStreamOf, stateSubjectOf, type StoredState } from './state.ts';
+import { settleState, type CopyRoute } from './switch.ts';
 
 export async function listEditions({ api, space }: SpacePorts): Promise<number[]> {
   return (await api.streamNames(`starling.${space}.>`)).flatMap((stream) => editionOf(space, stream) ?? []);

@@ -1,10 +1,8 @@
 import { LogCorrupt } from '../../event-log.ts';
-import { ignoreExistingStream, ignoreMissingStream } from '../api.ts';
-import type { StoredMessage, StreamInfo } from '../api.ts';
+import { ignoreExistingStream, ignoreMissingStream, type StoredMessage, type StreamInfo } from '../api.ts';
 import { expectingLast } from '../fence.ts';
 import { firstEdition } from '../message.ts';
-import { rejectIfRefused } from '../write-messages.ts';
-import type { SpacePorts } from '../write-messages.ts';
+import { rejectIfRefused, type SpacePorts } from '../write-messages.ts';
 
 // The first erasure creates a small NATS stream, STARLING-EDITIONS_<space>, whose last message says which edition is the log. Every change
 // is a compare-and-swap, so its safety does not depend on any lock.

@@ -1,13 +1,10 @@
 import { LogCorrupt } from '../../event-log.ts';
-import { replyTimeoutMs } from '../api.ts';
-import type { StoredMessage } from '../api.ts';
+import { replyTimeoutMs, type StoredMessage } from '../api.ts';
 import { lastSequenceIn } from '../fence.ts';
 import { commitOf, EditionEnded, isEndMarker, natsStreamOf, translateSubject } from '../message.ts';
-import { windowMessagesMax, writeMessages } from '../write-messages.ts';
-import type { SpacePorts } from '../write-messages.ts';
+import { windowMessagesMax, writeMessages, type SpacePorts } from '../write-messages.ts';
 import { fenceEdition, fencedFor, findEnd } from './fence-edition.ts';
-import { changeState, readState } from './state.ts';
-import type { StoredState } from './state.ts';
+import { changeState, readState, type StoredState } from './state.ts';
 
 // Once the state is `switching`, there is no way back. Any process fences the current edition, copies the commits that the draft lacks,
 // and records the draft as current. Every step has the same result whoever performs it, however often and however late.

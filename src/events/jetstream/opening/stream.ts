@@ -1,8 +1,7 @@
 import type { Clock } from '../../../platform/clock.ts';
 import type { Logger } from '../../../platform/logger.ts';
 import { LogCorrupt, LogUnavailable } from '../../event-log.ts';
-import { ignoreExistingStream, ignoreMissingStream } from '../api.ts';
-import type { JetStreamApi, StreamInfo } from '../api.ts';
+import { ignoreExistingStream, ignoreMissingStream, type JetStreamApi, type StreamInfo } from '../api.ts';
 import { assertStreamUsable } from './check-stream.ts';
 import { assertReplicasAgree } from './compare-replicas.ts';
 import { fencedFor } from '../editions/fence-edition.ts';
@@ -19,8 +18,8 @@ import {
   formatVersion,
   natsStreamOf,
   subjectOf,
+  type Descriptor,
 } from '../message.ts';
-import type { Descriptor } from '../message.ts';
 import { isNotReady, toOpenError } from './open-failure.ts';
 
 /** How long to wait for servers that are still starting, and the delay between attempts. */

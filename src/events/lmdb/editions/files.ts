@@ -1,13 +1,11 @@
-import { mkdtemp, open, readdir, rename, rm, stat } from 'node:fs/promises';
-import type { FileHandle } from 'node:fs/promises';
+import { mkdtemp, open, readdir, rename, rm, stat, type FileHandle } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { freeBytes } from '../../../platform/disk/disk-space.ts';
 import { exists } from '../../../platform/disk/exists.ts';
 import { syncPath } from '../../../platform/disk/sync-path.ts';
 import { AppendOutcomeUnknown } from '../../event-log.ts';
 import type { LogDescriptor } from '../../log-descriptor.ts';
-import { lockFileOf, openLmdbStore } from '../store.ts';
-import type { LmdbStore, LmdbStoreOptions } from '../store.ts';
+import { lockFileOf, openLmdbStore, type LmdbStore, type LmdbStoreOptions } from '../store.ts';
 
 // A draft is an LMDB file in a subfolder of the log, and is activated by renaming it over the log's file. That name therefore refers to a
 // complete log at all times, even for a version of Starling that knows nothing about editions.

@@ -3,8 +3,7 @@ import { LogUnavailable } from '../../event-log.ts';
 import type { LogId } from '../../ids.ts';
 import type { StoredCommits } from '../journal/frames.ts';
 import { createReadOnlyStore } from '../journal/recovery.ts';
-import { lockFileOf, openForReading } from '../store.ts';
-import type { LmdbStore, LmdbStoreOptions } from '../store.ts';
+import { lockFileOf, openForReading, type LmdbStore, type LmdbStoreOptions } from '../store.ts';
 import { delegateTo } from './delegate.ts';
 
 /** How often a reader that is idle or catching up checks whether it keeps a deleted file open. */

@@ -1,15 +1,12 @@
 import { Semaphore } from '../../../platform/semaphore.ts';
 import type { DraftEdition, LogEditions } from '../../editions.ts';
-import { AppendOutcomeUnknown, LogUnavailable } from '../../event-log.ts';
-import type { EventLog } from '../../event-log.ts';
+import { AppendOutcomeUnknown, LogUnavailable, type EventLog } from '../../event-log.ts';
 import type { Journal } from '../journal/journal.ts';
 import { createJournaledStore } from '../journal/journaled-store.ts';
 import type { LmdbStore } from '../store.ts';
-import { createStoredLog } from '../stored-log.ts';
-import type { StoredLogOptions } from '../stored-log.ts';
+import { createStoredLog, type StoredLogOptions } from '../stored-log.ts';
 import { delegateTo } from './delegate.ts';
-import { createDraft, toEditionError } from './draft.ts';
-import type { DraftPorts } from './draft.ts';
+import { createDraft, toEditionError, type DraftPorts } from './draft.ts';
 import type { EditionFiles } from './files.ts';
 import { findSpaceShortage } from './space.ts';
 

@@ -1,8 +1,7 @@
 import type { CommitStore, HeadSlice } from '../store.ts';
 import type { EncodedCommit } from '../format.ts';
 import type { Journal } from './journal.ts';
-import { AppendOutcomeUnknown, LogUnavailable } from '../../event-log.ts';
-import type { StreamHead } from '../../event-log.ts';
+import { AppendOutcomeUnknown, LogUnavailable, type StreamHead } from '../../event-log.ts';
 import type { StreamName } from '../../ids.ts';
 
 /** The in-memory contents of one journal area. */

@@ -1,11 +1,9 @@
 import { closeSync, fdatasyncSync, openSync, readFileSync, writeSync } from 'node:fs';
-import { constants, open } from 'node:fs/promises';
-import type { FileHandle } from 'node:fs/promises';
+import { constants, open, type FileHandle } from 'node:fs/promises';
 import type { Clock } from '../../../platform/clock.ts';
 import { AppendOutcomeUnknown } from '../../event-log.ts';
 import type { LogId } from '../../ids.ts';
-import { encodeFrame, decodeFrames } from './frames.ts';
-import type { StoredCommits } from './frames.ts';
+import { encodeFrame, decodeFrames, type StoredCommits } from './frames.ts';
 import { createWriteThread } from './write-thread.ts';
 
 // The write-ahead journal is a file with two alternating areas: one receives new commits while the other is flushed to the LMDB table.

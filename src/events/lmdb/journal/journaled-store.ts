@@ -1,8 +1,7 @@
 import type { Clock } from '../../../platform/clock.ts';
 import type { Logger } from '../../../platform/logger.ts';
-import type { EncodedCommit } from '../format.ts';
 import type { HeadSlice, LmdbStore } from '../store.ts';
-import { encodeHead } from '../format.ts';
+import { encodeHead, type EncodedCommit } from '../format.ts';
 import { frameBytes } from './frames.ts';
 import type { Journal } from './journal.ts';
 import { JournalAreas } from './areas.ts';

@@ -1,16 +1,12 @@
-import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
-import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
+import { accept, parseString, reject, storableText, type EventHandlers, type CommandDefinition } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import type { PollsState } from '../polls/commands.ts';
-import { parseDetails } from '../posts/commands.ts';
+import { parseDetails, type PostsState } from '../posts/commands.ts';
 import { hasOtherContent, isPublicOrUnlisted } from '../posts/details.ts';
 import { importedTextRejection, postTextRejection } from '../posts/text-rules.ts';
-import { isLinkPreview } from '../../model/link-preview.ts';
-import type { LinkPreview } from '../../model/link-preview.ts';
-import type { PostsState } from '../posts/commands.ts';
+import { isLinkPreview, type LinkPreview } from '../../model/link-preview.ts';
 import { isPostHistory } from '../posts/history.ts';
-import { parsePostId } from '../../model/post-id.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { parsePostId, type PostId } from '../../model/post-id.ts';
 import type { PostEdited } from './events.ts';
 import { postCharges } from '../posts/charges.ts';
 

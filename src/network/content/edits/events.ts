@@ -1,11 +1,8 @@
-import { defineEvent, isId, isText } from '../../../events/event-types.ts';
-import type { EventType } from '../../../events/event-types.ts';
-import { userIdOf } from '../../../events/ids.ts';
+import { defineEvent, isId, isText, type EventType } from '../../../events/event-types.ts';
+import { userIdOf, type UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
-import type { UserId } from '../../../events/ids.ts';
-import { isPostDetails, isFederated, mentionedHandles } from '../posts/details.ts';
+import { isPostDetails, isFederated, mentionedHandles, type PostDetails } from '../posts/details.ts';
 import { isPostHistory, editedElsewhereAt } from '../posts/history.ts';
-import type { PostDetails } from '../posts/details.ts';
 import type { PostHistory, PostRow } from '../../model/post-row.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { eraseContent, postImagesKey, postKey, removedImagesRule } from '../posts/redaction.ts';

@@ -1,9 +1,7 @@
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostRow } from '../../model/post-row.ts';
-import { readVersions } from './versions.ts';
-import type { Version } from './versions.ts';
-import { withPolls } from './versions.ts';
+import { readVersions, withPolls, type Version } from './versions.ts';
 import { isInBaseAudience } from '../../visibility/sql.ts';
 
 /** Returns up to `count` of the versions that the viewer may read, newest first. The viewer must be allowed to see the post. */

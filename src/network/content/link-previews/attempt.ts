@@ -6,13 +6,11 @@ import type { GatewayServices } from '../../../gateway/context.ts';
 import type { AttemptResult, Lease } from '../../instance/delivery/queue.ts';
 import type { Images } from '../../instance/media/images.ts';
 import type { LinkPreview } from '../../model/link-preview.ts';
-import { beginFetch, cachePage, findCachedPage } from './fetches.ts';
-import type { PagePreview } from './fetches.ts';
+import { beginFetch, cachePage, findCachedPage, type PagePreview } from './fetches.ts';
 import { copyImage, storeImage } from './images.ts';
 import { findPreviewLink } from './link.ts';
 import type { PageFetcher } from './page/fetcher.ts';
-import { findWaitingPost } from './queue.ts';
-import type { PreviewJob, WaitingPost } from './queue.ts';
+import { findWaitingPost, type PreviewJob, type WaitingPost } from './queue.ts';
 import { areLinkPreviewsEnabled } from './setting.ts';
 
 export interface AttemptPorts extends Pick<GatewayServices, 'database' | 'caughtUp' | 'commands' | 'logger'> {

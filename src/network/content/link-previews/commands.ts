@@ -1,5 +1,4 @@
-import { accept, parseString, reject } from '../../../actors/decider.ts';
-import type { CommandDefinition } from '../../../actors/decider.ts';
+import { accept, parseString, reject, type CommandDefinition } from '../../../actors/decider.ts';
 import { isLinkPreview } from '../../model/link-preview.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import type { EditsState } from '../edits/commands.ts';

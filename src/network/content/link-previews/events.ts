@@ -1,8 +1,7 @@
 import { defineEvent, isId } from '../../../events/event-types.ts';
 import type { StreamName } from '../../../events/ids.ts';
 import { eraseImage } from '../../model/image.ts';
-import { isLinkPreview } from '../../model/link-preview.ts';
-import type { LinkPreview } from '../../model/link-preview.ts';
+import { isLinkPreview, type LinkPreview } from '../../model/link-preview.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { postImagesKey, postKey } from '../posts/redaction.ts';
 

@@ -1,8 +1,7 @@
 import type { Position } from '../../../events/position.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { findPreviewLink } from './link.ts';
-import type { Content } from './link.ts';
+import { findPreviewLink, type Content } from './link.ts';
 
 /** Call this after the viewer has published or edited a post, at `position`. It does not wait for the preview, and never rejects. */
 export async function requestPreview(context: Context, postId: PostId, content: Content, position: Position): Promise<void> {

@@ -1,9 +1,7 @@
 import { limits } from '../../../config/limits.ts';
-import { positionParameter } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { positionParameter, type Position } from '../../../events/position.ts';
 import { viewerOf } from '../../../gateway/context.ts';
-import { settlesWithin } from '../../../platform/clock.ts';
-import type { Clock } from '../../../platform/clock.ts';
+import { settlesWithin, type Clock } from '../../../platform/clock.ts';
 import type { Destinations } from '../../../platform/http/guarded-client.ts';
 import { createLogLimiter } from '../../../platform/log-limiter.ts';
 import { createDeliveryQueue } from '../../instance/delivery/queue.ts';
@@ -11,11 +9,9 @@ import { startDeliveryWorker } from '../../instance/delivery/worker.ts';
 import type { OutboundGate } from '../../instance/outbound/gate.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { attemptPreview } from './attempt.ts';
-import type { AttemptPorts } from './attempt.ts';
+import { attemptPreview, type AttemptPorts } from './attempt.ts';
 import type { PageFetcher } from './page/fetcher.ts';
-import { enqueue, hasJobs, previewQueue } from './queue.ts';
-import type { PreviewJob } from './queue.ts';
+import { enqueue, hasJobs, previewQueue, type PreviewJob } from './queue.ts';
 import { areLinkPreviewsEnabled } from './setting.ts';
 
 // Only the use cases that publish and edit a post queue a job. Nothing follows the log, so imports, replays, restores and direct messages

@@ -1,10 +1,8 @@
 import { limits } from '../../../config/limits.ts';
-import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
-import type { PostId } from '../../model/post-id.ts';
-import { accept, parseString, reject } from '../../../actors/decider.ts';
+import { accept, parseString, reject, type EventHandlers, type CommandDefinition } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import type { PostsState } from '../posts/commands.ts';
-import { parsePostId } from '../../model/post-id.ts';
+import { parsePostId, type PostId } from '../../model/post-id.ts';
 
 interface PinsState {
   pins: IdSet | undefined;

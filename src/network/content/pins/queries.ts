@@ -1,8 +1,7 @@
-import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 
 /** Each user's pinned posts, most recently pinned first. */
 export async function findPins(db: Queryable, users: readonly UserId[]): Promise<PostId[][]> {

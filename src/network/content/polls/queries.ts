@@ -1,6 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { optionColumns } from './totals.ts';

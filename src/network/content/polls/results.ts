@@ -1,6 +1,5 @@
-import type { Poll } from '../../model/poll.ts';
 import type { Tally } from './queries.ts';
-import { endlessPollTime } from '../../model/poll.ts';
+import { endlessPollTime, type Poll } from '../../model/poll.ts';
 
 export const isChosen = (choices: number | null, option: number): boolean => (((choices ?? 0) >> option) & 1) === 1;
 

@@ -11,10 +11,8 @@ import type { PostRow } from '../../model/post-row.ts';
 import type { PostActionInput } from '../posts/input.ts';
 import type { PostResult } from '../posts/result.ts';
 import { parseChoices } from './input.ts';
-import { findTallies } from './queries.ts';
-import { toPollResults, isChosen } from './results.ts';
-import type { PollResults } from './results.ts';
-import type { Tally } from './queries.ts';
+import { findTallies, type Tally } from './queries.ts';
+import { toPollResults, isChosen, type PollResults } from './results.ts';
 import { checkReach } from '../../identity/privacy/reach.ts';
 import { withReportedTotals } from './reported-totals.ts';
 

@@ -1,11 +1,8 @@
 import { limits } from '../../../config/limits.ts';
-import { userIdOf } from '../../../events/ids.ts';
+import { userIdOf, type UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
-import type { UserId } from '../../../events/ids.ts';
-import { bystanderCharge, createCharge, directCharge } from '../../instance/rate-limits/charges.ts';
-import type { Charge } from '../../instance/rate-limits/charges.ts';
-import type { PostDetails } from './details.ts';
-import { mentionedHandles } from './details.ts';
+import { bystanderCharge, createCharge, directCharge, type Charge } from '../../instance/rate-limits/charges.ts';
+import { mentionedHandles, type PostDetails } from './details.ts';
 
 interface ChargedPost {
   readonly text: string;

@@ -1,26 +1,28 @@
 import { isDataJson } from '../../model/data.ts';
-import { hasOtherContent, isPostDetails, isPublicOrUnlisted } from './details.ts';
+import { hasOtherContent, isPostDetails, isPublicOrUnlisted, type PostDetails } from './details.ts';
 import { isPostHistory } from './history.ts';
-import { parsePostId } from '../../model/post-id.ts';
-import { parseUserId } from '../../../events/ids.ts';
-import type { PostDetails } from './details.ts';
+import { parsePostId, type PostId } from '../../model/post-id.ts';
+import { parseUserId, type UserId } from '../../../events/ids.ts';
 import type { PostHistory } from '../../model/post-row.ts';
-import type { PostId } from '../../model/post-id.ts';
-import type { UserId } from '../../../events/ids.ts';
-import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { limits } from '../../../config/limits.ts';
-import { accept, isStorable, parseString, reject, storableText } from '../../../actors/decider.ts';
-import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
+import {
+  accept,
+  isStorable,
+  parseString,
+  reject,
+  storableText,
+  type EventHandlers,
+  type CommandDefinition,
+} from '../../../actors/decider.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { parseOperatorFlag } from '../../model/operator-flag.ts';
+import { parseOperatorFlag, type OperatorFlag } from '../../model/operator-flag.ts';
 import { isValidPoll, pollFingerprintFields } from '../../model/poll.ts';
 import type { LockState } from '../../graph/follow-requests/commands.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { isWithinMediaLimits } from '../../model/image.ts';
 import { postCharges, withoutBystanders } from './charges.ts';
 import { postTextRejection, importedTextRejection } from './text-rules.ts';
-import { isQuotePolicy, isQuoteRestriction } from '../../model/quote-policy.ts';
-import type { QuotePolicy, QuoteRestriction } from '../../model/quote-policy.ts';
+import { isQuotePolicy, isQuoteRestriction, type QuotePolicy, type QuoteRestriction } from '../../model/quote-policy.ts';
 
 /** The longest language tag that BCP 47 asks implementations to support. */
 const languageLengthMax = 35;

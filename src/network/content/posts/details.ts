@@ -2,15 +2,12 @@ import { isId, isText } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { isRecord } from '../../../platform/json.ts';
 import type { DataJson } from '../../model/data.ts';
-import { isImage } from '../../model/image.ts';
-import type { Image } from '../../model/image.ts';
+import { isImage, type Image } from '../../model/image.ts';
 import type { Poll } from '../../model/poll.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { isQuoteRestriction } from '../../model/quote-policy.ts';
-import type { QuoteRestriction } from '../../model/quote-policy.ts';
+import { isQuoteRestriction, type QuoteRestriction } from '../../model/quote-policy.ts';
 import { extractEntities } from '../../../text/entities.ts';
-import { isRemoteOrigin } from '../../model/remote.ts';
-import type { RemoteContent } from '../../model/remote.ts';
+import { isRemoteOrigin, type RemoteContent } from '../../model/remote.ts';
 
 /** The optional parts of a post. A field is absent if it has its default value. */
 export interface PostDetails {

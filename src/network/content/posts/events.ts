@@ -1,11 +1,9 @@
 import { defineEvent, isId, isText } from '../../../events/event-types.ts';
-import { isOperatorField, operatorField } from '../../model/operator-flag.ts';
-import type { OperatorFlag } from '../../model/operator-flag.ts';
+import { isOperatorField, operatorField, type OperatorFlag } from '../../model/operator-flag.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostHistory } from '../../model/post-row.ts';
-import { isPublicOrUnlisted, isPostDetails, isFederated } from './details.ts';
-import type { PostDetails } from './details.ts';
+import { isPublicOrUnlisted, isPostDetails, isFederated, type PostDetails } from './details.ts';
 import { isPostHistory } from './history.ts';
 import { eraseContent, postKey, removedImagesRule, votesKey } from './redaction.ts';
 import { hasClips } from '../../model/image.ts';

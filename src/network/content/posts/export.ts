@@ -1,25 +1,20 @@
 import { textParts } from '../../../text/text-parts.ts';
-import { decodeData } from '../../model/data.ts';
-import type { DataJson } from '../../model/data.ts';
+import { decodeData, type DataJson } from '../../model/data.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Image } from '../../model/image.ts';
-import { postTime } from '../../model/post-id.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { postTime, type PostId } from '../../model/post-id.ts';
 import type { Poll } from '../../model/poll.ts';
 import { toPollResults } from '../polls/results.ts';
-import { tallySql } from '../polls/queries.ts';
-import type { Tally } from '../polls/queries.ts';
+import { tallySql, type Tally } from '../polls/queries.ts';
 import { toQuestion } from '../polls/question.ts';
-import { html } from '../../../platform/html.ts';
-import type { Content } from '../../../platform/html.ts';
+import { html, type Content } from '../../../platform/html.ts';
 import { hrefOf, linkedText } from '../../model/linked-text.ts';
 import { renderPages, createDateFormat } from '../../model/export/pages.ts';
 import { readBatches } from '../../model/export/batches.ts';
 import { toCollectionFile } from '../../model/export/activity-streams.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { toImageObject, renderImage } from '../../model/export/images.ts';
-import { visiblePosts, otherColumns, selectActions, exportedPostUrl, targetPostUrl } from './export-links.ts';
-import type { ExportedAction } from './export-links.ts';
+import { visiblePosts, otherColumns, selectActions, exportedPostUrl, targetPostUrl, type ExportedAction } from './export-links.ts';
 
 interface Post extends ExportedAction {
   readonly id: PostId;

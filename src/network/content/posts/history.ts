@@ -1,8 +1,6 @@
 import { isRecord } from '../../../platform/json.ts';
-import { undatedPostTime } from '../../model/post-id.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { undatedPostTime, idTimestamp, type PostId } from '../../model/post-id.ts';
 import type { PostHistory } from '../../model/post-row.ts';
-import { idTimestamp } from '../../model/post-id.ts';
 import type { PostDetails } from './details.ts';
 
 export function isPostHistory(history: unknown): history is PostHistory {

@@ -1,7 +1,6 @@
 import { unescape } from 'node:querystring';
 import type { LogId } from '../../../events/ids.ts';
-import { parseNumericId } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { parseNumericId, type Position } from '../../../events/position.ts';
 
 /** Parses `/@HANDLE/NUMBER`. Browsers percent-encode some characters of remote handles. */
 export function parsePostPath(path: string, logId: LogId): { readonly handle: string; readonly position: Position } | undefined {

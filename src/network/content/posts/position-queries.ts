@@ -1,7 +1,6 @@
 import { live } from '../../model/live-schema.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { positionParameter, unpackPosition } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { positionParameter, unpackPosition, type Position } from '../../../events/position.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostId } from '../../model/post-id.ts';
 

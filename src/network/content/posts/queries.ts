@@ -1,12 +1,26 @@
 import type { PostId } from '../../model/post-id.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { PostAndAuthorCounts, PostColumns, PostCountColumns, PostRow } from '../../model/post-row.ts';
-import type { UserColumns, UserCountColumns, UserRow } from '../../model/user-row.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { isBlocked } from '../../visibility/accounts-sql.ts';
-import { postColumns, postCountColumns, postCounts, postRow } from '../../model/post-row.ts';
-import { userColumns, userCountColumns, userCounts, userRow } from '../../model/user-row.ts';
+import {
+  postColumns,
+  postCountColumns,
+  postCounts,
+  postRow,
+  type PostAndAuthorCounts,
+  type PostColumns,
+  type PostCountColumns,
+  type PostRow,
+} from '../../model/post-row.ts';
+import {
+  userColumns,
+  userCountColumns,
+  userCounts,
+  userRow,
+  type UserColumns,
+  type UserCountColumns,
+  type UserRow,
+} from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
 import { canViewPost } from '../../visibility/sql.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';

@@ -1,8 +1,7 @@
 import { defineEvent, defineIdEvent, isId } from '../../../events/event-types.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostRow } from '../../model/post-row.ts';
-import { isQuotePolicy } from '../../model/quote-policy.ts';
-import type { QuotePolicy } from '../../model/quote-policy.ts';
+import { isQuotePolicy, type QuotePolicy } from '../../model/quote-policy.ts';
 
 /** Appended to the quoted author's stream. `postId` is the quoting post. */
 export type QuoteRevoked = { readonly type: 'QuoteRevoked'; readonly postId: PostId };

@@ -1,9 +1,6 @@
-import { accept, parseString, reject } from '../../../actors/decider.ts';
-import type { CommandDefinition, EventHandlers } from '../../../actors/decider.ts';
-import { parsePostId } from '../../model/post-id.ts';
-import type { PostId } from '../../model/post-id.ts';
-import { isQuotePolicy, isQuoteRestriction } from '../../model/quote-policy.ts';
-import type { QuotePolicy } from '../../model/quote-policy.ts';
+import { accept, parseString, reject, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
+import { parsePostId, type PostId } from '../../model/post-id.ts';
+import { isQuotePolicy, isQuoteRestriction, type QuotePolicy } from '../../model/quote-policy.ts';
 import type { PostsState, QuoteDefaultState } from '../posts/commands.ts';
 
 type SetQuotePolicy = { readonly type: 'SetQuotePolicy'; readonly postId: PostId; readonly policy: QuotePolicy };

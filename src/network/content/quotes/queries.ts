@@ -1,9 +1,7 @@
 import { createPostLoader } from '../../model/post-loader.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { readPages } from '../../../projections/pages.ts';
-import type { List, PageRange } from '../../../projections/pages.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { readPages, type List, type PageRange } from '../../../projections/pages.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { isBlocked, isHidden } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';

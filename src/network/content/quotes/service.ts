@@ -1,25 +1,21 @@
 import DataLoader from 'dataloader';
 import { limits } from '../../../config/limits.ts';
 import type { Position } from '../../../events/position.ts';
-import { toConnection, pageRange } from '../../../gateway/connections.ts';
-import type { Connection, PageArguments } from '../../../gateway/connections.ts';
+import { toConnection, pageRange, type Connection, type PageArguments } from '../../../gateway/connections.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
 import { postEdge } from '../../model/edges.ts';
 import { findPost } from '../../model/lookups.ts';
 import { createPageLoader } from '../../model/page-loader.ts';
-import { parsePostId } from '../../model/post-id.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { parsePostId, type PostId } from '../../model/post-id.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { fail, toResult } from '../../model/result.ts';
-import type { Result } from '../../model/result.ts';
+import { fail, toResult, type Result } from '../../model/result.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { PostActionInput } from '../posts/input.ts';
 import { findPostIdAt } from '../posts/position-queries.ts';
 import type { PostResult } from '../posts/result.ts';
-import { findOwnQuotedPost, findQuoteStates, listHiddenQuotes, loadQuoteCount, readQuotes } from './queries.ts';
-import type { QuoteState } from './queries.ts';
+import { findOwnQuotedPost, findQuoteStates, listHiddenQuotes, loadQuoteCount, readQuotes, type QuoteState } from './queries.ts';
 
 export interface Quote {
   readonly state: QuoteState;

@@ -1,10 +1,7 @@
 import type { UserEvent } from '../../../events/event-types.ts';
-import { parsePostId } from '../../model/post-id.ts';
-import { parseUserId } from '../../../events/ids.ts';
-import type { PostId } from '../../model/post-id.ts';
-import type { UserId } from '../../../events/ids.ts';
-import { accept, parseString } from '../../../actors/decider.ts';
-import type { CommandDefinition } from '../../../actors/decider.ts';
+import { parsePostId, type PostId } from '../../model/post-id.ts';
+import { parseUserId, type UserId } from '../../../events/ids.ts';
+import { accept, parseString, type CommandDefinition } from '../../../actors/decider.ts';
 
 // Likes, reposts and bookmarks. No decision depends on them, so they are not part of the actor state: every command appends an event, and
 // the read models ignore duplicates. The gateway has already looked up the post's author and checked that the user may see the post.

@@ -3,8 +3,7 @@ import { renderPages, createDateFormat } from '../../model/export/pages.ts';
 import { readBatches, toLines } from '../../model/export/batches.ts';
 import { toCollectionFile } from '../../model/export/activity-streams.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
-import { selectActions, targetPostUrl } from '../posts/export-links.ts';
-import type { ExportedAction } from '../posts/export-links.ts';
+import { selectActions, targetPostUrl, type ExportedAction } from '../posts/export-links.ts';
 
 /** Only URLs are exported, so that other people can still delete what they wrote. */
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {

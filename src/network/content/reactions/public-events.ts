@@ -1,5 +1,4 @@
-import { publicEvent } from '../../model/public-event.ts';
-import type { PublicEvent } from '../../model/public-event.ts';
+import { publicEvent, type PublicEvent } from '../../model/public-event.ts';
 
 export const reactionPublicEvents = [
   reaction('like.created', 'PostLiked', 'The user liked a post. It has no effect if they already like it, or if the post is deleted.'),

@@ -1,14 +1,11 @@
-import { readPage } from '../../../projections/pages.ts';
-import type { List, Page, PageRange } from '../../../projections/pages.ts';
+import { readPage, type List, type Page, type PageRange } from '../../../projections/pages.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { entryRows } from '../../model/entry-row.ts';
 import { canViewPost } from '../../visibility/sql.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
-import type { Position } from '../../../events/position.ts';
-import { positionParameter, positionOrNull, unpackPosition } from '../../../events/position.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { positionParameter, positionOrNull, unpackPosition, type Position } from '../../../events/position.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
 import type { ViewerReactions } from '../../model/viewer-state.ts';

@@ -1,6 +1,5 @@
 import DataLoader from 'dataloader';
-import { toConnection, pageRange } from '../../../gateway/connections.ts';
-import type { Connection, PageArguments } from '../../../gateway/connections.ts';
+import { toConnection, pageRange, type Connection, type PageArguments } from '../../../gateway/connections.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
@@ -9,8 +8,7 @@ import type { Context } from '../../model/context.ts';
 import { postEdge } from '../../model/edges.ts';
 import { findPost } from '../../model/lookups.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import type { AtLeast } from '../../model/read-your-writes.ts';
+import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import { fail, toResult } from '../../model/result.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { UserRow } from '../../model/user-row.ts';
@@ -19,8 +17,7 @@ import type { PostActionInput } from '../posts/input.ts';
 import type { PostResult } from '../posts/result.ts';
 import type { ReactionType } from './commands.ts';
 import { readReactedPosts, findRepostPosition, findRepostTimes } from './queries.ts';
-import { positionParameter } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { positionParameter, type Position } from '../../../events/position.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { checkReach } from '../../identity/privacy/reach.ts';
 

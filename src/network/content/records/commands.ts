@@ -1,13 +1,11 @@
 import { hash } from 'node:crypto';
-import { accept, parseString, reject } from '../../../actors/decider.ts';
-import type { CommandDefinition, EventHandlers } from '../../../actors/decider.ts';
+import { accept, parseString, reject, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
 import { isDataJson } from '../../model/data.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import type { RecordCreated } from './events.ts';
-import { isCollectionName, isRecordKey, parseRecordId } from './keys.ts';
-import type { RecordId, RecordKey } from './keys.ts';
+import { isCollectionName, isRecordKey, parseRecordId, type RecordId, type RecordKey } from './keys.ts';
 
 /** A record takes 32 bytes, and a deleted one leaves nothing. Erasing the key from both of its events therefore yields the same state. */
 interface RecordsState {

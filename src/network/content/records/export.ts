@@ -1,5 +1,4 @@
-import { decodeData } from '../../model/data.ts';
-import type { DataJson } from '../../model/data.ts';
+import { decodeData, type DataJson } from '../../model/data.ts';
 import { readBatches, toLines } from '../../model/export/batches.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { live } from '../../model/live-schema.ts';

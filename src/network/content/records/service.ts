@@ -8,11 +8,9 @@ import { encodeData } from '../../model/data-input.ts';
 import { findPost } from '../../model/lookups.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { fail, toResult } from '../../model/result.ts';
-import type { IdempotentInput, Result } from '../../model/result.ts';
+import { fail, toResult, type IdempotentInput, type Result } from '../../model/result.ts';
 import type { CreateRecord } from './commands.ts';
-import { isCollectionName, isRecordKey } from './keys.ts';
-import type { RecordId, RecordKey } from './keys.ts';
+import { isCollectionName, isRecordKey, type RecordId, type RecordKey } from './keys.ts';
 import { findRecordId } from './queries.ts';
 
 // No API offers these use cases directly. An extension's mutations call them, and decide what a user may store.

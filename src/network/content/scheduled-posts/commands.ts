@@ -1,12 +1,18 @@
-import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
-import type { ActorState, CommandDefinition, Decision, EventHandlers } from '../../../actors/decider.ts';
+import {
+  accept,
+  parseString,
+  reject,
+  storableText,
+  type ActorState,
+  type CommandDefinition,
+  type Decision,
+  type EventHandlers,
+} from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import type { LockState } from '../../graph/follow-requests/commands.ts';
 import { postCharges, withoutBystanders } from '../posts/charges.ts';
-import { createPost } from '../posts/commands.ts';
-import type { CreatePost, postCommands, PostsState, QuoteDefaultState } from '../posts/commands.ts';
-import { parseScheduleId } from './schedule-id.ts';
-import type { ScheduleId } from './schedule-id.ts';
+import { createPost, type CreatePost, type postCommands, type PostsState, type QuoteDefaultState } from '../posts/commands.ts';
+import { parseScheduleId, type ScheduleId } from './schedule-id.ts';
 
 // Any number of gateways may try to publish a post, and their read models may be stale. Each names the revision that it has read. The
 // author's actor accepts only the current revision, and records the post and the end of its schedule in one commit. A post is therefore

@@ -1,7 +1,6 @@
 import { defineEvent, defineIdEvent, isId, isText } from '../../../events/event-types.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { isPostDetails } from '../posts/details.ts';
-import type { PostDetails } from '../posts/details.ts';
+import { isPostDetails, type PostDetails } from '../posts/details.ts';
 import { eraseContent } from '../posts/redaction.ts';
 import type { ScheduleId } from './schedule-id.ts';
 

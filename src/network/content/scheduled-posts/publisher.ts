@@ -5,8 +5,7 @@ import { repeat } from '../../../platform/repeat.ts';
 import type { OutboundGate } from '../../instance/outbound/gate.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { waitForAtLeast, waitForLogTail } from '../../model/read-your-writes.ts';
-import { selectUpcoming } from './queries.ts';
-import type { ScheduledPost } from './queries.ts';
+import { selectUpcoming, type ScheduledPost } from './queries.ts';
 import { publishScheduledPost } from './service/publish.ts';
 
 /** Each round looks this far ahead, so only a post that is scheduled on shorter notice can be late. */

@@ -1,5 +1,4 @@
-import { toPayload } from '../../model/graphql/payload.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
+import { toPayload, type Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { visibilityNameOf } from '../posts/details.ts';
 import { toCreatePostInput } from '../posts/resolvers.ts';

@@ -1,6 +1,5 @@
-import { userIdOf } from '../../../events/ids.ts';
+import { userIdOf, type UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
-import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import { isBlocked } from '../../visibility/accounts-sql.ts';
 import type { Context } from '../../model/context.ts';

@@ -1,10 +1,7 @@
-import { accept, parseString, reject } from '../../../actors/decider.ts';
-import type { CommandDefinition } from '../../../actors/decider.ts';
+import { accept, parseString, reject, type CommandDefinition } from '../../../actors/decider.ts';
 import type { PostsState } from '../posts/commands.ts';
-import { parsePostId } from '../../model/post-id.ts';
-import type { PostId } from '../../model/post-id.ts';
-import { parseReplyRule } from './events.ts';
-import type { ReplyRule } from './events.ts';
+import { parsePostId, type PostId } from '../../model/post-id.ts';
+import { parseReplyRule, type ReplyRule } from './events.ts';
 
 // The gateway has already looked up the post's thread. These commands need no actor state of their own, because the tables tolerate
 // duplicate events.

@@ -4,8 +4,7 @@ import { passesFeedRules, isMeantFor } from '../../visibility/sql.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { postColumns, postRow } from '../../model/post-row.ts';
-import type { PostColumns, PostRow } from '../../model/post-row.ts';
+import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/post-row.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
 import type { HydrationCache } from '../../model/hydration.ts';
 

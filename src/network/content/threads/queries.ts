@@ -1,15 +1,13 @@
-import { readPages } from '../../../projections/pages.ts';
-import type { List, Page, PageRange } from '../../../projections/pages.ts';
+import { readPages, type List, type Page, type PageRange } from '../../../projections/pages.ts';
 import { entryRows } from '../../model/entry-row.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { findPosts as readPosts } from '../posts/queries.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
 import { passesFeedRules, isMeantFor, canViewPost } from '../../visibility/sql.ts';
 import { live } from '../../model/live-schema.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { threadOf } from './rules.ts';
 import { readVisibleDescendantIds } from './descendants.ts';
 

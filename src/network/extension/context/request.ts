@@ -1,6 +1,5 @@
 import type DataLoader from 'dataloader';
-import { comparePositions } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { comparePositions, type Position } from '../../../events/position.ts';
 import { newErrorId, toLogFields } from '../../../gateway/error-mask.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';

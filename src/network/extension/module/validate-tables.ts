@@ -3,8 +3,7 @@ import { isRecord } from '../../../platform/json.ts';
 import { hint } from '../../../text/spelling-hint.ts';
 import { isCollectionName } from '../../content/records/keys.ts';
 import { columnTypes } from '../tables/column-types.ts';
-import { invalidName, unknownProperties } from './problems.ts';
-import type { Problems, Properties } from './problems.ts';
+import { invalidName, unknownProperties, type Problems, type Properties } from './problems.ts';
 
 const typeNames = Object.keys(columnTypes);
 const builtInColumns = ['id', 'user_id', 'post_id', 'created_at'];

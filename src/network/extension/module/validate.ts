@@ -1,8 +1,7 @@
 import type { Extension } from '../../../../bin/extension.d.ts';
 import { limits } from '../../../config/limits.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { invalidName, unknownProperties } from './problems.ts';
-import type { Problems } from './problems.ts';
+import { invalidName, unknownProperties, type Problems } from './problems.ts';
 import { findTableProblems } from './validate-tables.ts';
 
 const properties = ['apiVersion', 'name', 'version', 'tables', 'typeDefs', 'resolvers', 'beforePost'] satisfies (keyof Extension)[];

@@ -1,7 +1,6 @@
 import type { Member } from '../../../actors/cluster/members.ts';
 import type { EventLog, ExpectedVersion } from '../../../events/event-log.ts';
-import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
-import type { SystemStreamPorts } from '../../model/system-stream.ts';
+import { appendSystemEvent, readLastEvent, type SystemStreamPorts } from '../../model/system-stream.ts';
 import { extensionStream } from './events.ts';
 
 // An extension's rule runs in gateways, so one that was started without the module would accept forbidden posts. The log therefore records

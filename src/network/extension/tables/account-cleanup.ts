@@ -1,7 +1,6 @@
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { CleanUp, SchemaName } from '../../../projections/projection.ts';
-import { derivedTables } from './layout.ts';
-import type { Tables } from './layout.ts';
+import { derivedTables, type Tables } from './layout.ts';
 
 /** New events wait while a step runs. */
 const [accountsPerStep, rowsPerStep] = [100, 2_000];

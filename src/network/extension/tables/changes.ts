@@ -1,7 +1,6 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import type { DomainEvent, EventType } from '../../../events/event-types.ts';
-import { streamOwner } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { streamOwner, type UserId } from '../../../events/ids.ts';
 import { isPublic } from '../../content/posts/details.ts';
 import type { PostContent } from '../../content/posts/events.ts';
 import { createdAtOf } from '../../content/posts/history.ts';

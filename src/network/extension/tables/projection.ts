@@ -1,16 +1,14 @@
 import { hash } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import type { Logger } from '../../../platform/logger.ts';
-import { runAll } from '../../../projections/postgres/database.ts';
-import type { Write } from '../../../projections/postgres/database.ts';
+import { runAll, type Write } from '../../../projections/postgres/database.ts';
 import type { Projection } from '../../../projections/projection.ts';
 import { inSchema } from '../../../projections/tables/table-sql.ts';
 import { accountCleanup } from './account-cleanup.ts';
 import { collectChanges } from './changes.ts';
 import { layOutTables } from './layout.ts';
 import type { Skipped } from './map-rows.ts';
-import { extensionProjectionName, schemaOf } from './schemas.ts';
-import type { TablesDeclaration } from './schemas.ts';
+import { extensionProjectionName, schemaOf, type TablesDeclaration } from './schemas.ts';
 import { statementsFor } from './statements.ts';
 
 /** Returns undefined if the extension declares no tables. */

@@ -1,6 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { DatabaseUnavailable, runAll } from '../../../projections/postgres/database.ts';
-import type { Database } from '../../../projections/postgres/database.ts';
+import { DatabaseUnavailable, runAll, type Database } from '../../../projections/postgres/database.ts';
 import { rootCauseOf } from '../../../projections/postgres/failures.ts';
 import type { SchemaName } from '../../../projections/projection.ts';
 

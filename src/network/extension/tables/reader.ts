@@ -3,11 +3,9 @@ import type { Position } from '../../../events/position.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 import { waitForPosition } from '../../model/read-your-writes.ts';
-import { createFreshnessCheck } from './freshness.ts';
-import type { FreshnessPorts } from './freshness.ts';
+import { createFreshnessCheck, type FreshnessPorts } from './freshness.ts';
 import { runQuery } from './query.ts';
-import { extensionProjectionName, schemaOf } from './schemas.ts';
-import type { TablesDeclaration } from './schemas.ts';
+import { extensionProjectionName, schemaOf, type TablesDeclaration } from './schemas.ts';
 
 /** A gateway's access to an extension's tables. */
 export interface ExtensionTables {

@@ -1,11 +1,8 @@
 import type { Table } from '../../../../bin/extension.d.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Write } from '../../../projections/postgres/database.ts';
+import { plainArray, type Write } from '../../../projections/postgres/database.ts';
 import type { Changes } from './changes.ts';
-import { derivedTables, quote, storedName } from './layout.ts';
-import type { Tables } from './layout.ts';
-import { mapRows } from './map-rows.ts';
-import type { Skipped } from './map-rows.ts';
+import { derivedTables, quote, storedName, type Tables } from './layout.ts';
+import { mapRows, type Skipped } from './map-rows.ts';
 
 /** Returns the statements that apply a group of changes, with the `schema.` placeholder. */
 export function* statementsFor(tables: Tables, changes: Changes, onSkipped: (table: string, skipped: Skipped) => void): Generator<Write> {

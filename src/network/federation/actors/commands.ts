@@ -1,6 +1,5 @@
 import { hash } from 'node:crypto';
-import { accept, parseString, reject } from '../../../actors/decider.ts';
-import type { CommandDefinition, EventHandlers } from '../../../actors/decider.ts';
+import { accept, parseString, reject, storableText, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
 import { userIdOf } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { isRecord } from '../../../platform/json.ts';
@@ -9,10 +8,8 @@ import type { AccountState } from '../../identity/accounts/commands.ts';
 import { areProfileImages } from '../../identity/accounts/events.ts';
 import { noPassword } from '../../identity/accounts/login-methods.ts';
 import { hasValidDetails } from '../../identity/accounts/profile-details.ts';
-import { storableText } from '../../../actors/decider.ts';
 import type { ActorDocument } from '../vocabulary/actor.ts';
-import { isActorDetails } from './events.ts';
-import type { RemoteActorChanged } from './events.ts';
+import { isActorDetails, type RemoteActorChanged } from './events.ts';
 
 interface RemoteActorState {
   remoteActor: Pick<RemoteActorChanged, 'uriHash' | 'digest'> | null;

@@ -1,7 +1,6 @@
 import { defineEvent, isId, isText } from '../../../events/event-types.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { isRemoteOrigin } from '../../model/remote.ts';
-import type { RemoteProfile } from '../../model/remote.ts';
+import { isRemoteOrigin, type RemoteProfile } from '../../model/remote.ts';
 import type { RemoteActor } from './actor.ts';
 
 export type ActorDetails = Pick<RemoteActor, 'inbox' | 'sharedInbox' | 'followersUri' | 'featuredUri' | 'keys'> & {

@@ -1,12 +1,10 @@
 import { toIsoTime } from '../../../platform/iso-time.ts';
 import { findPrivacySettings } from '../../identity/privacy/queries.ts';
 import { lineToHtml, textToHtml } from '../../model/text-html.ts';
-import { profileUrl } from '../../model/user-row.ts';
-import type { UserRow } from '../../model/user-row.ts';
+import { profileUrl, type UserRow } from '../../model/user-row.ts';
 import type { Document } from '../protocol/document.ts';
 import { actorUri, keyUri, serverActorUri } from '../protocol/local-uris.ts';
-import { contextFor } from '../server/services.ts';
-import type { FederatingServices, Federation } from '../server/services.ts';
+import { contextFor, type FederatingServices, type Federation } from '../server/services.ts';
 import { writeAttachment } from './attachments.ts';
 import { findAliases } from '../moves/queries.ts';
 

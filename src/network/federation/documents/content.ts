@@ -3,12 +3,10 @@ import { extractEntities } from '../../../text/entities.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { textToHtml } from '../../model/text-html.ts';
 import type { UserRow } from '../../model/user-row.ts';
-import { hostOf } from '../protocol/document.ts';
-import type { Document } from '../protocol/document.ts';
+import { hostOf, type Document } from '../protocol/document.ts';
 import { uriOfUser } from '../server/local-users.ts';
 import type { FederatingServices } from '../server/services.ts';
-import { writeAudience } from '../vocabulary/audience.ts';
-import type { Audience } from '../vocabulary/audience.ts';
+import { writeAudience, type Audience } from '../vocabulary/audience.ts';
 import { writeAttachment } from './attachments.ts';
 
 export interface Content extends Pick<PostRow, 'text' | 'contentWarning' | 'sensitive' | 'media'> {

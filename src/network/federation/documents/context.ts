@@ -1,5 +1,4 @@
-import { activityStreams } from '../protocol/document.ts';
-import type { Document } from '../protocol/document.ts';
+import { activityStreams, type Document } from '../protocol/document.ts';
 
 const reference = (id: string): object => ({ '@id': id, '@type': '@id' });
 

@@ -7,21 +7,18 @@ import { displayTextOf, postUrl } from '../../content/posts/presentation.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
-import { writtenAt } from '../../model/post-row.ts';
-import type { PostRow } from '../../model/post-row.ts';
+import { writtenAt, type PostRow } from '../../model/post-row.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import { canViewPost } from '../../visibility/sql.ts';
 import { findObjectUri } from '../objects/queries.ts';
 import type { Document } from '../protocol/document.ts';
 import { objectUri, repliesUri } from '../protocol/local-uris.ts';
-import { contextFor } from '../server/services.ts';
-import type { FederatingServices } from '../server/services.ts';
-import type { Audience } from '../vocabulary/audience.ts';
+import { contextFor, type FederatingServices } from '../server/services.ts';
 import { writeContent } from './content.ts';
 import { quotePolicyOf } from '../../content/quotes/policy.ts';
 import { writeQuote } from '../quotes/documents.ts';
 import { uriOfUser } from '../server/local-users.ts';
-import { writeQuotePolicy } from '../vocabulary/audience.ts';
+import { writeQuotePolicy, type Audience } from '../vocabulary/audience.ts';
 
 /** Writes a local post. The result is the same for every reader, so the caller must check who may see it. Its `data` never leaves. */
 export async function writePost(services: FederatingServices, post: PostRow): Promise<Document> {

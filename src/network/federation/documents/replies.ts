@@ -5,8 +5,7 @@ import { findLocalOnly } from '../../identity/privacy/queries.ts';
 import { findPost } from '../../model/lookups.ts';
 import type { Document } from '../protocol/document.ts';
 import { objectUri, repliesUri } from '../protocol/local-uris.ts';
-import { contextFor } from '../server/services.ts';
-import type { FederatingServices } from '../server/services.ts';
+import { contextFor, type FederatingServices } from '../server/services.ts';
 
 /** Other servers complete their copy of a thread from this collection. It lists only replies that everyone can see, and no hidden ones. */
 export async function getReplies(services: FederatingServices, id: string, reader: UserId | null): Promise<Document | undefined> {

@@ -1,5 +1,4 @@
-import { accept } from '../../../actors/decider.ts';
-import type { CommandDefinition, EventHandlers } from '../../../actors/decider.ts';
+import { accept, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
 import type { AccountState } from '../../identity/accounts/commands.ts';
 import type { ModerationState } from '../../moderation/decisions/commands.ts';
 import type { DomainMeasure } from './events.ts';

@@ -4,8 +4,7 @@ import { sendCommand } from '../../../gateway/send-command.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import { live } from '../../model/live-schema.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { contextFor } from '../server/services.ts';
-import type { FederatingServices } from '../server/services.ts';
+import { contextFor, type FederatingServices } from '../server/services.ts';
 import type { DomainMeasure } from './events.ts';
 
 // A domain rule takes effect by suspending or limiting each account, so every existing visibility rule applies to it.

@@ -2,10 +2,8 @@ import { isDeepStrictEqual } from 'node:util';
 import type { DomainRules } from './rules.ts';
 import { limits } from '../../../config/limits.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { isStricter, parseDomain } from '../../../text/domain-rule.ts';
-import type { DomainRule } from '../../../text/domain-rule.ts';
-import { fail } from '../../model/result.ts';
-import type { Result } from '../../model/result.ts';
+import { isStricter, parseDomain, type DomainRule } from '../../../text/domain-rule.ts';
+import { fail, type Result } from '../../model/result.ts';
 import { cleanLine } from '../vocabulary/text.ts';
 
 export interface RuleChange {

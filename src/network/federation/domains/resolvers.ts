@@ -3,8 +3,7 @@ import type { DomainRule } from '../../../text/domain-rule.ts';
 import { fromEnum, toEnum } from '../../model/graphql/enums.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import { writeDomainList } from './csv.ts';
-import { changeDomainRules, getDomainPolicy, searchRules } from './service.ts';
-import type { DomainPolicy } from './service.ts';
+import { changeDomainRules, getDomainPolicy, searchRules, type DomainPolicy } from './service.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {

@@ -1,8 +1,7 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
-import { domainRulesStream } from './events.ts';
-import type { DomainMeasure } from './events.ts';
+import { domainRulesStream, type DomainMeasure } from './events.ts';
 import type { DomainRule } from '../../../text/domain-rule.ts';
 
 declare module '../server/services.ts' {

@@ -1,18 +1,13 @@
-import { catchUp, authorizeOperator, isCommandLine } from '../../identity/roles/caller.ts';
+import { catchUp, authorizeOperator, isCommandLine, type Caller } from '../../identity/roles/caller.ts';
 import { limits } from '../../../config/limits.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { toDomainSearch } from '../../../text/domain-rule.ts';
-import type { DomainRule } from '../../../text/domain-rule.ts';
-import type { Caller } from '../../identity/roles/caller.ts';
+import { toDomainSearch, type DomainRule } from '../../../text/domain-rule.ts';
 import { rethrowAsApiError } from '../../model/append-failure.ts';
 import type { Result } from '../../model/result.ts';
-import { appendSystemEvent } from '../../model/system-stream.ts';
-import type { SystemStreamPorts } from '../../model/system-stream.ts';
+import { appendSystemEvent, type SystemStreamPorts } from '../../model/system-stream.ts';
 import { domainEventsPerCommit, domainRulesStream } from './events.ts';
-import { measureImpact } from './impact.ts';
-import type { Impact } from './impact.ts';
-import { planChange } from './plan.ts';
-import type { RuleChange } from './plan.ts';
+import { measureImpact, type Impact } from './impact.ts';
+import { planChange, type RuleChange } from './plan.ts';
 import { DomainRules } from './rules.ts';
 
 export interface DomainPolicy {

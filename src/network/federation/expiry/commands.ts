@@ -1,9 +1,7 @@
-import { accept, parseString } from '../../../actors/decider.ts';
-import type { CommandDefinition } from '../../../actors/decider.ts';
+import { accept, parseString, type CommandDefinition } from '../../../actors/decider.ts';
 import type { PostsState } from '../../content/posts/commands.ts';
 import type { AccountState } from '../../identity/accounts/commands.ts';
-import { parsePostId } from '../../model/post-id.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { parsePostId, type PostId } from '../../model/post-id.ts';
 
 export type ExpirePost = { readonly type: 'ExpirePost'; readonly postId: PostId };
 

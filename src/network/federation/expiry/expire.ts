@@ -6,10 +6,8 @@ import { Semaphore } from '../../../platform/semaphore.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { findActorById } from '../actors/queries.ts';
-import { contextFor } from '../server/services.ts';
-import type { FederatingServices } from '../server/services.ts';
-import { scanOldPosts, scanProfiles } from './queries.ts';
-import type { Scanned } from './queries.ts';
+import { contextFor, type FederatingServices } from '../server/services.ts';
+import { scanOldPosts, scanProfiles, type Scanned } from './queries.ts';
 
 const dayMs = 24 * 3_600_000;
 const schedule = { firstMs: 600_000, intervalMs: dayMs / 4, failure: 'could not expire remote content; retrying in six hours' };

@@ -12,8 +12,7 @@ import type { Document } from '../protocol/document.ts';
 import { actorUri } from '../protocol/local-uris.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { ignoreFetchFailure, isTemporary } from '../tasks/task.ts';
-import { isPost, readAuthor, readNote } from '../vocabulary/note.ts';
-import type { Note } from '../vocabulary/note.ts';
+import { isPost, readAuthor, readNote, type Note } from '../vocabulary/note.ts';
 
 /** The posts that one task or search may still fetch. It also ends cycles. */
 export interface Budget extends FetchOptions {

@@ -1,6 +1,5 @@
 import { findObject } from '../objects/queries.ts';
-import { documentOf, hasType, uriOf } from '../protocol/document.ts';
-import type { Document } from '../protocol/document.ts';
+import { documentOf, hasType, uriOf, type Document } from '../protocol/document.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { syncPosts } from './tasks.ts';
 

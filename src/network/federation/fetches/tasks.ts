@@ -3,10 +3,8 @@ import { findObject } from '../objects/queries.ts';
 import { deleteObject, storeNote } from '../posts/store.ts';
 import { hostOf } from '../protocol/document.ts';
 import { FetchFailed } from '../protocol/fetch-failed.ts';
-import { contextFor } from '../server/services.ts';
-import type { FederatingServices } from '../server/services.ts';
-import { enqueueTasks } from '../tasks/task.ts';
-import type { Task } from '../tasks/task.ts';
+import { contextFor, type FederatingServices } from '../server/services.ts';
+import { enqueueTasks, type Task } from '../tasks/task.ts';
 import type { Note } from '../vocabulary/note.ts';
 import { createBudget, fetchReferences, signedByFollower, storeFetched } from './fetch-post.ts';
 

@@ -2,8 +2,7 @@ import { LRUCache } from 'lru-cache';
 import { limits } from '../../../config/limits.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import type { FederationClient } from '../protocol/client.ts';
-import { uriOf } from '../protocol/document.ts';
-import type { Document } from '../protocol/document.ts';
+import { uriOf, type Document } from '../protocol/document.ts';
 import { FetchFailed } from '../protocol/fetch-failed.ts';
 import { ActivityRefused } from './incoming.ts';
 

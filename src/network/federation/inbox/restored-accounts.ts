@@ -4,8 +4,7 @@ import { listRestrictions } from '../ledger/queries.ts';
 import { endIfUndone } from '../ledger/reversible.ts';
 import type { Reaction } from '../outbox/publisher.ts';
 import { remoteContext } from '../server/services.ts';
-import { enqueueTasks } from '../tasks/task.ts';
-import type { Task } from '../tasks/task.ts';
+import { enqueueTasks, type Task } from '../tasks/task.ts';
 import { reversibles } from './handlers.ts';
 
 /** A suspended account accepts no commands, so what its user undid and whom they blocked in the meantime is applied afterwards. */

@@ -3,11 +3,18 @@ import type { RemoteActor } from '../actors/actor.ts';
 import { findActor } from '../actors/queries.ts';
 import type { ActivityHandler, Incoming } from '../inbox/incoming.ts';
 import { documentOf, hasType, uriOf } from '../protocol/document.ts';
-import { remoteContext } from '../server/services.ts';
-import type { FederatingServices } from '../server/services.ts';
+import { remoteContext, type FederatingServices } from '../server/services.ts';
 import { readTime } from '../vocabulary/text.ts';
-import { findActivityUri, isRetracted, markApplied, recordActivity, recordRetraction, restoreMistaken, retractAll } from './queries.ts';
-import type { Subject } from './queries.ts';
+import {
+  findActivityUri,
+  isRetracted,
+  markApplied,
+  recordActivity,
+  recordRetraction,
+  restoreMistaken,
+  retractAll,
+  type Subject,
+} from './queries.ts';
 
 /** An activity that establishes a relation which an Undo ends. */
 export interface Reversible {

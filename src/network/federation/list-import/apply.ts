@@ -6,8 +6,7 @@ import { findActiveOrSuspended } from '../../graph/relationships/suspended.ts';
 import { checkFederates } from '../../identity/privacy/reach.ts';
 import { parseAccountInput } from '../../model/lookups.ts';
 import { resolveAddress } from '../actors/resolve.ts';
-import { contextFor } from '../server/services.ts';
-import type { FederatingServices } from '../server/services.ts';
+import { contextFor, type FederatingServices } from '../server/services.ts';
 import type { Entry, FailureReason, Outcome } from './queries.ts';
 
 const actions = {

@@ -2,12 +2,10 @@ import { viewerOf } from '../../../gateway/context.ts';
 import { normalizeAddress } from '../../../text/addresses.ts';
 import { checkFederates } from '../../identity/privacy/reach.ts';
 import type { Context } from '../../model/context.ts';
-import { fail } from '../../model/result.ts';
-import type { Result } from '../../model/result.ts';
+import { fail, type Result } from '../../model/result.ts';
 import { isFederating } from '../server/services.ts';
 import { cleanLine } from '../vocabulary/text.ts';
-import { addEntries, deleteEntries, findListImport } from './queries.ts';
-import type { ListImport, ListKind } from './queries.ts';
+import { addEntries, deleteEntries, findListImport, type ListImport, type ListKind } from './queries.ts';
 import { continueImport } from './task.ts';
 
 export interface AccountListInput {

@@ -4,11 +4,9 @@ import { hasCode } from '../../../gateway/errors.ts';
 import { shortHash } from '../actors/commands.ts';
 import { FetchFailed } from '../protocol/fetch-failed.ts';
 import type { FederatingServices } from '../server/services.ts';
-import { enqueueTasks } from '../tasks/task.ts';
-import type { Task } from '../tasks/task.ts';
+import { enqueueTasks, type Task } from '../tasks/task.ts';
 import { applyEntry } from './apply.ts';
-import { deleteEntries, findNextEntry, finishEntry, pauseEntries, retryEntry } from './queries.ts';
-import type { Entry } from './queries.ts';
+import { deleteEntries, findNextEntry, finishEntry, pauseEntries, retryEntry, type Entry } from './queries.ts';
 
 // An import is a chain of tasks, each of which handles one entry and queues the next. A task is identified by its entry, and the queue stores
 // equal tasks once, so the chains that several requests or a crash have started merge into one.

@@ -19,8 +19,7 @@ import { createBudget, storeFetched } from '../fetches/fetch-post.ts';
 import { findObject } from '../objects/queries.ts';
 import { hostOf, isUri, uriOf } from '../protocol/document.ts';
 import { MinuteCounter } from '../server/minute-counter.ts';
-import { isFederating } from '../server/services.ts';
-import type { FederatingServices } from '../server/services.ts';
+import { isFederating, type FederatingServices } from '../server/services.ts';
 import { enqueueTasks, ignoreFetchFailure, isTemporary } from '../tasks/task.ts';
 import { isActor } from '../vocabulary/actor.ts';
 

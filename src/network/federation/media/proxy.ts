@@ -14,11 +14,9 @@ import { crops } from '../../model/image.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { DomainRules } from '../domains/rules.ts';
 import { hostOf } from '../protocol/document.ts';
-import { isFederating } from '../server/services.ts';
-import type { Federation } from '../server/services.ts';
+import { isFederating, type Federation } from '../server/services.ts';
 import { Downloads } from './downloads.ts';
-import { findRemoteImages } from './queries.ts';
-import type { RemoteImage } from './queries.ts';
+import { findRemoteImages, type RemoteImage } from './queries.ts';
 
 /**
  * Downloads a remote image when someone first views it, and re-encodes it like an upload. Browsers therefore never contact another server, and

@@ -5,15 +5,13 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { isLocalOnly } from '../../identity/privacy/reach.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
 import type { MessageId } from '../../messaging/direct-messages/events.ts';
-import { findMessage } from '../../messaging/direct-messages/queries/messages.ts';
-import type { MessageRow } from '../../messaging/direct-messages/queries/messages.ts';
+import { findMessage, type MessageRow } from '../../messaging/direct-messages/queries/messages.ts';
 import { live } from '../../model/live-schema.ts';
 import { writeContent } from '../documents/content.ts';
 import { findObjectUri } from '../objects/queries.ts';
 import type { Document } from '../protocol/document.ts';
 import { objectUri } from '../protocol/local-uris.ts';
-import { contextFor } from '../server/services.ts';
-import type { FederatingServices } from '../server/services.ts';
+import { contextFor, type FederatingServices } from '../server/services.ts';
 
 /** Writes a local user's direct message, if `reader` has it. It is addressed to those who received it. */
 export async function writeMessage(services: FederatingServices, reader: UserId, id: MessageId): Promise<Document | undefined> {

@@ -7,12 +7,10 @@ import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Result } from '../../model/result.ts';
 import type { RemoteActor } from '../actors/actor.ts';
 import { resolveActor } from '../actors/resolve.ts';
-import { findObject, findRemoteObjects, remoteObjectId } from '../objects/queries.ts';
-import type { KnownObject } from '../objects/queries.ts';
+import { findObject, findRemoteObjects, remoteObjectId, type KnownObject } from '../objects/queries.ts';
 import { findLocalAddressees } from '../posts/mentions.ts';
 import { isLocalUri } from '../protocol/local-uris.ts';
-import { remoteContext } from '../server/services.ts';
-import type { FederatingServices } from '../server/services.ts';
+import { remoteContext, type FederatingServices } from '../server/services.ts';
 import { ignoreFetchFailure } from '../tasks/task.ts';
 import type { Note } from '../vocabulary/note.ts';
 

@@ -1,9 +1,7 @@
-import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
-import type { CommandDefinition, EventHandlers } from '../../../actors/decider.ts';
+import { accept, parseString, reject, storableText, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
-import { parseUserId } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { parseUserId, type UserId } from '../../../events/ids.ts';
 import type { AliasAdded } from './events.ts';
 
 interface MoveState {

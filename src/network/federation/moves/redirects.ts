@@ -8,10 +8,8 @@ import type { Reaction } from '../outbox/publisher.ts';
 import { hostOf, uriOf } from '../protocol/document.ts';
 import { isLocalUri } from '../protocol/local-uris.ts';
 import { findFederatedUserByUri } from '../server/local-users.ts';
-import { contextFor } from '../server/services.ts';
-import type { FederatingServices } from '../server/services.ts';
-import { enqueueTasks, ignoreFetchFailure, isTemporary } from '../tasks/task.ts';
-import type { Task } from '../tasks/task.ts';
+import { contextFor, type FederatingServices } from '../server/services.ts';
+import { enqueueTasks, ignoreFetchFailure, isTemporary, type Task } from '../tasks/task.ts';
 import { hasRedirect } from './queries.ts';
 
 // The `movedTo` of a remote profile only shows a notice. Mastodon lets users set it without moving their followers.

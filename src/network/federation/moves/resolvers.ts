@@ -1,6 +1,5 @@
-import type { Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { toPayload } from '../../model/graphql/payload.ts';
+import { toPayload, type Payload } from '../../model/graphql/payload.ts';
 import { addAlias, cancelMove, listAliases, moveAccount, removeAlias } from './service.ts';
 
 declare module '../../model/graphql/sources.ts' {

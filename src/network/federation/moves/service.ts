@@ -8,17 +8,14 @@ import { requireReauthentication } from '../../identity/accounts/reauthenticatio
 import { checkFederates } from '../../identity/privacy/reach.ts';
 import type { Context } from '../../model/context.ts';
 import { parseAccountInput } from '../../model/lookups.ts';
-import { loadOrWait, waitForAtLeast } from '../../model/read-your-writes.ts';
-import type { AtLeast } from '../../model/read-your-writes.ts';
-import { fail, toResult } from '../../model/result.ts';
-import type { IdempotentInput, Result } from '../../model/result.ts';
+import { loadOrWait, waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
+import { fail, toResult, type IdempotentInput, type Result } from '../../model/result.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import { hostOf } from '../protocol/document.ts';
 import { FetchFailed } from '../protocol/fetch-failed.ts';
 import { uriOfUser } from '../server/local-users.ts';
 import { isFederating } from '../server/services.ts';
-import { findAliases } from './queries.ts';
-import type { AccountAlias } from './queries.ts';
+import { findAliases, type AccountAlias } from './queries.ts';
 import { findConsentingTarget } from './target.ts';
 
 interface AddressInput extends IdempotentInput {

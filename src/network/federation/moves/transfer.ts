@@ -9,12 +9,9 @@ import { muteSecondsMin } from '../../graph/relationships/mute-duration.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { UserRow } from '../../model/user-row.ts';
-import { contextFor } from '../server/services.ts';
-import type { FederatingServices } from '../server/services.ts';
-import { enqueueTasks } from '../tasks/task.ts';
-import type { Task } from '../tasks/task.ts';
-import { findAffectedUsers, findListsWithMember } from './queries.ts';
-import type { Move } from './queries.ts';
+import { contextFor, type FederatingServices } from '../server/services.ts';
+import { enqueueTasks, type Task } from '../tasks/task.ts';
+import { findAffectedUsers, findListsWithMember, type Move } from './queries.ts';
 
 const tasksPerStatement = 1_000;
 

@@ -1,10 +1,8 @@
 import { hash } from 'node:crypto';
-import { deriveTimedId } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { deriveTimedId, type UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
-import { undatedPostTime } from '../../model/post-id.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { undatedPostTime, type PostId } from '../../model/post-id.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { shortHash } from '../actors/commands.ts';
 import { objectUri, parseObjectUri } from '../protocol/local-uris.ts';

@@ -1,5 +1,4 @@
-import { positionParameter, unpackPosition } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { positionParameter, unpackPosition, type Position } from '../../../events/position.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { NetworkServices } from '../../model/context.ts';
 

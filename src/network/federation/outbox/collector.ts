@@ -1,15 +1,13 @@
 import { limits } from '../../../config/limits.ts';
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import { streamOwner } from '../../../events/ids.ts';
-import { lastPositionOf, packEventPosition } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { lastPositionOf, packEventPosition, type Position } from '../../../events/position.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { readMembersOnly } from '../../instance/members-only/setting.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { beginDelivering, moveDeliveryCheckpoint, readDeliveryCheckpoint } from './checkpoint.ts';
-import { insertDeliveries } from './enqueue.ts';
-import type { Queued } from './enqueue.ts';
+import { insertDeliveries, type Queued } from './enqueue.ts';
 import type { Logged, Publisher, Reaction } from './publisher.ts';
 
 const intervalMs = 250;

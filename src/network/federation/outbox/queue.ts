@@ -1,7 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
-import { textArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { printableReason } from '../../instance/health/describe.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';

@@ -7,11 +7,9 @@ import { repeat } from '../../../platform/repeat.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 import type { OutboundGate } from '../../instance/outbound/gate.ts';
 import type { FederatingServices } from '../server/services.ts';
-import { attemptDelivery, narrowFailure, retryDelayMs } from './attempt.ts';
-import type { Outcome } from './attempt.ts';
+import { attemptDelivery, narrowFailure, retryDelayMs, type Outcome } from './attempt.ts';
 import type { Publisher } from './publisher.ts';
-import { OutboxQueue, leaseMs } from './queue.ts';
-import type { LeasedHost, Pending, Turn } from './queue.ts';
+import { OutboxQueue, leaseMs, type LeasedHost, type Pending, type Turn } from './queue.ts';
 import { createWriter } from './writer.ts';
 import { checkMissingInbox } from './missing-inbox.ts';
 

@@ -6,8 +6,7 @@ import { isInactive } from '../../visibility/accounts-sql.ts';
 import { shortHash } from '../actors/commands.ts';
 import { withContext } from '../documents/context.ts';
 import { activityUri, actorUri, serverActorUri } from '../protocol/local-uris.ts';
-import { contextFor } from '../server/services.ts';
-import type { FederatingServices } from '../server/services.ts';
+import { contextFor, type FederatingServices } from '../server/services.ts';
 import type { Publisher, Written } from './publisher.ts';
 import type { Pending } from './queue.ts';
 

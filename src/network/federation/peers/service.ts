@@ -1,13 +1,10 @@
-import type { PeerRow } from './queries.ts';
 import { parseDomain, toDomainSearch } from '../../../text/domain-rule.ts';
-import { authorizeOperator } from '../../identity/roles/caller.ts';
-import type { Caller } from '../../identity/roles/caller.ts';
+import { authorizeOperator, type Caller } from '../../identity/roles/caller.ts';
 import type { Context } from '../../model/context.ts';
-import { fail } from '../../model/result.ts';
-import type { Result } from '../../model/result.ts';
+import { fail, type Result } from '../../model/result.ts';
 import { loadRules } from '../domains/service.ts';
 import { isFederating } from '../server/services.ts';
-import { findPeers, findServers, makeDue } from './queries.ts';
+import { findPeers, findServers, makeDue, type PeerRow } from './queries.ts';
 
 export type Peer = PeerRow & { readonly suspended: boolean };
 

@@ -7,8 +7,7 @@ import { wrap } from '../documents/content.ts';
 import { enqueueActivities } from '../outbox/enqueue.ts';
 import type { Publisher, Reaction } from '../outbox/publisher.ts';
 import { postPublisher, postRefresh } from '../posts/publisher.ts';
-import { enqueueTasks } from '../tasks/task.ts';
-import type { Task } from '../tasks/task.ts';
+import { enqueueTasks, type Task } from '../tasks/task.ts';
 
 interface VoteJob {
   readonly postId: PostId;

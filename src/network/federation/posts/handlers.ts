@@ -1,6 +1,5 @@
 import { findActor } from '../actors/queries.ts';
-import { ActivityRefused } from '../inbox/incoming.ts';
-import type { ActivityHandler, Incoming } from '../inbox/incoming.ts';
+import { ActivityRefused, type ActivityHandler, type Incoming } from '../inbox/incoming.ts';
 import { recordRetraction } from '../ledger/queries.ts';
 import { documentOf, hasType, uriOf, haveSameOrigin, hostOf, urisOf } from '../protocol/document.ts';
 import { isPost, readNote } from '../vocabulary/note.ts';

@@ -1,8 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { newlyMentioned } from '../../content/edits/events.ts';
 import { addresseesOf } from '../../feeds/timelines/subscriptions/delivery-event.ts';
-import { clockSkewMsMax, idTimestamp } from '../../model/post-id.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { clockSkewMsMax, idTimestamp, type PostId } from '../../model/post-id.ts';
 import { wrap } from '../documents/content.ts';
 import { writePost } from '../documents/post.ts';
 import type { Outgoing, Publisher } from '../outbox/publisher.ts';

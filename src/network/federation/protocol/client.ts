@@ -2,18 +2,21 @@ import type { KeyObject } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { limits } from '../../../config/limits.ts';
 import type { Clock } from '../../../platform/clock.ts';
-import { createGuardedClient, RequestRefused } from '../../../platform/http/guarded-client.ts';
-import type { Destinations, GetOptions, GuardedClient, GuardedResponse } from '../../../platform/http/guarded-client.ts';
+import {
+  createGuardedClient,
+  RequestRefused,
+  type Destinations,
+  type GetOptions,
+  type GuardedClient,
+  type GuardedResponse,
+} from '../../../platform/http/guarded-client.ts';
 import { InternetDisabled } from '../../../platform/http/internet.ts';
 import { NonPublicAddress } from '../../../platform/http/public-agents.ts';
 import { readVersion } from '../../../platform/version.ts';
-import { activityMediaType, activityStreams, parseDocument, uriOf, withoutFragment } from './document.ts';
-import type { Document } from './document.ts';
-import { FetchFailed } from './fetch-failed.ts';
-import type { FetchFailure } from './fetch-failed.ts';
+import { activityMediaType, activityStreams, parseDocument, uriOf, withoutFragment, type Document } from './document.ts';
+import { FetchFailed, type FetchFailure } from './fetch-failed.ts';
 import { keyUri, serverActorUri } from './local-uris.ts';
-import { signatureHeaders } from './signatures/sign.ts';
-import type { SignatureScheme } from './signatures/sign.ts';
+import { signatureHeaders, type SignatureScheme } from './signatures/sign.ts';
 
 export interface ClientOptions extends Destinations {
   readonly clock: Clock;

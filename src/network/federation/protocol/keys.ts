@@ -1,7 +1,5 @@
-import { createPublicKey } from 'node:crypto';
-import type { KeyObject } from 'node:crypto';
-import { documentsOf, haveSameOrigin, stringOf, uriOf } from './document.ts';
-import type { Document } from './document.ts';
+import { createPublicKey, type KeyObject } from 'node:crypto';
+import { documentsOf, haveSameOrigin, stringOf, uriOf, type Document } from './document.ts';
 
 export interface PublicKey {
   readonly id: string;

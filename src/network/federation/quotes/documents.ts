@@ -3,16 +3,14 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { postUrl } from '../../content/posts/presentation.ts';
 import { isLocalOnly } from '../../identity/privacy/reach.ts';
 import { live } from '../../model/live-schema.ts';
-import { parsePostId } from '../../model/post-id.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { parsePostId, type PostId } from '../../model/post-id.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { renderQuoteLink } from '../../model/text-html.ts';
 import { findObjectUri } from '../objects/queries.ts';
 import type { Document } from '../protocol/document.ts';
 import { objectUri } from '../protocol/local-uris.ts';
 import { uriOfUser } from '../server/local-users.ts';
-import { contextFor } from '../server/services.ts';
-import type { FederatingServices } from '../server/services.ts';
+import { contextFor, type FederatingServices } from '../server/services.ts';
 
 // FEP-044f: Mastodon shows a quote only with an authorization from the quoted author's server. Ours exist for as long as the quote does.
 

@@ -1,6 +1,5 @@
 import { revokeQuote } from '../../content/quotes/service.ts';
-import { parsePostId } from '../../model/post-id.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { parsePostId, type PostId } from '../../model/post-id.ts';
 import type { RemoteActor } from '../actors/actor.ts';
 import { createBudget, fetchReferences } from '../fetches/fetch-post.ts';
 import type { ActivityHandler } from '../inbox/incoming.ts';
@@ -12,11 +11,9 @@ import { postPublisher, postRefresh } from '../posts/publisher.ts';
 import { storeNote } from '../posts/store.ts';
 import { documentOf, hasType, haveSameOrigin, uriOf } from '../protocol/document.ts';
 import { isLocalUri, parseObjectUri } from '../protocol/local-uris.ts';
-import { remoteContext } from '../server/services.ts';
-import type { FederatingServices } from '../server/services.ts';
+import { remoteContext, type FederatingServices } from '../server/services.ts';
 import { ignoreFetchFailure } from '../tasks/task.ts';
-import { isPost, readNote } from '../vocabulary/note.ts';
-import type { Note } from '../vocabulary/note.ts';
+import { isPost, readNote, type Note } from '../vocabulary/note.ts';
 import { findQuoteRow } from './documents.ts';
 import { quotePublisher, requestSuffix } from './publisher.ts';
 

@@ -4,8 +4,7 @@ import { likeMessage, unlikeMessage } from '../../messaging/direct-messages/serv
 import type { Context } from '../../model/context.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { ActivityHandler } from '../inbox/incoming.ts';
-import { identify, perform } from '../ledger/reversible.ts';
-import type { Reversible, Performed } from '../ledger/reversible.ts';
+import { identify, perform, type Reversible, type Performed } from '../ledger/reversible.ts';
 import { findObject } from '../objects/queries.ts';
 import { recordReach } from '../outbox/enqueue.ts';
 import type { FederatingServices } from '../server/services.ts';
@@ -15,11 +14,9 @@ import { findActorById } from '../actors/queries.ts';
 import { createBudget, fetchPost } from '../fetches/fetch-post.ts';
 import { handleForwarded } from '../fetches/forwarded.ts';
 import { hasLocalFollower } from '../posts/relevance.ts';
-import { documentOf, hasType, hostOf, uriOf } from '../protocol/document.ts';
-import type { Document } from '../protocol/document.ts';
+import { documentOf, hasType, hostOf, uriOf, type Document } from '../protocol/document.ts';
 import { isLocalUri } from '../protocol/local-uris.ts';
-import { enqueueTasks } from '../tasks/task.ts';
-import type { Task } from '../tasks/task.ts';
+import { enqueueTasks, type Task } from '../tasks/task.ts';
 
 async function findObjectId(services: FederatingServices, uri: string): Promise<string | undefined> {
   return (await findObject(services, uri))?.id;

@@ -1,5 +1,4 @@
-import { userIdOf } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { userIdOf, type UserId } from '../../../events/ids.ts';
 import { acceptFollower, removeFollower } from '../../graph/follow-requests/service.ts';
 import { live } from '../../model/live-schema.ts';
 import { findActorById } from '../actors/queries.ts';
@@ -11,10 +10,8 @@ import { enqueueActivities } from '../outbox/enqueue.ts';
 import type { Reaction } from '../outbox/publisher.ts';
 import { documentOf, hasType, uriOf } from '../protocol/document.ts';
 import { parseActorUri } from '../protocol/local-uris.ts';
-import { contextFor, remoteContext } from '../server/services.ts';
-import type { FederatingServices } from '../server/services.ts';
-import { enqueueTasks } from '../tasks/task.ts';
-import type { Task } from '../tasks/task.ts';
+import { contextFor, remoteContext, type FederatingServices } from '../server/services.ts';
+import { enqueueTasks, type Task } from '../tasks/task.ts';
 
 // Local users who follow remote ones. Every remote account is locked here, so a follow is a request until its server accepts it.
 

@@ -4,8 +4,7 @@ import { isLocalOnly } from '../../identity/privacy/reach.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Reaction } from '../outbox/publisher.ts';
 import { contextFor } from '../server/services.ts';
-import { enqueueTasks } from '../tasks/task.ts';
-import type { Task } from '../tasks/task.ts';
+import { enqueueTasks, type Task } from '../tasks/task.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { shortHash } from '../actors/commands.ts';
 

@@ -1,14 +1,11 @@
-import { createPrivateKey, generateKeyPair } from 'node:crypto';
-import type { KeyObject } from 'node:crypto';
+import { createPrivateKey, generateKeyPair, type KeyObject } from 'node:crypto';
 import { promisify } from 'node:util';
 import { ConfigError } from '../../../config/config.ts';
 import type { ExpectedVersion, EventLog } from '../../../events/event-log.ts';
 import type { SiteKey } from '../../../platform/site-key.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
-import type { SystemStreamPorts } from '../../model/system-stream.ts';
-import { serverIdentityStream } from './events.ts';
-import type { ServerKeyCreated } from './events.ts';
+import { appendSystemEvent, readLastEvent, type SystemStreamPorts } from '../../model/system-stream.ts';
+import { serverIdentityStream, type ServerKeyCreated } from './events.ts';
 
 const purpose = 'federation key';
 

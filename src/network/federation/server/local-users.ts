@@ -3,8 +3,7 @@ import { isLocalOnly } from '../../identity/privacy/reach.ts';
 import { loadOrWait } from '../../model/read-your-writes.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import { actorUri, parseActorUri } from '../protocol/local-uris.ts';
-import { contextFor } from './services.ts';
-import type { FederatingServices } from './services.ts';
+import { contextFor, type FederatingServices } from './services.ts';
 
 /** Returns a local user whom other servers may know about. */
 export async function findFederatedUser(services: FederatingServices, name: string | undefined): Promise<UserRow | undefined> {

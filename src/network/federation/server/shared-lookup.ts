@@ -1,6 +1,5 @@
 import { SharedLoader } from '../../../gateway/shared-loader.ts';
-import { textArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { textArray, type Queryable } from '../../../projections/postgres/database.ts';
 
 type Lookup<Row, Parameter extends string> = (db: Queryable, input: Readonly<Record<Parameter, string>>) => Promise<Row | undefined>;
 

@@ -1,14 +1,11 @@
 import { limits } from '../../../config/limits.ts';
 import { hasCode } from '../../../gateway/errors.ts';
-import { createDeliveryQueue } from '../../instance/delivery/queue.ts';
-import type { AttemptResult, Lease, QueueDefinition } from '../../instance/delivery/queue.ts';
-import { startDeliveryWorker } from '../../instance/delivery/worker.ts';
-import type { DeliveryWorker } from '../../instance/delivery/worker.ts';
+import { createDeliveryQueue, type AttemptResult, type Lease, type QueueDefinition } from '../../instance/delivery/queue.ts';
+import { startDeliveryWorker, type DeliveryWorker } from '../../instance/delivery/worker.ts';
 import type { OutboundGate } from '../../instance/outbound/gate.ts';
 import { FetchFailed } from '../protocol/fetch-failed.ts';
 import type { FederatingServices } from '../server/services.ts';
-import { isTemporary } from './task.ts';
-import type { Task } from './task.ts';
+import { isTemporary, type Task } from './task.ts';
 
 interface Payload {
   readonly name: string;

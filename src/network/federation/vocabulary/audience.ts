@@ -1,7 +1,6 @@
 import { isRecord } from '../../../platform/json.ts';
 import type { QuotePolicy } from '../../model/quote-policy.ts';
-import { documentOf, listOf, publicCollection } from '../protocol/document.ts';
-import type { Document } from '../protocol/document.ts';
+import { documentOf, listOf, publicCollection, type Document } from '../protocol/document.ts';
 
 export type Audience = 'public' | 'unlisted' | 'followers' | 'direct';
 

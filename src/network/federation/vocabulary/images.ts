@@ -1,10 +1,8 @@
 import { hash } from 'node:crypto';
 import { limits } from '../../../config/limits.ts';
-import { isFocus, remoteImageIdPrefix } from '../../model/image.ts';
-import type { Image } from '../../model/image.ts';
+import { isFocus, remoteImageIdPrefix, type Image } from '../../model/image.ts';
 import type { CustomEmoji } from '../../model/remote.ts';
-import { documentOf, documentsOf, hasType, listOf, stringOf, uriOf } from '../protocol/document.ts';
-import type { Document } from '../protocol/document.ts';
+import { documentOf, documentsOf, hasType, listOf, stringOf, uriOf, type Document } from '../protocol/document.ts';
 import { cleanText } from './text.ts';
 
 /** A plain gray. An empty blurhash would mark the image as erased. */

@@ -2,8 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import { normalizeAddress } from '../../../text/addresses.ts';
 import { extractEntities, parseHashtag } from '../../../text/entities.ts';
 import type { HtmlOptions } from '../../model/html-text.ts';
-import { documentOf, documentsOf, hasType, stringOf, uriOf } from '../protocol/document.ts';
-import type { Document } from '../protocol/document.ts';
+import { documentOf, documentsOf, hasType, stringOf, uriOf, type Document } from '../protocol/document.ts';
 import { cleanLine, readHtml } from './text.ts';
 
 const titleLengthMax = 300;

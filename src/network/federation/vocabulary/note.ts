@@ -4,14 +4,11 @@ import type { PostDetails } from '../../content/posts/details.ts';
 import type { Image } from '../../model/image.ts';
 import type { QuotePolicy } from '../../model/quote-policy.ts';
 import type { RemoteContent } from '../../model/remote.ts';
-import { documentOf, documentsOf, hasType, haveSameOrigin, listOf, uriOf, urisOf } from '../protocol/document.ts';
-import type { Document } from '../protocol/document.ts';
-import { readAudience, readQuotePolicy } from './audience.ts';
-import type { Audience } from './audience.ts';
+import { documentOf, documentsOf, hasType, haveSameOrigin, listOf, uriOf, urisOf, type Document } from '../protocol/document.ts';
+import { readAudience, readQuotePolicy, type Audience } from './audience.ts';
 import { readEmojis, readFileUrl, readImage } from './images.ts';
 import { isShortPost, readNoteText, tagsOf } from './note-text.ts';
-import { readPoll } from './poll.ts';
-import type { RemotePoll } from './poll.ts';
+import { readPoll, type RemotePoll } from './poll.ts';
 import { readHtml, readPageUrl, readTime } from './text.ts';
 
 /** A remote post or direct message, within the limits for remote content. Its references are still URIs. */

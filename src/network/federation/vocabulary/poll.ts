@@ -1,8 +1,6 @@
 import { limits } from '../../../config/limits.ts';
-import { endlessPollTime } from '../../model/poll.ts';
-import type { Poll } from '../../model/poll.ts';
-import { documentOf, documentsOf } from '../protocol/document.ts';
-import type { Document } from '../protocol/document.ts';
+import { endlessPollTime, type Poll } from '../../model/poll.ts';
+import { documentOf, documentsOf, type Document } from '../protocol/document.ts';
 import { cleanText, readTime } from './text.ts';
 
 export interface RemotePoll {

@@ -1,8 +1,6 @@
 import { isRecord } from '../../../platform/json.ts';
-import { htmlToText } from '../../model/html-text.ts';
-import type { HtmlOptions } from '../../model/html-text.ts';
-import { listOf, stringOf, uriOf } from '../protocol/document.ts';
-import type { Document } from '../protocol/document.ts';
+import { htmlToText, type HtmlOptions } from '../../model/html-text.ts';
+import { listOf, stringOf, uriOf, type Document } from '../protocol/document.ts';
 
 /** Makes another server's text storable, and shortens it to `lengthMax` UTF-16 code units. */
 export function cleanText(value: unknown, lengthMax: number): string {

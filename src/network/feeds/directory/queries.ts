@@ -1,14 +1,11 @@
 import { limits } from '../../../config/limits.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { unpackPosition } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
-import { readPage } from '../../../projections/pages.ts';
-import type { List, Page, PageRange, Rows } from '../../../projections/pages.ts';
+import { unpackPosition, type Position } from '../../../events/position.ts';
+import { readPage, type List, type Page, type PageRange, type Rows } from '../../../projections/pages.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
 import { live } from '../../model/live-schema.ts';
-import { userColumns, userRow } from '../../model/user-row.ts';
-import type { UserColumns, UserRow } from '../../model/user-row.ts';
+import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/user-row.ts';
 import { isHidden, isLimited } from '../../visibility/accounts-sql.ts';
 
 // `$3` is the viewer, and `$4` is the number of entries to skip.

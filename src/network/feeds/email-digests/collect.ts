@@ -1,7 +1,13 @@
 import { limits } from '../../../config/limits.ts';
 import type { EventLog, RecordedCommit } from '../../../events/event-log.ts';
-import { comparePositions, lastPositionOf, packEventPosition, positionParameter, unpackPosition } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import {
+  comparePositions,
+  lastPositionOf,
+  packEventPosition,
+  positionParameter,
+  unpackPosition,
+  type Position,
+} from '../../../events/position.ts';
 import { startOfLog } from '../../../gateway/connections.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import { msFromNow } from '../../instance/mail/tables.ts';

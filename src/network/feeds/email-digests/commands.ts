@@ -1,7 +1,5 @@
-import { accept } from '../../../actors/decider.ts';
-import type { CommandDefinition } from '../../../actors/decider.ts';
-import { parseOperatorFlag } from '../../model/operator-flag.ts';
-import type { OperatorFlag } from '../../model/operator-flag.ts';
+import { accept, type CommandDefinition } from '../../../actors/decider.ts';
+import { parseOperatorFlag, type OperatorFlag } from '../../model/operator-flag.ts';
 
 type ChooseEmailDigests = { readonly type: 'ChooseEmailDigests'; readonly enabled: boolean } & OperatorFlag;
 

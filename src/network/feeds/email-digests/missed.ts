@@ -6,8 +6,7 @@ import type { PageRange } from '../../../projections/pages.ts';
 import { findConversation } from '../../messaging/direct-messages/queries/conversations.ts';
 import { readInbox } from '../../messaging/inbox/messages.ts';
 import { readNotifications } from '../notifications/queries.ts';
-import { buildPushMessage, truncateMessage } from '../web-push/message.ts';
-import type { Reads } from '../web-push/message.ts';
+import { buildPushMessage, truncateMessage, type Reads } from '../web-push/message.ts';
 
 // These functions read the user's own lists, so an email follows the same rules for blocks, mutes, filters and message requests as the site.
 

@@ -2,10 +2,8 @@ import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import type { Context } from '../../model/context.ts';
-import { waitForAtLeast, waitForLogTail } from '../../model/read-your-writes.ts';
-import type { AtLeast } from '../../model/read-your-writes.ts';
-import { toResult } from '../../model/result.ts';
-import type { IdempotentInput, Result } from '../../model/result.ts';
+import { waitForAtLeast, waitForLogTail, type AtLeast } from '../../model/read-your-writes.ts';
+import { toResult, type IdempotentInput, type Result } from '../../model/result.ts';
 import { findSubscriber } from './queries.ts';
 
 export async function getEmailDigests(context: Context, { atLeast }: AtLeast): Promise<boolean> {

@@ -1,7 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
-import { oneLine } from '../../instance/mail/compose.ts';
-import type { MailContent, MailTemplate } from '../../instance/mail/compose.ts';
+import { oneLine, type MailContent, type MailTemplate } from '../../instance/mail/compose.ts';
 import type { MissedItem } from './missed.ts';
 
 interface DigestContent {

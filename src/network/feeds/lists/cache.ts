@@ -5,8 +5,7 @@ import type { AccountDeletions } from '../timelines/hydration/deletions.ts';
 import { RowCache } from '../timelines/hydration/row-cache.ts';
 import type { Relations } from '../timelines/memory/relations.ts';
 import type { ListId, ReplyPolicy } from './events.ts';
-import { findMemberIds, findOwnedLists } from './queries.ts';
-import type { OwnedLists } from './queries.ts';
+import { findMemberIds, findOwnedLists, type OwnedLists } from './queries.ts';
 
 export interface CachedList {
   readonly replyPolicy: ReplyPolicy;

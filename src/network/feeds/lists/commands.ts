@@ -1,12 +1,18 @@
 import { hash } from 'node:crypto';
-import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
-import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
-import { parseUserId } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { accept, parseString, reject, storableText, type EventHandlers, type CommandDefinition } from '../../../actors/decider.ts';
+import { parseUserId, type UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import type { FollowState } from '../../graph/follows/commands.ts';
-import { defaultReplyPolicy, parseListId, parseReplyPolicy } from './events.ts';
-import type { ListId, ReplyPolicy, WithMember, WithReplyPolicy, WithTitle } from './events.ts';
+import {
+  defaultReplyPolicy,
+  parseListId,
+  parseReplyPolicy,
+  type ListId,
+  type ReplyPolicy,
+  type WithMember,
+  type WithReplyPolicy,
+  type WithTitle,
+} from './events.ts';
 
 interface ListsState {
   lists: Record<string, ListState> | null;

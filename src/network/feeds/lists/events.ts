@@ -1,7 +1,6 @@
 import { defineEvent, defineIdEvent, isId, isText } from '../../../events/event-types.ts';
-import { isTimedId } from '../../../events/ids.ts';
+import { isTimedId, type UserId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
-import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import { isVisible } from '../../../text/visible-text.ts';
 

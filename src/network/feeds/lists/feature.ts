@@ -1,8 +1,7 @@
 import type { Feature } from '../../model/feature.ts';
 import { listCommands } from './commands.ts';
 import { listErrors } from './errors.ts';
-import { listEvents } from './events.ts';
-import type { ListId } from './events.ts';
+import { listEvents, type ListId } from './events.ts';
 import { listTables } from './tables.ts';
 
 export const listsFeature: Feature<'lists'> = {

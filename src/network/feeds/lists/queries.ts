@@ -1,13 +1,10 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { readPages } from '../../../projections/pages.ts';
-import type { List, PageRange } from '../../../projections/pages.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
-import { doesFollow, isInactive } from '../../visibility/accounts-sql.ts';
-import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { readPages, type List, type PageRange } from '../../../projections/pages.ts';
+import { doesFollow, isInactive, type UserSql } from '../../visibility/accounts-sql.ts';
 import { relatedRows } from '../../graph/relationships/user-lists.ts';
 import { live } from '../../model/live-schema.ts';
 import type { ListId, ReplyPolicy } from './events.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 
 export interface ListRow {
   readonly id: ListId;

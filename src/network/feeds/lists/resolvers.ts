@@ -1,8 +1,7 @@
 import { Edge, toConnection, pageRange } from '../../../gateway/connections.ts';
 import { selectsCounts } from '../../model/graphql/selects-counts.ts';
 import { fromEnum, toEnum } from '../../model/graphql/enums.ts';
-import { toPayload } from '../../model/graphql/payload.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
+import { toPayload, type Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { ListId } from './events.ts';
 import type { ListRow } from './queries.ts';

@@ -1,16 +1,13 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { positionParameter } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
-import { readPage } from '../../../projections/pages.ts';
-import type { List, PageRange } from '../../../projections/pages.ts';
+import { positionParameter, type Position } from '../../../events/position.ts';
+import { readPage, type List, type PageRange } from '../../../projections/pages.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { entryRows } from '../../model/entry-row.ts';
 import { afterCursor, splitIds, readCatchUp } from '../timelines/subscriptions/queries.ts';
 import { ownerEntries, homeCtes, viewerAndFollowees } from '../timelines/home.ts';
-import { defaultReplyPolicy } from './events.ts';
-import type { ListId, ReplyPolicy } from './events.ts';
+import { defaultReplyPolicy, type ListId, type ReplyPolicy } from './events.ts';
 import { membersOf } from './queries.ts';
 
 // A list timeline works like the home timeline of a user who follows only the list's members, except that the list's reply policy

@@ -1,7 +1,5 @@
-import { accept, parseString } from '../../../actors/decider.ts';
-import type { ActorState, CommandDefinition } from '../../../actors/decider.ts';
-import { parseUserId } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { accept, parseString, type ActorState, type CommandDefinition } from '../../../actors/decider.ts';
+import { parseUserId, type UserId } from '../../../events/ids.ts';
 
 type AcceptNotificationSender = { readonly type: 'AcceptNotificationSender'; readonly senderId: UserId };
 

@@ -1,8 +1,7 @@
 import type { Feature } from '../../model/feature.ts';
 import { pollPatterns, postPatterns } from './pattern-tables.ts';
 import { postUpdates } from './post-updates.ts';
-import { readMarkersTable } from './read-markers.ts';
-import type { ReadMarkers } from './read-markers.ts';
+import { readMarkersTable, type ReadMarkers } from './read-markers.ts';
 import { unfollows } from './repeated-requests.ts';
 import { notifications } from './table.ts';
 import { acceptedSenders } from './accepted-senders.ts';

@@ -1,6 +1,5 @@
 import type { List } from '../../../projections/pages.ts';
-import { doesFollow, hiddenFrom, isMutedOrBlocked, isInactive, isLimited } from '../../visibility/accounts-sql.ts';
-import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { doesFollow, hiddenFrom, isMutedOrBlocked, isInactive, isLimited, type UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { isNotificationSuppressed } from '../../content/threads/rules.ts';
 import { hasMutedWord } from '../../graph/filters/queries.ts';

@@ -1,13 +1,11 @@
 import type { DomainEvent } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { hadLeftThread } from '../../content/threads/rules.ts';
-import { postPattern } from '../../graph/filters/patterns.ts';
-import type { PostText } from '../../graph/filters/patterns.ts';
+import { postPattern, type PostText } from '../../graph/filters/patterns.ts';
 import { selectHidingPatterns } from '../../graph/filters/queries.ts';
 import { live } from '../../model/live-schema.ts';
 import { clockSkewMsMax, idTimestamp } from '../../model/post-id.ts';
-import { isInactive } from '../../visibility/accounts-sql.ts';
-import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { isInactive, type UserSql } from '../../visibility/accounts-sql.ts';
 
 // Notifications for the follow option `notify`. Like the home timeline, they are merged on read, so a post costs no additional row however
 // many followers it notifies. The audience needs no check, because the recipient follows the author.

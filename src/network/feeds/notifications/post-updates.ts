@@ -1,6 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import { positionParameter } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { positionParameter, type Position } from '../../../events/position.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { readModelTable } from '../../model/table.ts';
 import type { EventContext } from '../../../projections/tables/table.ts';

@@ -1,20 +1,14 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { positionParameter, unpackPosition, positionOrNull } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
-import { readPage } from '../../../projections/pages.ts';
-import type { Page, PageRange, Rows } from '../../../projections/pages.ts';
-import { plainArray, textArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
-import { hiddenFrom, isHidden } from '../../visibility/accounts-sql.ts';
-import { userColumns, userRow } from '../../model/user-row.ts';
-import type { UserColumns } from '../../model/user-row.ts';
+import { positionParameter, unpackPosition, positionOrNull, type Position } from '../../../events/position.ts';
+import { readPage, type Page, type PageRange, type Rows } from '../../../projections/pages.ts';
+import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
+import { hiddenFrom, isHidden, type UserSql } from '../../visibility/accounts-sql.ts';
+import { userColumns, userRow, type UserColumns } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
 import type { NotificationKind, NotificationRow, NotificationList, ReactionGroup } from './notification.ts';
 import { notificationsSql, notificationList } from './list-sql.ts';
-import { filterCheckSql, needsFilterCheck, passesFilters } from './new-posts.ts';
-import type { FilterCheck } from './new-posts.ts';
-import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { filterCheckSql, needsFilterCheck, passesFilters, type FilterCheck } from './new-posts.ts';
 import { limits } from '../../../config/limits.ts';
 
 /** Identifies a notification. An event notifies each user at most once. */

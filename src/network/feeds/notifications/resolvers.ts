@@ -4,8 +4,7 @@ import { parseCursor, resumePosition } from '../../../gateway/cursors.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { notificationEdge } from './notification.ts';
-import type { NotificationRow } from './notification.ts';
+import { notificationEdge, type NotificationRow } from './notification.ts';
 import { countUnreadNotifications, getReadMarker, listNotifications, markNotificationsRead, watchNotifications } from './service.ts';
 
 declare module '../../model/graphql/sources.ts' {

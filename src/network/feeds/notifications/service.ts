@@ -1,22 +1,18 @@
 import { limits } from '../../../config/limits.ts';
-import { comparePositions, unpackPosition, positionParameter } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
-import { resumePosition } from '../../../gateway/cursors.ts';
+import { comparePositions, unpackPosition, positionParameter, type Position } from '../../../events/position.ts';
+import { resumePosition, type ResumeArguments } from '../../../gateway/cursors.ts';
 import { startOfLog } from '../../../gateway/connections.ts';
-import type { ResumeArguments } from '../../../gateway/cursors.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { Page, PageRange } from '../../../projections/pages.ts';
 import type { Context } from '../../model/context.ts';
-import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import type { AtLeast } from '../../model/read-your-writes.ts';
+import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import type { Result } from '../../model/result.ts';
 import type { NotificationItem } from '../timelines/subscriptions/items.ts';
 import { countNotifications, findNewestOfGroup, readNotifications } from './queries.ts';
 import type { NotificationList, NotificationRow, ReactionGroup } from './notification.ts';
-import { changeRelationship } from '../../graph/relationships/service.ts';
-import type { OtherUserInput, RelationshipResult } from '../../graph/relationships/service.ts';
+import { changeRelationship, type OtherUserInput, type RelationshipResult } from '../../graph/relationships/service.ts';
 
 /** The unread count is capped at this number. */
 const unreadMax = 100;

@@ -1,6 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import { textArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import type { CleanUp, SchemaName } from '../../../projections/projection.ts';
 import { table } from '../../../projections/tables/table.ts';
 import { historyWords, postTermsSql, postWords } from './tables.ts';

@@ -2,11 +2,9 @@ import type { Clock } from '../../../platform/clock.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
-import { lifetimeOfRanking, rankTrends } from '../trends/ranking.ts';
-import type { Ranking } from '../trends/ranking.ts';
+import { lifetimeOfRanking, rankTrends, type Ranking } from '../trends/ranking.ts';
 import { CachedValue } from '../../../platform/cached-value.ts';
-import { countedTags } from './search-hashtags.ts';
-import type { CountedTag } from './search-hashtags.ts';
+import { countedTags, type CountedTag } from './search-hashtags.ts';
 
 /** With a cache of this size, a search that matches 1% of all names still finds a full 100 results. */
 const cachedMax = 10_000;

@@ -1,21 +1,16 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { readPage } from '../../../projections/pages.ts';
-import type { List, Page, PageRange } from '../../../projections/pages.ts';
-import { positionOrNull } from '../../../events/position.ts';
-import { textArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
-import type { PostColumns, PostRow } from '../../model/post-row.ts';
+import { readPage, type List, type Page, type PageRange } from '../../../projections/pages.ts';
+import { positionOrNull, type Position } from '../../../events/position.ts';
+import { textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { searchSchema } from './projection.ts';
 import { spanBits, postSpansSql, postTermsSql } from './tables.ts';
 import { authorWord } from './terms.ts';
 import { hiddenFrom, isLimited } from '../../visibility/accounts-sql.ts';
 import { passesFeedRules } from '../../visibility/sql.ts';
 import { entryRows } from '../../model/entry-row.ts';
-import { postColumns, postRow } from '../../model/post-row.ts';
+import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/post-row.ts';
 import { live } from '../../model/live-schema.ts';
-import type { Position } from '../../../events/position.ts';
-import { readPagesWithHistory } from '../timelines/history-pages.ts';
-import type { HistoryRange } from '../timelines/history-pages.ts';
+import { readPagesWithHistory, type HistoryRange } from '../timelines/history-pages.ts';
 
 /** The top results, best first. */
 export interface RankedResults<Row> {

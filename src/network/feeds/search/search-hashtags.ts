@@ -1,11 +1,9 @@
 import type { LogId } from '../../../events/ids.ts';
-import { plainArray, textArray } from '../../../projections/postgres/database.ts';
-import type { Queryable, Statement } from '../../../projections/postgres/database.ts';
+import { plainArray, textArray, type Queryable, type Statement } from '../../../projections/postgres/database.ts';
 import { extractEntities } from '../../../text/entities.ts';
 import { isInactive, isLimited } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
-import { rankedResultsMax, toRankedResults, selectWithCheckpoint } from './queries.ts';
-import type { RankedResults, HashtagRow } from './queries.ts';
+import { rankedResultsMax, toRankedResults, selectWithCheckpoint, type RankedResults, type HashtagRow } from './queries.ts';
 
 export interface CountedTag {
   readonly tag: string;

@@ -1,14 +1,11 @@
 import type { Handle } from '../../../platform/handle.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { plainArray, textArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import type { PopularityCache } from './popular.ts';
-import type { RankedResults } from './queries.ts';
-import type { UserColumns, UserRow } from '../../model/user-row.ts';
 import { userInitialsSql, userWordsSql } from './tables.ts';
 import { isInactive, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
-import { userColumns, userRow } from '../../model/user-row.ts';
-import { rankedResultsMax, toRankedResults, selectWithCheckpoint } from './queries.ts';
+import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/user-row.ts';
+import { rankedResultsMax, toRankedResults, selectWithCheckpoint, type RankedResults } from './queries.ts';
 import { live } from '../../model/live-schema.ts';
 
 interface UserSearch {

@@ -1,9 +1,7 @@
 import { limits } from '../../../config/limits.ts';
-import { userIdOf } from '../../../events/ids.ts';
-import type { UserId, LogId } from '../../../events/ids.ts';
-import { Edge, toConnection, pageRange } from '../../../gateway/connections.ts';
+import { userIdOf, type UserId, type LogId } from '../../../events/ids.ts';
+import { Edge, toConnection, pageRange, type PageArguments, type Connection } from '../../../gateway/connections.ts';
 import type { CursorKind } from '../../../gateway/cursors.ts';
-import type { PageArguments, Connection } from '../../../gateway/connections.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
@@ -17,12 +15,10 @@ import type { Context } from '../../model/context.ts';
 import { postEdge } from '../../model/edges.ts';
 import { parseAccountInput } from '../../model/lookups.ts';
 import type { PostRow } from '../../model/post-row.ts';
-import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import type { AtLeast } from '../../model/read-your-writes.ts';
+import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import { hasAnyTerm, parsePostSearch } from './parse-search.ts';
-import { searchPosts } from './queries.ts';
-import type { RankedResults, HashtagRow } from './queries.ts';
+import { searchPosts, type RankedResults, type HashtagRow } from './queries.ts';
 import { searchHashtags } from './search-hashtags.ts';
 import { searchUsers } from './search-users.ts';
 

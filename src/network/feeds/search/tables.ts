@@ -1,6 +1,5 @@
 import { readModelTable } from '../../model/table.ts';
-import { table } from '../../../projections/tables/table.ts';
-import type { EventContext } from '../../../projections/tables/table.ts';
+import { table, type EventContext } from '../../../projections/tables/table.ts';
 import { createdAtOf } from '../../content/posts/history.ts';
 import { isPublic } from '../../content/posts/details.ts';
 import { postTime } from '../../model/post-id.ts';

@@ -1,10 +1,8 @@
 import { pageRange } from '../../../gateway/connections.ts';
-import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import type { AtLeast } from '../../model/read-your-writes.ts';
+import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { revealsMembers } from '../directory/access.ts';
-import { findSuggestions } from './queries.ts';
-import type { Suggestion } from './queries.ts';
+import { findSuggestions, type Suggestion } from './queries.ts';
 
 export async function listSuggestions(context: Context, args: { readonly first: number | null } & AtLeast): Promise<Suggestion[]> {
   const { database, logId, clock, suggested = [] } = context.services;

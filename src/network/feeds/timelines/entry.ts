@@ -1,12 +1,10 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Position } from '../../../events/position.ts';
-import { rowWithCounts } from '../../model/post-row.ts';
-import type { PostAndAuthorCounts, PostRow } from '../../model/post-row.ts';
+import { rowWithCounts, type PostAndAuthorCounts, type PostRow } from '../../model/post-row.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { extractEntities } from '../../../text/entities.ts';
-import type { Hashtag } from '../../../text/entities.ts';
+import { extractEntities, type Hashtag } from '../../../text/entities.ts';
 import { postEdge, MemoizedEdge } from '../../model/edges.ts';
 import type { ResolvedPost } from '../../model/resolved-post.ts';
 

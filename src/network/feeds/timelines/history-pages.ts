@@ -1,9 +1,7 @@
 import type { LogId } from '../../../events/ids.ts';
-import { positionParameter, positionOrNull } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { positionParameter, positionOrNull, type Position } from '../../../events/position.ts';
 import type { Page, PageRange } from '../../../projections/pages.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostRow } from '../../model/post-row.ts';
 

@@ -1,6 +1,5 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { readPage } from '../../../projections/pages.ts';
-import type { List, Page, PageRange } from '../../../projections/pages.ts';
+import { readPage, type List, type Page, type PageRange } from '../../../projections/pages.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { allHiddenFrom, isMutedOrBlocked, isInactive } from '../../visibility/accounts-sql.ts';

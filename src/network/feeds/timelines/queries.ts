@@ -1,17 +1,13 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { readPage, readPages } from '../../../projections/pages.ts';
-import type { List, Page, PageRange } from '../../../projections/pages.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
-import type { PostColumns, PostRow } from '../../model/post-row.ts';
+import { readPage, readPages, type List, type Page, type PageRange } from '../../../projections/pages.ts';
 import { hiddenFrom, isBlocked } from '../../visibility/accounts-sql.ts';
 import { entryRows } from '../../model/entry-row.ts';
-import { postColumns, postRow } from '../../model/post-row.ts';
+import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/post-row.ts';
 import { live } from '../../model/live-schema.ts';
 import { isMeantFor, canViewPost, isListedFor } from '../../visibility/sql.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { readPagesWithHistory } from './history-pages.ts';
-import { publicEntriesSql } from './scope.ts';
-import type { TimelineScope } from './scope.ts';
+import { publicEntriesSql, type TimelineScope } from './scope.ts';
 
 // Each list selects entries of (place, post_id, reposted_by). `place` is the log position of the post, or of the repost, like or bookmark.
 

@@ -16,8 +16,7 @@ import { findNewFollowers } from '../../graph/follow-requests/queries.ts';
 import { readPublicTimeline, readUserTimelines } from './queries.ts';
 import { findViewersWithPostInHome, findLastEdited } from '../../content/edits/queries.ts';
 import { findPostUpdateRecipients } from '../notifications/post-updates.ts';
-import { comparePositions } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { comparePositions, type Position } from '../../../events/position.ts';
 import { findPostsToDeliver, findPostsToIndex } from './log/queries.ts';
 import { findFollowersToNotify } from '../../graph/follow-options/queries.ts';
 

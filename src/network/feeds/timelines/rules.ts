@@ -2,8 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { ReplyPolicy } from '../lists/events.ts';
 import type { Entry } from './entry.ts';
 import { repostDedupWindowMs } from './home.ts';
-import { isBlocked, isMutedOrBlocked } from '../../visibility/accounts-policy.ts';
-import type { AccountState, Viewer } from '../../visibility/accounts-policy.ts';
+import { isBlocked, isMutedOrBlocked, type AccountState, type Viewer } from '../../visibility/accounts-policy.ts';
 import { canViewPost, isListedFor, isWithheld, passesFeedRules } from '../../visibility/policy.ts';
 
 // These rules decide which entries belong in each timeline, for pages from memory and for subscriptions. home.ts and queries.ts select the

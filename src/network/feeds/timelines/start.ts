@@ -1,8 +1,7 @@
 import { LogSubscriber } from './log/subscriber.ts';
 import type { TimelinePorts } from './log/ports.ts';
 import { TimelinePages } from './pages.ts';
-import { LiveFeed } from './subscriptions/live-feed.ts';
-import type { LiveFeedPorts } from './subscriptions/live-feed.ts';
+import { LiveFeed, type LiveFeedPorts } from './subscriptions/live-feed.ts';
 
 export interface Timelines {
   readonly timelinePages: TimelinePages;

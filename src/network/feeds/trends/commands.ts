@@ -1,9 +1,7 @@
-import { accept } from '../../../actors/decider.ts';
-import type { CommandDefinition } from '../../../actors/decider.ts';
+import { accept, type CommandDefinition } from '../../../actors/decider.ts';
 import { parseHashtag } from '../../../text/entities.ts';
 import { parsePostId } from '../../model/post-id.ts';
-import { isTrendKind } from './events.ts';
-import type { Trend } from './events.ts';
+import { isTrendKind, type Trend } from './events.ts';
 
 type ModerateTrend = Trend & {
   readonly type: 'ModerateTrend';

@@ -1,12 +1,10 @@
 import { limits } from '../../../config/limits.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { plainArray, textArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { plainArray, textArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { extractEntities } from '../../../text/entities.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { postColumns, postRow } from '../../model/post-row.ts';
-import type { PostColumns, PostRow } from '../../model/post-row.ts';
+import { postColumns, postRow, type PostColumns, type PostRow } from '../../model/post-row.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
 import { isListedFor } from '../../visibility/sql.ts';
 import type { Trend } from './events.ts';

@@ -1,7 +1,6 @@
 import { hasChosen } from '../../identity/privacy/table.ts';
 import { live } from '../../model/live-schema.ts';
-import { isInactive, isLimited } from '../../visibility/accounts-sql.ts';
-import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { isInactive, isLimited, type UserSql } from '../../visibility/accounts-sql.ts';
 import type { TrendKind } from './events.ts';
 
 // SQL conditions for trends. Whatever can change is checked both while ranking and for each request, because the ranking is cached.

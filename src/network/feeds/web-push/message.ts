@@ -1,9 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
-import { toNumericId, positionOrNull } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { toNumericId, positionOrNull, type Position } from '../../../events/position.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
-import { directionOf } from '../../../i18n/text.ts';
-import type { Language } from '../../../i18n/text.ts';
+import { directionOf, type Language } from '../../../i18n/text.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { findPosts } from '../../content/posts/queries.ts';
 import { findThreadIds } from '../../content/threads/queries.ts';

@@ -6,8 +6,7 @@ import { createLogLimiter } from '../../../platform/log-limiter.ts';
 import type { AttemptResult, Lease } from '../../instance/delivery/queue.ts';
 import type { DependencyHealth } from '../../instance/health/health.ts';
 import { hasProblem } from '../../instance/health/table.ts';
-import { deleteFailedSubscription } from './queue.ts';
-import type { QueuedPush } from './queue.ts';
+import { deleteFailedSubscription, type QueuedPush } from './queue.ts';
 import type { Delivery } from './send.ts';
 
 export interface OutcomePorts extends Pick<GatewayServices, 'database' | 'clock' | 'logger' | 'metrics'> {

@@ -1,9 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
-import { positionParameter } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { positionParameter, type Position } from '../../../events/position.ts';
 import { limits } from '../../../config/limits.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import type { Language } from '../../../i18n/text.ts';
 import { isRevoked } from '../../identity/accounts/ended-sessions.ts';
 import type { QueueDefinition } from '../../instance/delivery/queue.ts';

@@ -1,12 +1,10 @@
 import { LRUCache } from 'lru-cache';
-import { generateRequestDetails, getVapidHeaders } from 'web-push';
-import type { ContentEncoding } from 'web-push';
+import { generateRequestDetails, getVapidHeaders, type ContentEncoding } from 'web-push';
 import type { Clock } from '../../../platform/clock.ts';
 import { parseUrl } from '../../../text/parse-url.ts';
 import { parseRetryAfter } from '../../instance/delivery/retry-after.ts';
-import { createGuardedClient } from '../../../platform/http/guarded-client.ts';
+import { createGuardedClient, type Destinations } from '../../../platform/http/guarded-client.ts';
 import { NonPublicAddress } from '../../../platform/http/public-agents.ts';
-import type { Destinations } from '../../../platform/http/guarded-client.ts';
 import { printableReason } from '../../instance/health/describe.ts';
 import { parseEndpoint } from './endpoint.ts';
 import { pushTimeoutMs, pushTtlSeconds } from './queue.ts';

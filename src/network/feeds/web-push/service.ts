@@ -6,8 +6,14 @@ import type { Context } from '../../model/context.ts';
 import type { Result } from '../../model/result.ts';
 import { beginCollecting } from './collect.ts';
 import { parseEndpoint } from './endpoint.ts';
-import { deleteSubscription, saveSubscription, findAppSubscription, saveSealedToken } from './subscriptions.ts';
-import type { Subscription, AppSubscription } from './subscriptions.ts';
+import {
+  deleteSubscription,
+  saveSubscription,
+  findAppSubscription,
+  saveSealedToken,
+  type Subscription,
+  type AppSubscription,
+} from './subscriptions.ts';
 
 type Input = Omit<Subscription, 'language' | 'site'> & { readonly language?: string | null };
 

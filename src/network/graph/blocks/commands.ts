@@ -1,11 +1,8 @@
-import { parseUserId } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
-import { accept, parseString, reject } from '../../../actors/decider.ts';
-import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
+import { parseUserId, type UserId } from '../../../events/ids.ts';
+import { accept, parseString, reject, type EventHandlers, type CommandDefinition } from '../../../actors/decider.ts';
 import type { FollowState } from '../follows/commands.ts';
 import { IdSet } from '../../../actors/id-set.ts';
-import { parseMuteTiming } from '../relationships/mute-term.ts';
-import type { MuteTiming } from '../relationships/mute-term.ts';
+import { parseMuteTiming, type MuteTiming } from '../relationships/mute-term.ts';
 
 export interface BlocksState {
   blocked: IdSet | undefined;

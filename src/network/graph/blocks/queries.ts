@@ -1,6 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 
 /** When the viewer's mute of each user expires. Null if the mute is permanent or does not exist. */

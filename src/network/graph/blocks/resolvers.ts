@@ -1,6 +1,5 @@
 import { toPayload } from '../../model/graphql/payload.ts';
-import { relationshipPayloadFields } from '../../model/graphql/relationship-payload.ts';
-import type { RelationshipPayload } from '../../model/graphql/relationship-payload.ts';
+import { relationshipPayloadFields, type RelationshipPayload } from '../../model/graphql/relationship-payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { hasRelationship, ownUserConnection } from '../relationships/service.ts';
 import type { SuspendedAccount } from '../relationships/suspended.ts';

@@ -1,18 +1,20 @@
 import DataLoader from 'dataloader';
-import { parseUserId } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { parseUserId, type UserId } from '../../../events/ids.ts';
 import { pageRange } from '../../../gateway/connections.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../model/context.ts';
-import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import type { AtLeast } from '../../model/read-your-writes.ts';
+import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { parseDuration } from '../relationships/mute-duration.ts';
-import { changeRelationship } from '../relationships/service.ts';
-import type { OtherUserInput, RelationshipResult } from '../relationships/service.ts';
-import { findSuspended, findSuspendedByHandle, listSuspended } from '../relationships/suspended.ts';
-import type { SuspendedAccount, SuspendedRelation } from '../relationships/suspended.ts';
+import { changeRelationship, type OtherUserInput, type RelationshipResult } from '../relationships/service.ts';
+import {
+  findSuspended,
+  findSuspendedByHandle,
+  listSuspended,
+  type SuspendedAccount,
+  type SuspendedRelation,
+} from '../relationships/suspended.ts';
 import { findMuteExpiries } from './queries.ts';
 
 export function blockUser(context: Context, input: OtherUserInput): Promise<RelationshipResult> {

@@ -1,10 +1,8 @@
 import { hash } from 'node:crypto';
-import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
-import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
+import { accept, parseString, reject, storableText, type EventHandlers, type CommandDefinition } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { toPattern } from './patterns.ts';
-import { parseMuteTiming } from '../relationships/mute-term.ts';
-import type { MuteTiming } from '../relationships/mute-term.ts';
+import { parseMuteTiming, type MuteTiming } from '../relationships/mute-term.ts';
 
 interface MutedWordsState {
   /** The expiry time of each muted word, keyed by `hashWord`. Null means never. */

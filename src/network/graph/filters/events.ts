@@ -1,7 +1,13 @@
-import { defineEvent, defineIdEvent, isText } from '../../../events/event-types.ts';
-import type { EventType } from '../../../events/event-types.ts';
-import { areFilterContexts, isFilterAction, isFilterId } from './filter.ts';
-import type { FilterAction, FilterContext, FilterSettings, Keyword } from './filter.ts';
+import { defineEvent, defineIdEvent, isText, type EventType } from '../../../events/event-types.ts';
+import {
+  areFilterContexts,
+  isFilterAction,
+  isFilterId,
+  type FilterAction,
+  type FilterContext,
+  type FilterSettings,
+  type Keyword,
+} from './filter.ts';
 import { toPattern } from './patterns.ts';
 
 /** `until` is in milliseconds since the epoch, or null for a permanent mute. The mute only ends when `WordUnmuted` is recorded. */

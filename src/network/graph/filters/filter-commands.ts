@@ -1,10 +1,16 @@
-import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
-import type { EventHandlers, CommandDefinition, Decision } from '../../../actors/decider.ts';
+import {
+  accept,
+  parseString,
+  reject,
+  storableText,
+  type EventHandlers,
+  type CommandDefinition,
+  type Decision,
+} from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
-import { isFilterId } from './filter.ts';
-import type { Filter, FilterSettings, Keyword } from './filter.ts';
+import { isFilterId, type Filter, type FilterSettings, type Keyword } from './filter.ts';
 import { parseFilter, parseKeyword, parseList, parseSettings, parseStoredKeyword } from './parse-filter.ts';
 
 interface FiltersState {

@@ -1,13 +1,11 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { hashToNumericId } from '../../model/numeric-ids.ts';
-import { filterContexts } from './filter.ts';
-import type { Filter } from './filter.ts';
+import { filterContexts, type Filter } from './filter.ts';
 import type { CreateFilter } from './filter-commands.ts';
 import { findRules } from './queries.ts';
 import type { MutedWord } from './rules.ts';
-import { findWordGroups, mutedWordId } from './word-groups.ts';
-import type { WordGroup } from './word-groups.ts';
+import { findWordGroups, mutedWordId, type WordGroup } from './word-groups.ts';
 
 export interface ListedFilter extends Filter {
   readonly storedAs: 'filter' | 'word group' | 'muted word';

@@ -2,20 +2,17 @@ import { EventEmitter } from 'node:events';
 import type { Clock } from '../../../platform/clock.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { comparePositions } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { comparePositions, type Position } from '../../../events/position.ts';
 import { LargeMap } from '../../../platform/collections/large-collections.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { filterEventTypes } from './events.ts';
 import type { FilterContext } from './filter.ts';
-import { filterPage } from './filter-page.ts';
-import type { Posts, ReadPosts } from './filter-page.ts';
+import { filterPage, type Posts, type ReadPosts } from './filter-page.ts';
 import { postPattern } from './patterns.ts';
 import { findRules, findRulesAfter } from './queries.ts';
-import { evolveRules, hidesIn, isEmpty, matchRules, noRules } from './rules.ts';
-import type { Rules } from './rules.ts';
+import { evolveRules, hidesIn, isEmpty, matchRules, noRules, type Rules } from './rules.ts';
 
 interface Change {
   readonly event: DomainEvent;

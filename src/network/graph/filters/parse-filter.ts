@@ -1,8 +1,7 @@
 import { parseString, storableText } from '../../../actors/decider.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { limits } from '../../../config/limits.ts';
-import { areFilterContexts, isFilterAction, isFilterId } from './filter.ts';
-import type { Filter, FilterSettings, Keyword } from './filter.ts';
+import { areFilterContexts, isFilterAction, isFilterId, type Filter, type FilterSettings, type Keyword } from './filter.ts';
 import { parseMutedWord } from './parse-word.ts';
 
 // Parses filters from JSON that comes from another node or from an export. Each function returns undefined for malformed input.

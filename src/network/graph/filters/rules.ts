@@ -1,6 +1,5 @@
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { actsAsMutedWord, isActive, upsert } from './filter.ts';
-import type { Filter, FilterContext, Keyword } from './filter.ts';
+import { actsAsMutedWord, isActive, upsert, type Filter, type FilterContext, type Keyword } from './filter.ts';
 import { toPattern, keywordPattern } from './patterns.ts';
 
 export interface MutedWord {

@@ -1,10 +1,7 @@
-import { accept, parseString, reject } from '../../../actors/decider.ts';
-import type { CommandDefinition } from '../../../actors/decider.ts';
-import { parseUserId } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { accept, parseString, reject, type CommandDefinition } from '../../../actors/decider.ts';
+import { parseUserId, type UserId } from '../../../events/ids.ts';
 import type { FollowState } from '../follows/commands.ts';
-import { followOptionNames } from './events.ts';
-import type { FollowOption, FollowOptionChosen, FollowOptions } from './events.ts';
+import { followOptionNames, type FollowOption, type FollowOptionChosen, type FollowOptions } from './events.ts';
 
 /** An absent option stays unchanged. */
 type SetFollowOptions = { readonly type: 'SetFollowOptions'; readonly followeeId: UserId } & Partial<FollowOptions>;

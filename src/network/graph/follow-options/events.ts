@@ -1,5 +1,4 @@
-import { defineEvent, isId } from '../../../events/event-types.ts';
-import type { DomainEvent } from '../../../events/event-types.ts';
+import { defineEvent, isId, type DomainEvent } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 
 /** Both are off for a new follow. */

@@ -1,12 +1,9 @@
 import type { UserId } from '../../../events/ids.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
-import { doesFollow } from '../../visibility/accounts-sql.ts';
-import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { doesFollow, type UserSql } from '../../visibility/accounts-sql.ts';
 import { hasRequested } from '../follow-requests/queries.ts';
-import { followOptionNames } from './events.ts';
-import type { FollowOptions } from './events.ts';
+import { followOptionNames, type FollowOptions } from './events.ts';
 
 /** Selects the fields of `FollowOptions`. */
 export function followOptionColumns(follower: UserSql, followee: UserSql): string {

@@ -1,9 +1,7 @@
 import type { DomainEvent } from '../../../events/event-types.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
-import { positionParameter, positionOrNull } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { positionParameter, positionOrNull, type Position } from '../../../events/position.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 

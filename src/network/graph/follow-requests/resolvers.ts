@@ -1,6 +1,5 @@
 import { viewerOf } from '../../../gateway/context.ts';
-import { toPayload } from '../../model/graphql/payload.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
+import { toPayload, type Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { loadUserAt } from '../../model/read-your-writes.ts';
 import { hasRelationship, ownUserConnection } from '../relationships/service.ts';

@@ -2,10 +2,8 @@ import { limits } from '../../../config/limits.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import type { Context } from '../../model/context.ts';
 import { findUserId } from '../../model/lookups.ts';
-import { toResult } from '../../model/result.ts';
-import type { IdempotentInput, Result } from '../../model/result.ts';
-import { changeRelationship } from '../relationships/service.ts';
-import type { OtherUserInput, RelationshipResult } from '../relationships/service.ts';
+import { toResult, type IdempotentInput, type Result } from '../../model/result.ts';
+import { changeRelationship, type OtherUserInput, type RelationshipResult } from '../relationships/service.ts';
 
 /** A locked (private) account approves its followers. Unlocking it accepts all pending requests. */
 export async function setAccountLocked(

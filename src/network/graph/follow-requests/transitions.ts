@@ -1,9 +1,7 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
-import { streamOwner } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { streamOwner, type UserId } from '../../../events/ids.ts';
 import { packEventPosition } from '../../../events/position.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Write } from '../../../projections/postgres/database.ts';
+import { plainArray, type Write } from '../../../projections/postgres/database.ts';
 import type { SchemaName } from '../../../projections/projection.ts';
 import type { AfterBatchHook } from '../../../projections/tables/create-projection.ts';
 import { countingSql, collectCounts } from '../../../projections/tables/count-sql.ts';

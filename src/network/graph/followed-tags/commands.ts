@@ -1,9 +1,7 @@
 import { hash } from 'node:crypto';
-import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
-import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
+import { accept, parseString, reject, storableText, type EventHandlers, type CommandDefinition } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
-import { toTagKey } from './events.ts';
-import type { WithTag } from './events.ts';
+import { toTagKey, type WithTag } from './events.ts';
 
 interface TagsState {
   /** Keyed by `digestTag`. */

@@ -1,5 +1,4 @@
-import { defineEvent, isText } from '../../../events/event-types.ts';
-import type { EventType } from '../../../events/event-types.ts';
+import { defineEvent, isText, type EventType } from '../../../events/event-types.ts';
 import { parseHashtag } from '../../../text/entities.ts';
 import type { Redaction } from '../../../events/redaction-rules.ts';
 

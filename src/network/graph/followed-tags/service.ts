@@ -2,10 +2,8 @@ import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { parseHashtag } from '../../../text/entities.ts';
 import type { Context } from '../../model/context.ts';
-import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import type { AtLeast } from '../../model/read-your-writes.ts';
-import { fail, toResult } from '../../model/result.ts';
-import type { IdempotentInput, Result } from '../../model/result.ts';
+import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
+import { fail, toResult, type IdempotentInput, type Result } from '../../model/result.ts';
 import { toTagKey } from './events.ts';
 import { findFollowedTags } from './queries.ts';
 

@@ -1,7 +1,5 @@
-import { parseUserId } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
-import { accept, parseString, reject } from '../../../actors/decider.ts';
-import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
+import { parseUserId, type UserId } from '../../../events/ids.ts';
+import { accept, parseString, reject, type EventHandlers, type CommandDefinition } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 
 export interface FollowState {

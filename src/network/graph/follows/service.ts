@@ -6,10 +6,8 @@ import { isRemoteHandle } from '../../../text/addresses.ts';
 import type { Context } from '../../model/context.ts';
 import { findOrFetchUserId, parseAccountInput } from '../../model/lookups.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import { fail, toResult } from '../../model/result.ts';
-import type { Failure } from '../../model/result.ts';
-import { changeRelationship } from '../relationships/service.ts';
-import type { OtherUserInput, RelationshipResult } from '../relationships/service.ts';
+import { fail, toResult, type Failure } from '../../model/result.ts';
+import { changeRelationship, type OtherUserInput, type RelationshipResult } from '../relationships/service.ts';
 import { checkFederates, checkReach } from '../../identity/privacy/reach.ts';
 
 /** Following a private account sends a follow request. */

@@ -1,9 +1,15 @@
-import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
-import type { ActorState, EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
+import {
+  accept,
+  parseString,
+  reject,
+  storableText,
+  type ActorState,
+  type EventHandlers,
+  type CommandDefinition,
+} from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
-import { parseUserId } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { parseUserId, type UserId } from '../../../events/ids.ts';
 
 interface PrivateNotesState {
   /** The users that have a note. This includes deleted ones, because an actor sees only its own user's events. */

@@ -1,5 +1,4 @@
-import { html } from '../../../platform/html.ts';
-import type { Content } from '../../../platform/html.ts';
+import { html, type Content } from '../../../platform/html.ts';
 import { readBatches } from '../../model/export/batches.ts';
 import type { ExportSource } from '../../model/export/exporter.ts';
 import { live } from '../../model/live-schema.ts';

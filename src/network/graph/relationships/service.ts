@@ -1,7 +1,6 @@
 import type { Command } from '../../../actors/decider.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { Edge, toConnection, pageRange } from '../../../gateway/connections.ts';
-import type { Connection, PageArguments } from '../../../gateway/connections.ts';
+import { Edge, toConnection, pageRange, type Connection, type PageArguments } from '../../../gateway/connections.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { apiError } from '../../../gateway/errors.ts';
@@ -10,15 +9,12 @@ import type { Page, PageRange } from '../../../projections/pages.ts';
 import type { Context } from '../../model/context.ts';
 import { createPageLoader } from '../../model/page-loader.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import type { AtLeast } from '../../model/read-your-writes.ts';
-import { fail, toResult } from '../../model/result.ts';
-import type { IdempotentInput, Result } from '../../model/result.ts';
+import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
+import { fail, toResult, type IdempotentInput, type Result } from '../../model/result.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import type { Relation } from '../../model/viewer-state.ts';
 import { findActiveOrSuspended } from './suspended.ts';
-import { readUserLists } from './user-lists.ts';
-import type { RelatedUserRow, UserList } from './user-lists.ts';
+import { readUserLists, type RelatedUserRow, type UserList } from './user-lists.ts';
 
 export interface OtherUserInput extends IdempotentInput {
   readonly handle: string;

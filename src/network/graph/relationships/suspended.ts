@@ -1,6 +1,5 @@
-import { userIdOf } from '../../../events/ids.ts';
+import { userIdOf, type UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
-import type { UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { findUserId, parseAccountInput } from '../../model/lookups.ts';
 import type { Context } from '../../model/context.ts';

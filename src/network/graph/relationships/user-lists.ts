@@ -1,14 +1,11 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { unpackPosition } from '../../../events/position.ts';
-import { readPages } from '../../../projections/pages.ts';
-import type { List, Page, PageRange, Rows } from '../../../projections/pages.ts';
+import { unpackPosition, type Position } from '../../../events/position.ts';
+import { readPages, type List, type Page, type PageRange, type Rows } from '../../../projections/pages.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { isInactive, isBlocked } from '../../visibility/accounts-sql.ts';
-import { userColumns, userRow } from '../../model/user-row.ts';
-import type { UserColumns, UserRow } from '../../model/user-row.ts';
+import { userColumns, userRow, type UserColumns, type UserRow } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
-import type { Position } from '../../../events/position.ts';
 
 /** The lists of users that belong to a user or a post. */
 export type UserList = 'followers' | 'following' | 'requests' | 'likedBy' | 'repostedBy' | 'blocked' | 'muted';

@@ -5,8 +5,7 @@ import { apiError } from '../../../gateway/errors.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { parseHandleInput } from '../../model/lookups.ts';
 import { findByAddress } from '../email/queries.ts';
-import { findCredentials } from './queries.ts';
-import type { Credentials } from './queries.ts';
+import { findCredentials, type Credentials } from './queries.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 
 /** Too long to belong to any account, but looked up like a real handle. */

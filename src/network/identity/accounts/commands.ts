@@ -1,14 +1,9 @@
 import type { Handle } from '../../../platform/handle.ts';
-import { parseHandle, parseUserId, userIdOf } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
-import type { OperatorFlag } from '../../model/operator-flag.ts';
-import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
-import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
-import { hasValidDetails, profileDetailsOf } from './profile-details.ts';
-import type { ProfileDetails } from './profile-details.ts';
-import { parseOperatorFlag } from '../../model/operator-flag.ts';
-import { areProfileImages } from './events.ts';
-import type { ProfileImages } from './events.ts';
+import { parseHandle, parseUserId, userIdOf, type UserId } from '../../../events/ids.ts';
+import { accept, parseString, reject, storableText, type EventHandlers, type CommandDefinition } from '../../../actors/decider.ts';
+import { hasValidDetails, profileDetailsOf, type ProfileDetails } from './profile-details.ts';
+import { parseOperatorFlag, type OperatorFlag } from '../../model/operator-flag.ts';
+import { areProfileImages, type ProfileImages } from './events.ts';
 import { parseExternalId } from '../external-users/external-id.ts';
 import { isRemoteHandle } from '../../../text/addresses.ts';
 

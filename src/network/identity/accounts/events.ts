@@ -1,12 +1,9 @@
 import { defineEmptyEvent, defineEvent, isId, isText } from '../../../events/event-types.ts';
-import { isOperatorField, operatorField } from '../../model/operator-flag.ts';
-import type { OperatorFlag } from '../../model/operator-flag.ts';
+import { isOperatorField, operatorField, type OperatorFlag } from '../../model/operator-flag.ts';
 import type { Handle } from '../../../platform/handle.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { hasValidDetails, profileDetailsOf } from './profile-details.ts';
-import type { ProfileDetails } from './profile-details.ts';
-import { eraseImage, isImage } from '../../model/image.ts';
-import type { Image } from '../../model/image.ts';
+import { hasValidDetails, profileDetailsOf, type ProfileDetails } from './profile-details.ts';
+import { eraseImage, isImage, type Image } from '../../model/image.ts';
 import { type RedactionRule, wholeStream } from '../../../events/redaction-rules.ts';
 
 export type UserRegistered = {

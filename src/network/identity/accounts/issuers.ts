@@ -1,13 +1,10 @@
 import type { UserId } from '../../../events/ids.ts';
-import { viewerOf } from '../../../gateway/context.ts';
-import type { GatewayServices } from '../../../gateway/context.ts';
+import { viewerOf, type GatewayServices } from '../../../gateway/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import { isCommandLine } from '../roles/caller.ts';
-import type { Caller } from '../roles/caller.ts';
-import { requireModerator } from '../roles/roles.ts';
-import type { Role } from '../roles/roles.ts';
+import { isCommandLine, type Caller } from '../roles/caller.ts';
+import { requireModerator, type Role } from '../roles/roles.ts';
 
 // Reset links and invitations are valid only while their issuer has held the role without interruption. This is checked against the
 // moderation record on every use, so neither a crash nor a restored backup can bring a revoked one back.

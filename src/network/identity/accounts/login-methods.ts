@@ -1,8 +1,6 @@
-import { accept, parseString, reject } from '../../../actors/decider.ts';
-import type { EventHandlers, CommandDefinition, Decision } from '../../../actors/decider.ts';
+import { accept, parseString, reject, type EventHandlers, type CommandDefinition, type Decision } from '../../../actors/decider.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
-import { parseOperatorFlag } from '../../model/operator-flag.ts';
-import type { OperatorFlag } from '../../model/operator-flag.ts';
+import { parseOperatorFlag, type OperatorFlag } from '../../model/operator-flag.ts';
 import { parseDigest, parsePasswordHash } from './commands.ts';
 
 /** A placeholder hash that no password matches. */

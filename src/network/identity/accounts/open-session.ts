@@ -4,8 +4,7 @@ import { startOfLog } from '../../../gateway/connections.ts';
 import { describeDevice } from '../../../gateway/sessions/device.ts';
 import type { AppGrant } from '../../../gateway/sessions/sessions.ts';
 import type { Context } from '../../model/context.ts';
-import { fail } from '../../model/result.ts';
-import type { Failure, Success } from '../../model/result.ts';
+import { fail, type Failure, type Success } from '../../model/result.ts';
 import { setAuthenticatedAt } from './reauthentication.ts';
 import type { Credentials } from './queries.ts';
 

@@ -3,8 +3,7 @@ import { viewerOf } from '../../../gateway/context.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Context } from '../../model/context.ts';
-import { fail } from '../../model/result.ts';
-import type { Failure, Result } from '../../model/result.ts';
+import { fail, type Failure, type Result } from '../../model/result.ts';
 import { confirmPassword } from './check-password.ts';
 import { apiError } from '../../../gateway/errors.ts';
 

@@ -1,8 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { SessionSummary } from '../../../gateway/sessions/sessions.ts';
-import { toPayload } from '../../model/graphql/payload.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
+import { toPayload, type Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { loadUserAt, waitForLogTail } from '../../model/read-your-writes.ts';
 import { profileUrl, joinedAt } from '../../model/user-row.ts';

@@ -3,8 +3,7 @@ import { userStreamOf } from '../../../events/ids.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import type { AddressBook } from '../../instance/mail/recipient.ts';
 import { markRefused } from './outbox.ts';
-import { findAddresses } from './queries.ts';
-import type { OwnedAddress } from './queries.ts';
+import { findAddresses, type OwnedAddress } from './queries.ts';
 
 interface Ports extends Pick<GatewayServices, 'database' | 'caughtUp'> {
   readonly log: Pick<EventLog, 'tail' | 'read'>;

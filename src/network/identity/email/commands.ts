@@ -1,9 +1,7 @@
-import { accept, parseString, storableText } from '../../../actors/decider.ts';
-import type { CommandDefinition, EventHandlers } from '../../../actors/decider.ts';
+import { accept, parseString, storableText, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
 import { languageOfTag } from '../../../i18n/text.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
-import { isRevision, isTrustedSince } from './events.ts';
-import type { ConfirmedAddress } from './events.ts';
+import { isRevision, isTrustedSince, type ConfirmedAddress } from './events.ts';
 
 /** A wire limit in UTF-16 code units. It covers everything that the gateway accepts. */
 const addressLengthMax = 1_024;

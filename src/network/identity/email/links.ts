@@ -8,8 +8,7 @@ import { live } from '../../model/live-schema.ts';
 import type { Recipient } from '../../instance/mail/recipient.ts';
 import { msFromNow } from '../../instance/mail/tables.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
-import { hasValidIssuer } from '../accounts/issuers.ts';
-import type { Issuer } from '../accounts/issuers.ts';
+import { hasValidIssuer, type Issuer } from '../accounts/issuers.ts';
 
 /** The purpose of a link is also the path of the page that it opens. */
 export type Purpose = 'reset' | 'confirm' | 'undo';

@@ -5,16 +5,14 @@ import { consumeMailQuota } from '../../instance/mail/rate-limits.ts';
 import { nearestLanguage, parseRecipient } from '../../instance/mail/recipient.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForLogTail, waitForPosition } from '../../model/read-your-writes.ts';
-import { fail } from '../../model/result.ts';
-import type { Result, Success } from '../../model/result.ts';
+import { fail, type Result, type Success } from '../../model/result.ts';
 import { loadViewer } from '../../model/viewer.ts';
 import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import { requireReauthentication } from '../accounts/reauthentication.ts';
 import { findLoginMethodsUpTo } from '../accounts/queries.ts';
 import { noPassword } from '../accounts/login-methods.ts';
 import { sendConfirmationLink, replaceAddress, restoreAddress } from './confirm.ts';
-import { deleteLinks, findLink, findOpenLinks } from './links.ts';
-import type { Link } from './links.ts';
+import { deleteLinks, findLink, findOpenLinks, type Link } from './links.ts';
 import { lockAddress, recordAddress, storeAddress } from './outbox.ts';
 import { findAddress } from './queries.ts';
 

@@ -1,5 +1,4 @@
-import { accept, parseString, reject } from '../../../actors/decider.ts';
-import type { CommandDefinition, EventHandlers } from '../../../actors/decider.ts';
+import { accept, parseString, reject, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
 import { parseExternalId } from './external-id.ts';
 
 interface ExternalUserState {

@@ -1,11 +1,9 @@
-import { toPayload } from '../../model/graphql/payload.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
+import { toPayload, type Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { loadUserAt } from '../../model/read-your-writes.ts';
 import type { AssignedUser } from './service/assign.ts';
 import { getExternalId, getUserByExternalId } from './service/read.ts';
-import { createUserToken } from './service/sessions.ts';
-import type { UserToken } from './service/sessions.ts';
+import { createUserToken, type UserToken } from './service/sessions.ts';
 import { ensureUser, linkUser } from './service/users.ts';
 import { deleteUser } from './service/delete.ts';
 import type { UserId } from '../../../events/ids.ts';

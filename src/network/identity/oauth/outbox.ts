@@ -1,10 +1,8 @@
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
-import { recordOrDefer } from '../../model/outbox-relay.ts';
-import type { OutboxPorts } from '../../model/outbox-relay.ts';
+import { recordOrDefer, type OutboxPorts } from '../../model/outbox-relay.ts';
 import type { RowMigration } from '../../model/row-migration/row-migration.ts';
-import { appStreamOf } from './events.ts';
-import type { AppAuthorized } from './events.ts';
+import { appStreamOf, type AppAuthorized } from './events.ts';
 
 // Anyone can register an app, so only permanent apps are recorded in the log (see `outbox-relay.ts`). The row in `starling.apps` stays,
 // because tokens reference it. An app never changes, so the row and the event cannot disagree.

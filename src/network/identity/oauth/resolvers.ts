@@ -1,7 +1,6 @@
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { buildRedirectUrl, parseRequest } from './request.ts';
-import type { AppRequest } from './request.ts';
+import { buildRedirectUrl, parseRequest, type AppRequest } from './request.ts';
 import { allowApp } from './service.ts';
 
 declare module '../../model/graphql/sources.ts' {

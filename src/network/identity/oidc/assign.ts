@@ -1,13 +1,11 @@
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
-import { fail, toResult } from '../../model/result.ts';
-import type { Result } from '../../model/result.ts';
+import { fail, toResult, type Result } from '../../model/result.ts';
 import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import { noPassword } from '../accounts/login-methods.ts';
 import { findApplicationState, removeApplicationsByIdentity } from '../registration/applications.ts';
-import { signUp } from '../registration/sign-up.ts';
-import type { SignUpResult, SignUpRequest } from '../registration/sign-up.ts';
+import { signUp, type SignUpResult, type SignUpRequest } from '../registration/sign-up.ts';
 import { withIdentity } from './ownership.ts';
 
 /** Creates an account for an identity, or submits its application. An identity has at most one of either. */

@@ -1,8 +1,6 @@
-import { accept, parseString } from '../../../actors/decider.ts';
-import type { EventHandlers } from '../../../actors/decider.ts';
+import { accept, parseString, type EventHandlers } from '../../../actors/decider.ts';
 import { parseDigest } from '../accounts/commands.ts';
-import { removeUnlessLast } from '../accounts/login-methods.ts';
-import type { LoginMethodCommand, LoginMethodsState } from '../accounts/login-methods.ts';
+import { removeUnlessLast, type LoginMethodCommand, type LoginMethodsState } from '../accounts/login-methods.ts';
 
 /** The gateway must first check that no other account has this identity. */
 const linkIdentity: LoginMethodCommand<{ readonly type: 'LinkIdentity'; readonly identity: string }> = {

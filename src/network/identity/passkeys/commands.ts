@@ -1,9 +1,7 @@
-import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
-import type { EventHandlers } from '../../../actors/decider.ts';
+import { accept, parseString, reject, storableText, type EventHandlers } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { parseDigest } from '../accounts/commands.ts';
-import { removeUnlessLast } from '../accounts/login-methods.ts';
-import type { LoginMethodCommand, LoginMethodsState } from '../accounts/login-methods.ts';
+import { removeUnlessLast, type LoginMethodCommand, type LoginMethodsState } from '../accounts/login-methods.ts';
 import type { Passkey } from './events.ts';
 
 /** The length limit for each field. A credential id has at most 1,364 characters, and an RSA-4096 key about 710. */

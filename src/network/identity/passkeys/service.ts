@@ -6,13 +6,11 @@ import { describeDevice } from '../../../gateway/sessions/device.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { fail, toResult } from '../../model/result.ts';
-import type { Failure, Result } from '../../model/result.ts';
+import { fail, toResult, type Failure, type Result } from '../../model/result.ts';
 import { createChallengeStore } from '../accounts/challenges.ts';
 import { parseDigest } from '../accounts/commands.ts';
 import { parseName } from '../accounts/names.ts';
-import { completeLogin } from '../accounts/open-session.ts';
-import type { SessionResult } from '../accounts/open-session.ts';
+import { completeLogin, type SessionResult } from '../accounts/open-session.ts';
 import { requireReauthentication, recordReauthentication } from '../accounts/reauthentication.ts';
 import { findCredentials } from '../accounts/queries.ts';
 import { sendSecurityNotice } from '../accounts/security-notices.ts';
@@ -20,8 +18,7 @@ import { unlinkDuplicateIdentity } from '../oidc/ownership.ts';
 import { addPasskey } from './commands.ts';
 import type { Passkey } from './events.ts';
 import { findPasskeys } from './queries.ts';
-import { creationOptions, hasValidSignature, parseCredential, requestOptions, verifyCreation } from './webauthn.ts';
-import type { ParsedCredential } from './webauthn.ts';
+import { creationOptions, hasValidSignature, parseCredential, requestOptions, verifyCreation, type ParsedCredential } from './webauthn.ts';
 
 interface CredentialInput {
   /** The browser's response, as JSON. */

@@ -1,7 +1,6 @@
 import { hash } from 'node:crypto';
 import type { AuthenticationResponseJSON, RegistrationResponseJSON } from '@simplewebauthn/server';
-import { parseUserId } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { parseUserId, type UserId } from '../../../events/ids.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Passkey } from './events.ts';

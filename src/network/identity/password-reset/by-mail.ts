@@ -1,7 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { lockAddress } from '../email/outbox.ts';
-import { findAddress } from '../email/queries.ts';
-import type { OwnedAddress } from '../email/queries.ts';
+import { findAddress, type OwnedAddress } from '../email/queries.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { consumeMailQuota } from '../../instance/mail/rate-limits.ts';
 import { createLink } from '../email/links.ts';

@@ -1,8 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import { limits } from '../../../config/limits.ts';
-import { commandLineIssuer } from '../accounts/issuers.ts';
-import type { Issuer } from '../accounts/issuers.ts';
+import { commandLineIssuer, type Issuer } from '../accounts/issuers.ts';
 import { createLink } from '../email/links.ts';
 
 /**

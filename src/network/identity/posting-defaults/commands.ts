@@ -1,9 +1,7 @@
-import { accept } from '../../../actors/decider.ts';
-import type { CommandDefinition, EventHandlers } from '../../../actors/decider.ts';
+import { accept, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
 import type { DefaultChosen } from './events.ts';
-import { onDefaultChosen, parseSetting, toEvent, toSetting } from './setting.ts';
-import type { Setting } from './setting.ts';
+import { onDefaultChosen, parseSetting, toEvent, toSetting, type Setting } from './setting.ts';
 
 interface PostingDefaultsState {
   /** The defaults that have an event, which a legacy row must not overwrite. */

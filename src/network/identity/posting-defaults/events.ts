@@ -1,5 +1,4 @@
-import { defineEvent, isText } from '../../../events/event-types.ts';
-import type { DomainEvent } from '../../../events/event-types.ts';
+import { defineEvent, isText, type DomainEvent } from '../../../events/event-types.ts';
 
 const visibilities = ['followers', 'unlisted', 'public'] as const;
 type DefaultVisibility = (typeof visibilities)[number];

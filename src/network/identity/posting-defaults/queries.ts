@@ -1,12 +1,10 @@
 import type { EventLog } from '../../../events/event-log.ts';
-import { userStreamOf } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { userStreamOf, type UserId } from '../../../events/ids.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { isDefaultChosen } from './events.ts';
 import { legacyDefaults } from './legacy-rows.ts';
-import { parseSetting, toSetting } from './setting.ts';
-import type { Setting } from './setting.ts';
+import { parseSetting, toSetting, type Setting } from './setting.ts';
 
 // Both functions return the oldest setting first, so the last one with a given name applies.
 

@@ -1,13 +1,11 @@
 import { viewerOf } from '../../../gateway/context.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
-import { toResult } from '../../model/result.ts';
-import type { Result } from '../../model/result.ts';
+import { toResult, type Result } from '../../model/result.ts';
 import { migrateKeyNow } from '../../model/row-migration/migrate-keys.ts';
 import { postingDefaultsMigration } from './legacy-rows.ts';
 import { findSettings, readSettingsFromLog } from './queries.ts';
-import { privacyName } from './setting.ts';
-import type { Privacy, Setting } from './setting.ts';
+import { privacyName, type Privacy, type Setting } from './setting.ts';
 
 export interface PostingDefaults {
   readonly privacy: Privacy;

@@ -1,7 +1,5 @@
-import { accept } from '../../../actors/decider.ts';
-import type { CommandDefinition } from '../../../actors/decider.ts';
-import { privacyChoices } from './events.ts';
-import type { PrivacyChoice } from './events.ts';
+import { accept, type CommandDefinition } from '../../../actors/decider.ts';
+import { privacyChoices, type PrivacyChoice } from './events.ts';
 
 /** Omitted settings are unchanged. */
 type ChangePrivacy = { readonly type: 'ChangePrivacy' } & { readonly [Choice in PrivacyChoice]?: boolean };

@@ -2,8 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { isSiteFederating } from '../../model/fediverse.ts';
-import { fail } from '../../model/result.ts';
-import type { Failure } from '../../model/result.ts';
+import { fail, type Failure } from '../../model/result.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import { findPrivacySettings } from './queries.ts';
 

@@ -1,13 +1,10 @@
 import { sendCommand } from '../../../gateway/send-command.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
-import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import type { AtLeast } from '../../model/read-your-writes.ts';
-import { toResult } from '../../model/result.ts';
-import type { IdempotentInput, Result } from '../../model/result.ts';
+import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
+import { toResult, type IdempotentInput, type Result } from '../../model/result.ts';
 import { toChangePrivacyCommand } from './commands.ts';
-import { findPrivacySettings } from './queries.ts';
-import type { PrivacySettings } from './queries.ts';
+import { findPrivacySettings, type PrivacySettings } from './queries.ts';
 
 export async function getPrivacySettings(context: Context, { atLeast }: AtLeast = {}): Promise<PrivacySettings> {
   const viewerId = viewerOf(context);

@@ -6,8 +6,7 @@ import { noPassword } from '../accounts/login-methods.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { latestAddresses } from '../email/queries.ts';
-import { findApplication } from './applications.ts';
-import type { Application } from './applications.ts';
+import { findApplication, type Application } from './applications.ts';
 
 /** Returns the error code for a failed login. This is how applicants learn their status, even on sites without email. */
 export async function loginFailureCode(context: Context, handleInput: string, password: string) {

@@ -1,8 +1,6 @@
-import { accept, parseString } from '../../../actors/decider.ts';
-import type { CommandDefinition } from '../../../actors/decider.ts';
+import { accept, parseString, type CommandDefinition } from '../../../actors/decider.ts';
 import { parseUserId } from '../../../events/ids.ts';
-import { isAdmission } from './events.ts';
-import type { Admission } from './events.ts';
+import { isAdmission, type Admission } from './events.ts';
 
 /** The gateway has checked that `by` is a staff member. */
 const recordAdmission: CommandDefinition<{ readonly type: 'RecordAdmission' } & Admission, object, never> = {

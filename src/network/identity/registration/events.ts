@@ -1,7 +1,6 @@
 import { defineEvent, isId } from '../../../events/event-types.ts';
 import type { StreamName, UserId } from '../../../events/ids.ts';
-import { registrationModes } from './mode-cache.ts';
-import type { RegistrationMode } from './mode-cache.ts';
+import { registrationModes, type RegistrationMode } from './mode-cache.ts';
 
 /** Holds nothing but changes of the registration mode, so its last event is the current mode. */
 export const registrationStream = 'registration' as StreamName;

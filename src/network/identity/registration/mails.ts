@@ -5,8 +5,7 @@ import { storeUnconfirmed, sendConfirmationLink } from '../email/confirm.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { consumeMailQuota } from '../../instance/mail/rate-limits.ts';
 import { findStaff } from '../roles/roles.ts';
-import { listApplications } from './applications.ts';
-import type { Applicant } from './applications.ts';
+import { listApplications, type Applicant } from './applications.ts';
 
 /**
  * Sends a new user's confirmation email. It counts against the rate limit of `clientAddress`, which is null if a moderator triggered it.

@@ -1,12 +1,10 @@
-import { WrongExpectedVersion } from '../../../events/event-log.ts';
-import type { EventLog, ExpectedVersion } from '../../../events/event-log.ts';
+import { WrongExpectedVersion, type EventLog, type ExpectedVersion } from '../../../events/event-log.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Projection } from '../../../projections/projection.ts';
 import { registrationStream } from './events.ts';
-import { readCachedMode, writeCachedMode } from './mode-cache.ts';
-import type { RegistrationMode } from './mode-cache.ts';
+import { readCachedMode, writeCachedMode, type RegistrationMode } from './mode-cache.ts';
 import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
 
 // The registration mode is the last event of its stream, and the row of `mode-cache.ts` caches it. As long as the stream is empty, the row

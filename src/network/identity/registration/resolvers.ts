@@ -1,12 +1,10 @@
 import { viewerOf } from '../../../gateway/context.ts';
 import { rethrowAsApiError } from '../../model/append-failure.ts';
-import { toPayload } from '../../model/graphql/payload.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
+import { toPayload, type Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { fail } from '../../model/result.ts';
 import { needsRecoveryCode } from './applicants.ts';
-import { cursorOf } from './applications.ts';
-import type { Application } from './applications.ts';
+import { cursorOf, type Application } from './applications.ts';
 import { invitationUrl } from './invitations/codes.ts';
 import type { Invitation } from './invitations/store.ts';
 import { approveApplication, countPendingApplications, listPendingApplications, refuseApplications } from './service/applications.ts';

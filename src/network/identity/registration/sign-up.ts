@@ -1,20 +1,17 @@
 import { isDeepStrictEqual } from 'node:util';
 import { limits } from '../../../config/limits.ts';
-import { userIdOf } from '../../../events/ids.ts';
+import { userIdOf, type UserId } from '../../../events/ids.ts';
 import type { Handle } from '../../../platform/handle.ts';
-import type { UserId } from '../../../events/ids.ts';
 import { parseClientCommandId, sendCommand } from '../../../gateway/send-command.ts';
 import { parseText } from '../../instance/about/text-input.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { fail, toFailure } from '../../model/result.ts';
+import { fail, toFailure, type Result } from '../../model/result.ts';
 import type { Position } from '../../../events/position.ts';
-import type { Result } from '../../model/result.ts';
 import { enforceAttemptLimit } from '../accounts/check-password.ts';
 import type { RegisterUser } from '../accounts/commands.ts';
-import { createApplication, findApplication, removeApplication } from './applications.ts';
-import type { Applicant, Application } from './applications.ts';
+import { createApplication, findApplication, removeApplication, type Applicant, type Application } from './applications.ts';
 import { isInvited, redeemInvitation } from './invitations/store.ts';
 import { notifyStaffOfApplication } from './mails.ts';
 

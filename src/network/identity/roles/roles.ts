@@ -1,10 +1,8 @@
 import type { UserId } from '../../../events/ids.ts';
-import { viewerOf } from '../../../gateway/context.ts';
-import type { GatewayContext, GatewayServices } from '../../../gateway/context.ts';
+import { viewerOf, type GatewayContext, type GatewayServices } from '../../../gateway/context.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 

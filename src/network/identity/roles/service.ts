@@ -1,7 +1,6 @@
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../model/context.ts';
-import { findRole } from './roles.ts';
-import type { Role } from './roles.ts';
+import { findRole, type Role } from './roles.ts';
 
 /** Null for ordinary users and anonymous visitors. */
 export function getViewerRole({ services, viewerId }: Context): MaybePromise<Role | null> {

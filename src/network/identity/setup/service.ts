@@ -3,13 +3,10 @@ import { viewerOf } from '../../../gateway/context.ts';
 import { rethrowAsApiError } from '../../model/append-failure.ts';
 import type { Context } from '../../model/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { fail } from '../../model/result.ts';
-import type { Failure, Result } from '../../model/result.ts';
+import { fail, type Failure, type Result } from '../../model/result.ts';
 import { forbidDelegatedSession } from '../accounts/reauthentication.ts';
-import { register } from '../registration/service/register.ts';
-import type { RegisterInput } from '../registration/service/register.ts';
-import { checkSetupLink, trySetupLock } from './links.ts';
-import type { SetupLinkState } from './links.ts';
+import { register, type RegisterInput } from '../registration/service/register.ts';
+import { checkSetupLink, trySetupLock, type SetupLinkState } from './links.ts';
 import { appointOperator } from './operators.ts';
 
 interface RedeemInput {

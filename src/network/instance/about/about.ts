@@ -1,13 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import { settlesWithin } from '../../../platform/clock.ts';
-import type { Clock } from '../../../platform/clock.ts';
-import { WrongExpectedVersion } from '../../../events/event-log.ts';
-import type { EventLog, ExpectedVersion } from '../../../events/event-log.ts';
+import { settlesWithin, type Clock } from '../../../platform/clock.ts';
+import { WrongExpectedVersion, type EventLog, type ExpectedVersion } from '../../../events/event-log.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { noSiblings } from '../../../gateway/siblings.ts';
-import type { Siblings } from '../../../gateway/siblings.ts';
-import { logoStream, siteStream } from './events.ts';
-import type { Description } from './events.ts';
+import { noSiblings, type Siblings } from '../../../gateway/siblings.ts';
+import { logoStream, siteStream, type Description } from './events.ts';
 import { readLastEvent } from '../../model/system-stream.ts';
 import { daysUntilErased, readSchedule } from '../erasure/schedule.ts';
 

@@ -1,8 +1,7 @@
 import { defineEvent, isId, isText } from '../../../events/event-types.ts';
 import type { StreamName, UserId } from '../../../events/ids.ts';
 import type { Language } from '../../../i18n/text.ts';
-import { isImage } from '../../model/image.ts';
-import type { Image } from '../../model/image.ts';
+import { isImage, type Image } from '../../model/image.ts';
 
 /** This stream belongs to no user, so it survives the deletion of an operator's account. */
 export const siteStream = 'site' as StreamName;

@@ -1,13 +1,11 @@
 import { limits } from '../../../config/limits.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
-import { languageNames } from '../../../i18n/text.ts';
-import type { Language } from '../../../i18n/text.ts';
+import { languageNames, type Language } from '../../../i18n/text.ts';
 import { rethrowAsApiError } from '../../model/append-failure.ts';
 import type { Context } from '../../model/context.ts';
 import { requireOperator } from '../../model/operators.ts';
-import { fail } from '../../model/result.ts';
-import type { Result } from '../../model/result.ts';
+import { fail, type Result } from '../../model/result.ts';
 import type { About } from './about.ts';
 import type { Description } from './events.ts';
 import { parseLine, parseText } from './text-input.ts';

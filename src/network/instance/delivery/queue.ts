@@ -1,6 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { textArray } from '../../../projections/postgres/database.ts';
-import type { Database, Queryable } from '../../../projections/postgres/database.ts';
+import { textArray, type Database, type Queryable } from '../../../projections/postgres/database.ts';
 import { printableReason } from '../health/describe.ts';
 import { exponentialBackoffMs } from './backoff.ts';
 

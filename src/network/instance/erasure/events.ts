@@ -1,5 +1,4 @@
-import { defineEvent, isText } from '../../../events/event-types.ts';
-import type { EventOf } from '../../../events/event-types.ts';
+import { defineEvent, isText, type EventOf } from '../../../events/event-types.ts';
 import type { StreamName } from '../../../events/ids.ts';
 
 /** `intervalMs` is null if erasure runs only on request. */

@@ -1,9 +1,7 @@
 import { limits } from '../../../config/limits.ts';
-import { WrongExpectedVersion } from '../../../events/event-log.ts';
-import type { EventLog } from '../../../events/event-log.ts';
+import { WrongExpectedVersion, type EventLog } from '../../../events/event-log.ts';
 import type { Clock } from '../../../platform/clock.ts';
-import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
-import type { SystemStreamPorts } from '../../model/system-stream.ts';
+import { appendSystemEvent, readLastEvent, type SystemStreamPorts } from '../../model/system-stream.ts';
 import { erasureStreams } from './events.ts';
 
 // The schedule is in the log, so that all nodes and the privacy page agree on it. A log of an earlier release has none.

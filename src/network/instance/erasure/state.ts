@@ -1,10 +1,8 @@
 import { limits } from '../../../config/limits.ts';
 import type { EventLog } from '../../../events/event-log.ts';
-import { readLastEvent } from '../../model/system-stream.ts';
-import type { LastEvent } from '../../model/system-stream.ts';
+import { readLastEvent, type LastEvent } from '../../model/system-stream.ts';
 import { erasureStreams } from './events.ts';
-import { readSchedule } from './schedule.ts';
-import type { ErasureSchedule } from './schedule.ts';
+import { readSchedule, type ErasureSchedule } from './schedule.ts';
 
 export interface ErasureState {
   readonly schedule: ErasureSchedule;

@@ -2,8 +2,7 @@ import { settlesWithin } from '../../../platform/clock.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import { createLogLimiter } from '../../../platform/log-limiter.ts';
 import { printableReason } from './describe.ts';
-import { dependencies, readDependencyFailures, saveObservation } from './table.ts';
-import type { Dependency, Observation, Severity } from './table.ts';
+import { dependencies, readDependencyFailures, saveObservation, type Dependency, type Observation, type Severity } from './table.ts';
 
 /** Records the result of each use of a dependency. Both methods return at once and never throw. */
 export interface HealthReporter {

@@ -1,6 +1,5 @@
 import { translatorOf } from '../../../i18n/catalogue.ts';
-import { directionOf } from '../../../i18n/text.ts';
-import type { Language } from '../../../i18n/text.ts';
+import { directionOf, type Language } from '../../../i18n/text.ts';
 
 /** The content of an email. Paths are relative to the site's URL and are rendered as links. */
 export interface MailContent {

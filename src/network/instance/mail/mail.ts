@@ -2,12 +2,10 @@ import type { UserId } from '../../../events/ids.ts';
 import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
-import { compose } from './compose.ts';
-import type { MailTemplate } from './compose.ts';
+import { compose, type MailTemplate } from './compose.ts';
 import { enqueue } from './queue.ts';
 import type { Recipient } from './recipient.ts';
-import { startSender } from './sender.ts';
-import type { SenderPorts } from './sender.ts';
+import { startSender, type SenderPorts } from './sender.ts';
 import type { MailServer } from '../../../config/addresses/mail-server.ts';
 
 /** If `userId` is set, deleting that account also deletes the queued email. */

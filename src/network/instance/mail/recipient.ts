@@ -1,6 +1,5 @@
 import { badUserInput } from '../../../gateway/errors.ts';
-import { languageOfTag } from '../../../i18n/text.ts';
-import type { Language } from '../../../i18n/text.ts';
+import { languageOfTag, type Language } from '../../../i18n/text.ts';
 import { parseEmailAddress } from '../../../config/addresses/mail-address.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { UserId } from '../../../events/ids.ts';

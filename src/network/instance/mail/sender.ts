@@ -1,13 +1,10 @@
 import type { GatewayServices } from '../../../gateway/context.ts';
 import type { MailServer } from '../../../config/addresses/mail-server.ts';
 import { createLogLimiter } from '../../../platform/log-limiter.ts';
-import { createDeliveryQueue } from '../delivery/queue.ts';
-import type { AttemptResult, Lease } from '../delivery/queue.ts';
-import { startDeliveryWorker, WorkerStopping } from '../delivery/worker.ts';
-import type { Channel, DeliveryWorker } from '../delivery/worker.ts';
+import { createDeliveryQueue, type AttemptResult, type Lease } from '../delivery/queue.ts';
+import { startDeliveryWorker, WorkerStopping, type Channel, type DeliveryWorker } from '../delivery/worker.ts';
 import type { DependencyHealth } from '../health/health.ts';
-import { countWaiting, defineMailQueue, markAddress } from './queue.ts';
-import type { QueuedMail } from './queue.ts';
+import { countWaiting, defineMailQueue, markAddress, type QueuedMail } from './queue.ts';
 import type { AddressBook } from './recipient.ts';
 import type { SmtpFailure } from './smtp-failure.ts';
 import { deliver } from './smtp.ts';

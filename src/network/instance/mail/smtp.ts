@@ -3,8 +3,7 @@ import { connect } from 'node:net';
 import type { MailServer } from '../../../config/addresses/mail-server.ts';
 import { parseUrl } from '../../../text/parse-url.ts';
 import type { QueuedMail } from './queue.ts';
-import { classifySmtpError } from './smtp-failure.ts';
-import type { SmtpError, SmtpFailure } from './smtp-failure.ts';
+import { classifySmtpError, type SmtpError, type SmtpFailure } from './smtp-failure.ts';
 
 /** Submits one email. Returns undefined if the server accepted it. */
 export async function deliver(

@@ -3,8 +3,7 @@ import { checkStorable } from '../../model/storable.ts';
 import { limits } from '../../../config/limits.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
-import { isFocus } from '../../model/image.ts';
-import type { Caption } from '../../model/image.ts';
+import { isFocus, type Caption } from '../../model/image.ts';
 
 export interface CaptionInput {
   readonly description?: string | null | undefined;

@@ -3,16 +3,14 @@ import type { UserId } from '../../../events/ids.ts';
 import { createSlots } from '../../../gateway/siblings.ts';
 import { limits } from '../../../config/limits.ts';
 import { createUrlSigner } from '../../../media/signed-urls.ts';
-import { MediaError } from '../../../media/image.ts';
-import type { FileName } from '../../../media/image.ts';
+import { MediaError, type FileName } from '../../../media/image.ts';
 import { openStorage } from '../../../media/storage.ts';
 import type { StoreAddress } from '../../../config/addresses/media-store.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 import type { StoreJob } from '../../../media/store/media-store.ts';
 import type { DependencyHealth } from '../health/health.ts';
 import { monitorStorage } from '../health/storage.ts';
-import { createIntake } from './intake.ts';
-import type { IntakePorts, UploadSource } from './intake.ts';
+import { createIntake, type IntakePorts, type UploadSource } from './intake.ts';
 
 export interface ImagePorts extends IntakePorts {
   readonly log: Pick<EventLog, 'namespace'>;

@@ -5,8 +5,7 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 import type { ClipJob } from '../../../media/clips/encode-clip.ts';
 import { clipInterrupted } from '../../../media/clips/errors.ts';
 import { Decoder } from '../../../media/decoder.ts';
-import { MediaError, variants } from '../../../media/image.ts';
-import type { Encoded } from '../../../media/image.ts';
+import { MediaError, variants, type Encoded } from '../../../media/image.ts';
 import type { AdmitClip } from '../../../media/save-upload.ts';
 import type { Storage } from '../../../media/storage.ts';
 import type { Clock } from '../../../platform/clock.ts';
@@ -15,12 +14,9 @@ import type { Metrics } from '../../../platform/metrics.ts';
 import type { Random } from '../../../platform/random.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
-import { crops } from '../../model/image.ts';
-import type { Caption, Image, Purpose } from '../../model/image.ts';
-import { createTranscoder } from './clips/transcoder.ts';
-import type { AdmittedClip } from './clips/transcoder.ts';
-import { createTranscodes } from './clips/transcodes.ts';
-import type { PendingClip } from './clips/transcodes.ts';
+import { crops, type Caption, type Image, type Purpose } from '../../model/image.ts';
+import { createTranscoder, type AdmittedClip } from './clips/transcoder.ts';
+import { createTranscodes, type PendingClip } from './clips/transcodes.ts';
 import { createUploads } from './uploads.ts';
 
 // Every file is received into a temporary folder, encoded, and stored. A clip can take minutes, so its uploader does not wait:

@@ -1,6 +1,5 @@
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { imageUrl } from './urls.ts';
-import type { Attachment } from './urls.ts';
+import { imageUrl, type Attachment } from './urls.ts';
 import { formatPlayback } from './clips/playback.ts';
 import { getUploadLimits } from './service/upload-limits.ts';
 

@@ -1,8 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Encoded } from '../../../media/image.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Database, Queryable } from '../../../projections/postgres/database.ts';
+import { plainArray, type Database, type Queryable } from '../../../projections/postgres/database.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import type { Image, Purpose } from '../../model/image.ts';
 import { live } from '../../model/live-schema.ts';

@@ -1,6 +1,5 @@
 import type { EventLog, ExpectedVersion } from '../../../events/event-log.ts';
-import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
-import type { SystemStreamPorts } from '../../model/system-stream.ts';
+import { appendSystemEvent, readLastEvent, type SystemStreamPorts } from '../../model/system-stream.ts';
 import { membersOnlyStream } from './events.ts';
 
 export interface MembersOnlySetting {

@@ -1,11 +1,9 @@
 import { limits } from '../../../config/limits.ts';
 import type { EventLog, RecordedCommit } from '../../../events/event-log.ts';
-import { noSiblings } from '../../../gateway/siblings.ts';
-import type { Siblings } from '../../../gateway/siblings.ts';
+import { noSiblings, type Siblings } from '../../../gateway/siblings.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import { membersOnlyStream } from './events.ts';
-import { readMembersOnly } from './setting.ts';
-import type { MembersOnlySetting } from './setting.ts';
+import { readMembersOnly, type MembersOnlySetting } from './setting.ts';
 
 interface Ports {
   readonly log: EventLog;

@@ -1,5 +1,4 @@
-import { accept, reject } from '../../../actors/decider.ts';
-import type { CommandDefinition } from '../../../actors/decider.ts';
+import { accept, reject, type CommandDefinition } from '../../../actors/decider.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
 
 // Only the actor knows whether a command is a retry or changes nothing. The gateway therefore flags a command that exceeds a limit with

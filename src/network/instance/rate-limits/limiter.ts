@@ -1,18 +1,13 @@
 import type { Command, Decider } from '../../../actors/decider.ts';
-import { defaultRates } from '../../../config/rate-settings.ts';
-import type { RateName, RateSettings } from '../../../config/rate-settings.ts';
-import { viewerOf } from '../../../gateway/context.ts';
-import type { CommandGate, CommandResult, GatewayContext } from '../../../gateway/context.ts';
+import { defaultRates, type RateName, type RateSettings } from '../../../config/rate-settings.ts';
+import { viewerOf, type CommandGate, type CommandResult, type GatewayContext } from '../../../gateway/context.ts';
 import { apiError, hasCode } from '../../../gateway/errors.ts';
-import { noSiblings } from '../../../gateway/siblings.ts';
-import type { Siblings } from '../../../gateway/siblings.ts';
+import { noSiblings, type Siblings } from '../../../gateway/siblings.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
-import { createCharge } from './charges.ts';
-import type { Charge } from './charges.ts';
+import { createCharge, type Charge } from './charges.ts';
 import { isExempt } from './exemptions.ts';
 import { computeCharges, policyOf, withoutDropped } from './policy.ts';
-import { startReplication } from './replication.ts';
-import type { ReplicationPorts } from './replication.ts';
+import { startReplication, type ReplicationPorts } from './replication.ts';
 import { SlidingWindowCounters } from './sliding-window.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
 

@@ -1,9 +1,7 @@
-import { definitionOf } from '../../../actors/decider.ts';
-import type { Command, Decider } from '../../../actors/decider.ts';
+import { definitionOf, type Command, type Decider } from '../../../actors/decider.ts';
 import type { RateName } from '../../../config/rate-settings.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { createCharge } from './charges.ts';
-import type { Charge } from './charges.ts';
+import { createCharge, type Charge } from './charges.ts';
 
 /**
  * How a command counts against an account's hourly limits.

@@ -1,6 +1,5 @@
 import type { RowMigration } from '../../model/row-migration/row-migration.ts';
-import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
-import type { SystemStreamPorts } from '../../model/system-stream.ts';
+import { appendSystemEvent, readLastEvent, type SystemStreamPorts } from '../../model/system-stream.ts';
 import { upgradeExemptionStream } from './events.ts';
 
 /** The value is the key, with 0 for none, so that an exemption that ends during the migration stays pending. */

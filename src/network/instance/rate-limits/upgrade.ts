@@ -1,7 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { generationOf } from '../../../events/codec.ts';
-import { LogUnavailable } from '../../../events/event-log.ts';
-import type { EventLog } from '../../../events/event-log.ts';
+import { LogUnavailable, type EventLog } from '../../../events/event-log.ts';
 import type { EventTypes } from '../../../events/event-types.ts';
 import { streamOwner } from '../../../events/ids.ts';
 import type { Clock } from '../../../platform/clock.ts';

@@ -1,9 +1,7 @@
-import { accept, parseString } from '../../../actors/decider.ts';
-import type { CommandDefinition, EventHandlers } from '../../../actors/decider.ts';
+import { accept, parseString, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
-import { parseConversationId, parseMessageId } from '../direct-messages/events.ts';
-import type { ConversationId, MessageId } from '../direct-messages/events.ts';
+import { parseConversationId, parseMessageId, type ConversationId, type MessageId } from '../direct-messages/events.ts';
 
 // The gateway checks that the user is a member of the conversation, and that the command changes something.
 

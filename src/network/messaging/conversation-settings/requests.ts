@@ -1,7 +1,6 @@
 import type { Context } from '../../model/context.ts';
 import type { Failure, Result } from '../../model/result.ts';
-import { recordSetting, updateMarkers } from '../direct-messages/service/markers.ts';
-import type { MarkerResult } from '../direct-messages/service/markers.ts';
+import { recordSetting, updateMarkers, type MarkerResult } from '../direct-messages/service/markers.ts';
 import { leaveGroup } from '../groups/service.ts';
 import { archiveConversation, muteConversation, unarchiveConversation } from './service.ts';
 

@@ -1,7 +1,6 @@
 import type { Context } from '../../model/context.ts';
 import { migrateKeyNow } from '../../model/row-migration/migrate-keys.ts';
-import { parseUpTo, recordSetting, updateMarkers } from '../direct-messages/service/markers.ts';
-import type { MarkerInput, MarkerResult } from '../direct-messages/service/markers.ts';
+import { parseUpTo, recordSetting, updateMarkers, type MarkerInput, type MarkerResult } from '../direct-messages/service/markers.ts';
 import { conversationsMigration } from './legacy-rows.ts';
 import { findArchiveMarker, findMessageToArchive, findMuteState } from './queries.ts';
 

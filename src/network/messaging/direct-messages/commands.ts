@@ -1,20 +1,31 @@
-import { accept, isStorable, parseString, reject, storableText } from '../../../actors/decider.ts';
-import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
+import {
+  accept,
+  isStorable,
+  parseString,
+  reject,
+  storableText,
+  type EventHandlers,
+  type CommandDefinition,
+} from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { isTimedId, parseUserId } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { isTimedId, parseUserId, type UserId } from '../../../events/ids.ts';
 import { isLongerThan } from '../../../text/text-length.ts';
 import { isVisible } from '../../../text/visible-text.ts';
-import { createCharge, directCharge } from '../../instance/rate-limits/charges.ts';
-import type { Charge } from '../../instance/rate-limits/charges.ts';
+import { createCharge, directCharge, type Charge } from '../../instance/rate-limits/charges.ts';
 import { isWithinMediaLimits, isImage } from '../../model/image.ts';
 import { changesMembers } from '../groups/change.ts';
-import { areMessageDetails, pickMessageDetails, parseConversationId, parseMessageId } from './events.ts';
-import type { MessageDetails, MessageId, MessageSent } from './events.ts';
-import { parseOperatorFlag } from '../../model/operator-flag.ts';
-import type { OperatorFlag } from '../../model/operator-flag.ts';
+import {
+  areMessageDetails,
+  pickMessageDetails,
+  parseConversationId,
+  parseMessageId,
+  type MessageDetails,
+  type MessageId,
+  type MessageSent,
+} from './events.ts';
+import { parseOperatorFlag, type OperatorFlag } from '../../model/operator-flag.ts';
 
 export interface MessagesState {
   messages: IdSet | undefined;

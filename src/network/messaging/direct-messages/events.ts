@@ -1,17 +1,12 @@
 import { hash } from 'node:crypto';
 import { defineEvent, defineIdEvent, isId, isText } from '../../../events/event-types.ts';
-import { isTimedId } from '../../../events/ids.ts';
+import { isTimedId, type UserId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
-import type { UserId } from '../../../events/ids.ts';
 import { isRecord } from '../../../platform/json.ts';
-import { eraseImage, isImage, hasClips } from '../../model/image.ts';
-import type { Image } from '../../model/image.ts';
-import { postTime } from '../../model/post-id.ts';
-import type { PostId } from '../../model/post-id.ts';
-import { isGroupChange } from '../groups/change.ts';
-import type { GroupChange } from '../groups/change.ts';
-import { isRemoteOrigin } from '../../model/remote.ts';
-import type { RemoteContent } from '../../model/remote.ts';
+import { eraseImage, isImage, hasClips, type Image } from '../../model/image.ts';
+import { postTime, type PostId } from '../../model/post-id.ts';
+import { isGroupChange, type GroupChange } from '../groups/change.ts';
+import { isRemoteOrigin, type RemoteContent } from '../../model/remote.ts';
 
 // Messages have events and tables of their own, so that no timeline, search or count can show one by mistake.
 

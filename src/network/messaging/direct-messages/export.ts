@@ -1,12 +1,10 @@
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Image } from '../../model/image.ts';
-import { describeChange } from '../groups/change.ts';
-import type { ChangeRow } from '../groups/change.ts';
+import { describeChange, type ChangeRow } from '../groups/change.ts';
 import { changeColumn } from '../groups/group-sql.ts';
 import { hadLeft } from '../groups/tables.ts';
-import { messageTime } from './events.ts';
-import type { MessageId } from './events.ts';
+import { messageTime, type MessageId } from './events.ts';
 import { isReadable } from './queries/rules.ts';
 import { wasSuspended } from './tables.ts';
 import { html } from '../../../platform/html.ts';

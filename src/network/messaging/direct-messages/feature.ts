@@ -1,8 +1,7 @@
 import type { Feature } from '../../model/feature.ts';
 import { messageCommands } from './commands.ts';
 import { directMessageErrors } from './errors.ts';
-import { messageEvents } from './events.ts';
-import type { MessageId } from './events.ts';
+import { messageEvents, type MessageId } from './events.ts';
 import { conversationMarksTable, legacyMarksIndex } from './state-tables.ts';
 import { messageTables } from './tables.ts';
 import type { MessageWatchers } from './watchers.ts';

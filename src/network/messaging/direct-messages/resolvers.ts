@@ -1,8 +1,7 @@
 import { toNumericId } from '../../../events/position.ts';
 import { pageRange } from '../../../gateway/connections.ts';
 import { viewerOf } from '../../../gateway/context.ts';
-import { toPayload } from '../../model/graphql/payload.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
+import { toPayload, type Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { ConversationId, MessageId } from './events.ts';
 import { canWrite } from './policy.ts';

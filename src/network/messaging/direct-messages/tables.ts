@@ -2,8 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { readModelTable } from '../../model/table.ts';
 import { wasDeleted } from '../../identity/accounts/inactive-accounts.ts';
 import { hadLeft, isVoid } from '../groups/tables.ts';
-import { conversationOf } from './events.ts';
-import type { ConversationId, MessageSent } from './events.ts';
+import { conversationOf, type ConversationId, type MessageSent } from './events.ts';
 
 /** The log positions at which each block started and ended. This makes message delivery independent of how the log is batched. */
 const blockSpans = readModelTable({

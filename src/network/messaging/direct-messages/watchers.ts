@@ -10,8 +10,7 @@ import type { FeedItem } from '../../model/live/feed-item.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import { changesAccount, otherUserOf } from '../../model/live/account-events.ts';
 import type { FeedEvent } from '../../model/live/watchers.ts';
-import { parseConversationId } from './events.ts';
-import type { ConversationId, MessageId } from './events.ts';
+import { parseConversationId, type ConversationId, type MessageId } from './events.ts';
 import { findReaders, findPartners } from './queries/recipients.ts';
 
 // A subscription event holds only ids. The rest is read when it is sent, so a slow client receives nothing that was deleted or blocked meanwhile.

@@ -1,16 +1,11 @@
-import { accept, parseString, reject, storableText } from '../../../actors/decider.ts';
-import type { CommandDefinition } from '../../../actors/decider.ts';
+import { accept, parseString, reject, storableText, type CommandDefinition } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
-import { createCharge, directCharge } from '../../instance/rate-limits/charges.ts';
-import type { Charge } from '../../instance/rate-limits/charges.ts';
+import { createCharge, directCharge, type Charge } from '../../instance/rate-limits/charges.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { areOtherMembers, messageCharges, parseStanding, replyWithMessageId } from '../direct-messages/commands.ts';
-import type { SendMessage } from '../direct-messages/commands.ts';
-import { parseConversationId, parseMessageId } from '../direct-messages/events.ts';
-import type { ConversationId } from '../direct-messages/events.ts';
-import { isGroupChange } from './change.ts';
-import type { GroupChange } from './change.ts';
+import { areOtherMembers, messageCharges, parseStanding, replyWithMessageId, type SendMessage } from '../direct-messages/commands.ts';
+import { parseConversationId, parseMessageId, type ConversationId } from '../direct-messages/events.ts';
+import { isGroupChange, type GroupChange } from './change.ts';
 
 export type ChangeGroup = Pick<SendMessage, 'messageId' | 'to' | 'text' | 'standing' | 'silentRecipients'> & {
   readonly type: 'ChangeGroup';

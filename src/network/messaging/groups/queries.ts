@@ -1,10 +1,8 @@
 import type { UserId } from '../../../events/ids.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { isBlocked, isDeleted } from '../../visibility/accounts-sql.ts';
-import { conversationIdOf, successorIdOf } from '../direct-messages/events.ts';
-import type { ConversationId, MessageId } from '../direct-messages/events.ts';
+import { conversationIdOf, successorIdOf, type ConversationId, type MessageId } from '../direct-messages/events.ts';
 import { isVoid } from './tables.ts';
 
 /** The conversation of exactly these users. Once someone has joined or left their group, it keeps its id and they get a new one. */

@@ -1,5 +1,4 @@
-import { toPayload } from '../../model/graphql/payload.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
+import { toPayload, type Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { ConversationId } from '../direct-messages/events.ts';
 import { loadConversation, loadMembers } from '../direct-messages/service/conversations.ts';

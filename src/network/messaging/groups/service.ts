@@ -1,6 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import { newTimedId } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { newTimedId, type UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
@@ -8,20 +7,16 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Context } from '../../model/context.ts';
 import { findUserId } from '../../model/lookups.ts';
 import { waitForAtLeast, waitForLogTail } from '../../model/read-your-writes.ts';
-import { fail, toFailure } from '../../model/result.ts';
-import type { Failure, IdempotentInput, Result } from '../../model/result.ts';
+import { fail, toFailure, type Failure, type IdempotentInput, type Result } from '../../model/result.ts';
 import { checkStorable } from '../../model/storable.ts';
 import type { ConversationId, MessageId } from '../direct-messages/events.ts';
 import { contactStatusOf } from '../direct-messages/policy.ts';
 import type { ConversationRow } from '../direct-messages/queries/conversations.ts';
 import { getConversation } from '../direct-messages/service/conversations.ts';
-import { recordSetting, updateMarkers } from '../direct-messages/service/markers.ts';
-import type { MarkerResult } from '../direct-messages/service/markers.ts';
-import { isValidName } from './commands.ts';
-import type { ChangeGroup } from './commands.ts';
+import { recordSetting, updateMarkers, type MarkerResult } from '../direct-messages/service/markers.ts';
+import { isValidName, type ChangeGroup } from './commands.ts';
 import type { GroupRow } from './group-sql.ts';
-import { findAdditionFacts, isVoidAddition } from './queries.ts';
-import type { AdditionFacts } from './queries.ts';
+import { findAdditionFacts, isVoidAddition, type AdditionFacts } from './queries.ts';
 
 export interface GroupInput extends IdempotentInput {
   readonly id: string;

@@ -1,9 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
-import { readPage } from '../../../projections/pages.ts';
-import type { List, Page, PageRange, RangeSql } from '../../../projections/pages.ts';
+import { readPage, type List, type Page, type PageRange, type RangeSql } from '../../../projections/pages.ts';
 import { live } from '../../model/live-schema.ts';
-import { messageRows } from '../direct-messages/queries/messages.ts';
-import type { MessageRow, Reads } from '../direct-messages/queries/messages.ts';
+import { messageRows, type MessageRow, type Reads } from '../direct-messages/queries/messages.ts';
 import { ownDeliveries } from '../direct-messages/queries/rules.ts';
 import { inboxWithMarks, isMuted, joinMarks } from './states.ts';
 

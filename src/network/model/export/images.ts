@@ -1,6 +1,5 @@
 import type { Image } from '../image.ts';
-import { html } from '../../../platform/html.ts';
-import type { Content } from '../../../platform/html.ts';
+import { html, type Content } from '../../../platform/html.ts';
 import type { ExportSource } from './exporter.ts';
 
 /** Returns an ActivityStreams `Image`, `Video` or `Audio`, or undefined if the archive does not contain the file. */

@@ -1,6 +1,5 @@
 import { directionOf } from '../../../i18n/text.ts';
-import { html } from '../../../platform/html.ts';
-import type { Content } from '../../../platform/html.ts';
+import { html, type Content } from '../../../platform/html.ts';
 import type { ExportedFile, ExportSource } from './exporter.ts';
 
 /** Renders an HTML page that works offline and without scripts. */

@@ -1,5 +1,4 @@
-import { visit, BREAK } from 'graphql';
-import type { GraphQLResolveInfo, OperationDefinitionNode } from 'graphql';
+import { visit, BREAK, type GraphQLResolveInfo, type OperationDefinitionNode } from 'graphql';
 
 /** The counters of posts and users, which change frequently. */
 const countFields: ReadonlySet<string> = new Set([

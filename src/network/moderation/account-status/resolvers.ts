@@ -11,8 +11,8 @@ import {
   listUnreadNotices,
   markNoticesRead,
   watchAccountStatus,
+  type AccountStatus,
 } from './service.ts';
-import type { AccountStatus } from './service.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {

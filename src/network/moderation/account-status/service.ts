@@ -8,20 +8,16 @@ import { serverMessage } from '../../../i18n/server-message.ts';
 import type { Context } from '../../model/context.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { fail, toResult } from '../../model/result.ts';
-import type { IdempotentInput, Result } from '../../model/result.ts';
-import { findAccount } from '../decisions/accounts.ts';
-import type { ModeratedAccount } from '../decisions/accounts.ts';
+import { fail, toResult, type IdempotentInput, type Result } from '../../model/result.ts';
+import { findAccount, type ModeratedAccount } from '../decisions/accounts.ts';
 import { isInAppealPeriod } from '../decisions/appeal-period.ts';
 import { parseDecisionId } from '../decisions/events.ts';
 import { requireModerationText } from '../decisions/input.ts';
 import { notifyStaff } from '../decisions/notify.ts';
-import { isUncontestedStrike } from '../record/entry.ts';
-import type { RecordEntry } from '../record/entry.ts';
+import { isUncontestedStrike, type RecordEntry } from '../record/entry.ts';
 import { findDecision, readNotices, readUnreadNotices } from '../record/queries.ts';
 import { findPassOwner, storePass } from './passes.ts';
-import { advanceReadMarker, readOwnReports, readUnreadCount } from './queries.ts';
-import type { OwnReport } from './queries.ts';
+import { advanceReadMarker, readOwnReports, readUnreadCount, type OwnReport } from './queries.ts';
 
 export interface PassInput {
   /** Authenticates a suspended user, in place of a session. */

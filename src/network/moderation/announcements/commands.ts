@@ -1,8 +1,6 @@
-import { accept, parseString } from '../../../actors/decider.ts';
-import type { CommandDefinition, EventHandlers } from '../../../actors/decider.ts';
+import { accept, parseString, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
-import { parseAnnouncementId } from './events.ts';
-import type { AnnouncementId } from './events.ts';
+import { parseAnnouncementId, type AnnouncementId } from './events.ts';
 
 interface DismissalState {
   dismissedAnnouncements: IdSet | undefined;

@@ -1,6 +1,5 @@
 import { defineEvent, defineIdEvent, isId, isText } from '../../../events/event-types.ts';
-import { isUuid } from '../../../events/ids.ts';
-import type { StreamName, UserId } from '../../../events/ids.ts';
+import { isUuid, type StreamName, type UserId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
 
 export type AnnouncementId = Branded<string, 'AnnouncementId'>;

@@ -3,10 +3,9 @@ import type { Case } from '../decisions/case.ts';
 import type { ModeratedAccount } from '../decisions/accounts.ts';
 import type { RecordEntry } from '../record/entry.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import type { DecisionResult } from './service/decide.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import { requireReviewer } from './service/access.ts';
-import { addStaffNote, decideAppeal, decideCase } from './service/decide.ts';
+import { addStaffNote, decideAppeal, decideCase, type DecisionResult } from './service/decide.ts';
 import { countPendingItems, listAppeals, listCases, listRecord, listStaff } from './service/overview.ts';
 import {
   canChangeSuspension,

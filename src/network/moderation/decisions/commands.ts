@@ -1,19 +1,14 @@
-import { accept, isStorable, parseString, reject } from '../../../actors/decider.ts';
-import type { EventHandlers, CommandDefinition } from '../../../actors/decider.ts';
+import { accept, isStorable, parseString, reject, type EventHandlers, type CommandDefinition } from '../../../actors/decider.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
-import { parseUserId } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { parseUserId, type UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
-import { checkAccountStatus } from '../../identity/accounts/commands.ts';
-import type { AccountState } from '../../identity/accounts/commands.ts';
-import { hasSent } from '../../messaging/direct-messages/commands.ts';
-import type { MessagesState } from '../../messaging/direct-messages/commands.ts';
+import { checkAccountStatus, type AccountState } from '../../identity/accounts/commands.ts';
+import { hasSent, type MessagesState } from '../../messaging/direct-messages/commands.ts';
 import { parseMessageId } from '../../messaging/direct-messages/events.ts';
 import type { PostsState } from '../../content/posts/commands.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { parseReportId } from '../../model/report-id.ts';
-import { areMeasures, commandLineDecisionId, isStrike, parseDecisionId } from './events.ts';
-import type { DecisionFields, DecisionId } from './events.ts';
+import { areMeasures, commandLineDecisionId, isStrike, parseDecisionId, type DecisionFields, type DecisionId } from './events.ts';
 
 // These commands go to the actor of the user they concern. The use case has already checked the sender's permission.
 

@@ -1,7 +1,6 @@
 import { defineEmptyEvent, defineEvent, defineIdEvent, isId, isText } from '../../../events/event-types.ts';
-import { isTimedId } from '../../../events/ids.ts';
+import { isTimedId, type UserId } from '../../../events/ids.ts';
 import type { Branded } from '../../../platform/branded.ts';
-import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { ReportId } from '../../model/report-id.ts';
 

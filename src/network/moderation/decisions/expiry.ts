@@ -3,8 +3,7 @@ import { repeat } from '../../../platform/repeat.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import type { DecisionId } from './events.ts';
-import { notifyUser } from './notify.ts';
-import type { NotificationServices } from './notify.ts';
+import { notifyUser, type NotificationServices } from './notify.ts';
 
 type Services = NotificationServices & Pick<NetworkServices, 'database' | 'commands' | 'clock'>;
 

@@ -1,11 +1,9 @@
 import { limits } from '../../../config/limits.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
-import { serverMessage } from '../../../i18n/server-message.ts';
-import type { ServerMessage } from '../../../i18n/server-message.ts';
+import { serverMessage, type ServerMessage } from '../../../i18n/server-message.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { checkStorable } from '../../model/storable.ts';
-import { allMeasures, isStrike } from './events.ts';
-import type { DecisionFields, Measure } from './events.ts';
+import { allMeasures, isStrike, type DecisionFields, type Measure } from './events.ts';
 
 export interface MeasuresInput {
   readonly postId?: string | null;

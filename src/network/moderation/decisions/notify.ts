@@ -2,11 +2,9 @@ import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { isStrike, reportOutcome } from './events.ts';
-import type { Measure } from './events.ts';
+import { isStrike, reportOutcome, type Measure } from './events.ts';
 import { findStaff } from '../../identity/roles/roles.ts';
-import { headlineOf, outcomeMessages } from '../../../i18n/moderation.ts';
-import type { ModerationNotice } from '../../../i18n/moderation.ts';
+import { headlineOf, outcomeMessages, type ModerationNotice } from '../../../i18n/moderation.ts';
 
 // Emails and Web Push notifications only link to a page that is built from the log, so a failed delivery loses nothing.
 

@@ -6,15 +6,12 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { readVersions } from '../../content/edits/versions.ts';
 import type { DataJson } from '../../model/data.ts';
 import { live } from '../../model/live-schema.ts';
-import { isErasedImage } from '../../model/image.ts';
+import { isErasedImage, type Image } from '../../model/image.ts';
 import { findPreviewOfVersion } from '../../content/link-previews/read.ts';
 import type { LinkPreview } from '../../model/link-preview.ts';
-import type { Image } from '../../model/image.ts';
-import { isPublicOrUnlisted } from '../../content/posts/details.ts';
+import { isPublicOrUnlisted, type PostDetails } from '../../content/posts/details.ts';
 import { isErasedPost } from '../../content/posts/redaction.ts';
-import { postTime } from '../../model/post-id.ts';
-import type { PostDetails } from '../../content/posts/details.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { postTime, type PostId } from '../../model/post-id.ts';
 import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 

@@ -3,8 +3,7 @@ import { limits } from '../../../config/limits.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Image } from '../../model/image.ts';
 import type { ProfileField } from '../../model/user-row.ts';
-import { readEventAt } from './posts.ts';
-import type { EvidenceServices } from './posts.ts';
+import { readEventAt, type EvidenceServices } from './posts.ts';
 
 export interface ReportedProfile {
   name: string;

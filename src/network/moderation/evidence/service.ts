@@ -1,10 +1,8 @@
-import { readVersions, toPostVersion, withPolls } from '../../content/edits/versions.ts';
-import type { PostVersion } from '../../content/edits/versions.ts';
+import { readVersions, toPostVersion, withPolls, type PostVersion } from '../../content/edits/versions.ts';
 import type { Context } from '../../model/context.ts';
 import type { Case } from '../decisions/case.ts';
 import type { Measure } from '../decisions/events.ts';
-import { cutoffAt, findEvidence, isErasedVersion, isPubliclyReadable } from './posts.ts';
-import type { Evidence, EvidenceServices } from './posts.ts';
+import { cutoffAt, findEvidence, isErasedVersion, isPubliclyReadable, type Evidence, type EvidenceServices } from './posts.ts';
 import { findReportCutoff } from './report-cutoff.ts';
 
 // Moderators may read the version of a post that was reported, or that action was taken against. Beyond that, their role gives them no access to

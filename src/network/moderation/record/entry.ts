@@ -2,8 +2,7 @@ import type { Handle } from '../../../platform/handle.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { isInAppealPeriod } from '../decisions/appeal-period.ts';
-import { isStrike } from '../decisions/events.ts';
-import type { DecisionId, Measure } from '../decisions/events.ts';
+import { isStrike, type DecisionId, type Measure } from '../decisions/events.ts';
 
 export interface RecordEntry {
   /** The entry's log position. */

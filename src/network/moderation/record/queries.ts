@@ -4,8 +4,7 @@ import type { Queryable } from '../../../projections/postgres/database.ts';
 import { admissionKinds } from '../../identity/registration/events.ts';
 import { live } from '../../model/live-schema.ts';
 import { announcementKinds } from '../announcements/events.ts';
-import { commandLineDecisionId } from '../decisions/events.ts';
-import type { DecisionId, Measure } from '../decisions/events.ts';
+import { commandLineDecisionId, type DecisionId, type Measure } from '../decisions/events.ts';
 import { isDeleted, isLimited } from '../../visibility/accounts-sql.ts';
 import type { RecordEntry } from './entry.ts';
 

@@ -1,8 +1,7 @@
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { appealDeadline } from '../decisions/appeal-period.ts';
 import { findRecordEvidence } from '../evidence/service.ts';
-import { countsAsStrike, isAppealable, isUncontestedStrike } from './entry.ts';
-import type { RecordEntry } from './entry.ts';
+import { countsAsStrike, isAppealable, isUncontestedStrike, type RecordEntry } from './entry.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {

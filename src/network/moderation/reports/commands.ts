@@ -1,15 +1,10 @@
-import { parsePostId } from '../../model/post-id.ts';
-import { isVersionRange } from './events.ts';
-import { parseReportId } from '../../model/report-id.ts';
-import { parseUserId } from '../../../events/ids.ts';
-import type { PostId } from '../../model/post-id.ts';
-import type { ReportId } from '../../model/report-id.ts';
-import type { VersionRange } from './events.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { parsePostId, type PostId } from '../../model/post-id.ts';
+import { isVersionRange, type VersionRange } from './events.ts';
+import { parseReportId, type ReportId } from '../../model/report-id.ts';
+import { parseUserId, type UserId } from '../../../events/ids.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
 import { limits } from '../../../config/limits.ts';
-import { accept, parseString, storableText } from '../../../actors/decider.ts';
-import type { CommandDefinition } from '../../../actors/decider.ts';
+import { accept, parseString, storableText, type CommandDefinition } from '../../../actors/decider.ts';
 
 // No command depends on earlier reports, so they are not part of the actor state. The gateway checks that the reported user or post exists.
 

@@ -1,8 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { unpackPosition } from '../../../events/position.ts';
-import { serverMessage } from '../../../i18n/server-message.ts';
-import type { ServerMessage } from '../../../i18n/server-message.ts';
+import { serverMessage, type ServerMessage } from '../../../i18n/server-message.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { isErasedContent } from '../evidence/posts.ts';
 

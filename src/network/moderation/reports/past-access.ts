@@ -1,12 +1,10 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { userStreamOf } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { userStreamOf, type UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { VersionRange } from './events.ts';
 import type { Viewer } from '../../visibility/accounts-policy.ts';
-import { canViewPost, isInBaseAudience } from '../../visibility/policy.ts';
-import type { PostAccess } from '../../visibility/policy.ts';
+import { canViewPost, isInBaseAudience, type PostAccess } from '../../visibility/policy.ts';
 import { mentionedHandles } from '../../content/posts/details.ts';
 
 // A followers-only post must stay reportable after a block, an edit or a deletion, but a report must not reveal text that the reporter

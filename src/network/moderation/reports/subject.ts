@@ -5,8 +5,7 @@ import { findSentMessage } from '../../messaging/direct-messages/queries/message
 import type { Context } from '../../model/context.ts';
 import { findPost, parseAccountInput } from '../../model/lookups.ts';
 import { parsePostId } from '../../model/post-id.ts';
-import { fail } from '../../model/result.ts';
-import type { Failure } from '../../model/result.ts';
+import { fail, type Failure } from '../../model/result.ts';
 import { findEvidence } from '../evidence/posts.ts';
 import type { MakeReport } from './commands.ts';
 import { explainUnreportable } from './deleted-content.ts';

@@ -1,6 +1,5 @@
 import type { Clock } from '../../../platform/clock.ts';
-import { activityKinds, stages } from '../../../meters/activity-reports.ts';
-import type { Activity, ActivityKind, Stage, StageSums } from '../../../meters/activity-reports.ts';
+import { activityKinds, stages, type Activity, type ActivityKind, type Stage, type StageSums } from '../../../meters/activity-reports.ts';
 
 /** The sliding window for rates and latencies. */
 const windowMs = 10_000;

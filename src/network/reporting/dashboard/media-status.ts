@@ -1,7 +1,6 @@
 import type { Clock } from '../../../platform/clock.ts';
 import { storeAt } from '../../../media/storage.ts';
-import { nameOfStore } from '../../../config/addresses/media-store.ts';
-import type { StoreAddress } from '../../../config/addresses/media-store.ts';
+import { nameOfStore, type StoreAddress } from '../../../config/addresses/media-store.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 
 /** Short, because an operator is waiting for the result. */

@@ -1,7 +1,6 @@
 import type { Clock } from '../../../platform/clock.ts';
 import { limits } from '../../../config/limits.ts';
-import { serverMessage } from '../../../i18n/server-message.ts';
-import type { ServerMessage } from '../../../i18n/server-message.ts';
+import { serverMessage, type ServerMessage } from '../../../i18n/server-message.ts';
 
 /** A cluster membership change to show on the dashboard. `at` is in epoch milliseconds. */
 export interface NodeEvent {

@@ -2,8 +2,7 @@ import type { Member } from '../../../actors/cluster/members.ts';
 import { nameOf } from './node-events.ts';
 import type { PostTrace } from './post-traces.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { getCluster, getDashboard, getMediaStatus, listProjections } from './service.ts';
-import type { ClusterSummary, DashboardView } from './service.ts';
+import { getCluster, getDashboard, getMediaStatus, listProjections, type ClusterSummary, type DashboardView } from './service.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {

@@ -2,11 +2,10 @@ import type { Member } from '../../../actors/cluster/members.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostTrace } from './post-traces.ts';
 import { shardCount } from '../../../transport/subjects.ts';
-import { readMediaStatus } from './media-status.ts';
+import { readMediaStatus, type MediaStatus } from './media-status.ts';
 import type { ProjectionStatus } from '../../../projections/runner/statuses.ts';
 import type { Activities, ActivityRate, StageTime } from './activities.ts';
 import type { NodeEvent } from './node-events.ts';
-import type { MediaStatus } from './media-status.ts';
 
 export interface DashboardView {
   readonly at: number;

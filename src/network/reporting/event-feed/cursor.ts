@@ -1,7 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { confirmedEnd } from '../../../events/confirmed-end.ts';
-import { LogUnavailable } from '../../../events/event-log.ts';
-import type { EventLog, RecordedCommit } from '../../../events/event-log.ts';
+import { LogUnavailable, type EventLog, type RecordedCommit } from '../../../events/event-log.ts';
 import { FeedError } from './feed-error.ts';
 
 // A cursor is also the id of an event. Consumers store cursors and compare them as strings, so this format is permanent:

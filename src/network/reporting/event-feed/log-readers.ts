@@ -1,7 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { commitsPerBatchMax, commitsPerReadMax } from '../../../events/batches.ts';
-import { LogUnavailable } from '../../../events/event-log.ts';
-import type { EventLog, RecordedCommit } from '../../../events/event-log.ts';
+import { LogUnavailable, type EventLog, type RecordedCommit } from '../../../events/event-log.ts';
 import type { Clock } from '../../../platform/clock.ts';
 
 /** How long a reader stays open for the consumer's next request. */

@@ -1,9 +1,7 @@
 import type { EventLog } from '../../../events/event-log.ts';
-import { userStreamOf } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { userStreamOf, type UserId } from '../../../events/ids.ts';
 import { unpackCommitNumber } from '../../../events/position.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 

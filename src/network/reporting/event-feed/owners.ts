@@ -1,11 +1,9 @@
 import { limits } from '../../../config/limits.ts';
 import type { RecordedCommit } from '../../../events/event-log.ts';
-import { streamOwner } from '../../../events/ids.ts';
-import type { StreamName, UserId } from '../../../events/ids.ts';
+import { streamOwner, type StreamName, type UserId } from '../../../events/ids.ts';
 import { unpackCommitNumber, unpackPosition } from '../../../events/position.ts';
 import type { Clock } from '../../../platform/clock.ts';
-import { findLinks } from './lookups.ts';
-import type { LookupPorts } from './lookups.ts';
+import { findLinks, type LookupPorts } from './lookups.ts';
 import { readStreamAfter } from './user-commits.ts';
 import { isRedacted } from '../../../events/redaction.ts';
 

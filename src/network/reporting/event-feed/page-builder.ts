@@ -7,8 +7,7 @@ import { isRedacted } from '../../../events/redaction.ts';
 import { toIsoTime } from '../../../platform/iso-time.ts';
 import type { PublicEvent, PublicEventContext } from '../../model/public-event.ts';
 import type { Cursors, Point } from './cursor.ts';
-import { externalIdAt } from './owners.ts';
-import type { Owner, Owners } from './owners.ts';
+import { externalIdAt, type Owner, type Owners } from './owners.ts';
 import { PageWriter } from './page.ts';
 
 export interface PagePorts extends Pick<PublicEventContext, 'isPostOf'> {

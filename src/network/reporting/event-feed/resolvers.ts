@@ -1,7 +1,6 @@
 import { parsePosition } from '../../../events/position.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { watchEvents } from './service.ts';
-import type { FeedEvent } from './service.ts';
+import { watchEvents, type FeedEvent } from './service.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {

@@ -1,7 +1,6 @@
 import type { RunRow } from '../../../projections/statistics/queries.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { getStatistics, listRuns, visibleRates, watchThroughput } from './service.ts';
-import type { Totals } from './service.ts';
+import { getStatistics, listRuns, visibleRates, watchThroughput, type Totals } from './service.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {

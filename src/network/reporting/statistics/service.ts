@@ -1,16 +1,12 @@
 import { limits } from '../../../config/limits.ts';
-import type { RunRow } from '../../../projections/statistics/queries.ts';
-import { Edge, toConnection, pageRange } from '../../../gateway/connections.ts';
-import type { Connection, PageArguments } from '../../../gateway/connections.ts';
-import type { AtLeast } from '../../model/read-your-writes.ts';
+import { Edge, toConnection, pageRange, type Connection, type PageArguments } from '../../../gateway/connections.ts';
 import type { Context } from '../../model/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
-import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import { findRunsById, readRuns, readTotals } from '../../../projections/statistics/queries.ts';
+import { waitForAtLeast, type AtLeast } from '../../model/read-your-writes.ts';
+import { findRunsById, readRuns, readTotals, type RunRow } from '../../../projections/statistics/queries.ts';
 import type { RunId } from '../../../events/ids.ts';
 import type { ThroughputStream } from '../../../gateway/live/throughput.ts';
-import { mergePrivateRates } from './private-rates.ts';
-import type { Rate } from './private-rates.ts';
+import { mergePrivateRates, type Rate } from './private-rates.ts';
 
 export interface Totals {
   readonly amount: number;

@@ -1,11 +1,9 @@
-import { accept, isStorable, reject } from '../../../actors/decider.ts';
-import type { CommandDefinition, EventHandlers } from '../../../actors/decider.ts';
+import { accept, isStorable, reject, type CommandDefinition, type EventHandlers } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
 import { isRecord } from '../../../platform/json.ts';
 import type { OperatorFlag } from '../../model/operator-flag.ts';
-import { isDefinition, isTrackerId } from './events.ts';
-import type { TrackerDefinition } from './events.ts';
+import { isDefinition, isTrackerId, type TrackerDefinition } from './events.ts';
 
 interface TrackersState {
   /** Includes the stopped trackers. */

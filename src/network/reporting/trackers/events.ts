@@ -1,6 +1,5 @@
 import { defineEvent, isId, isText } from '../../../events/event-types.ts';
-import { sourceTypes } from './message.ts';
-import type { SourceType } from './message.ts';
+import { sourceTypes, type SourceType } from './message.ts';
 
 // The events have their own times, in milliseconds since the epoch, because a migrated tracker is older than its commit.
 

@@ -2,9 +2,8 @@ import type { LogId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import type { TrackedMessage, NumberRange, TrackerRow } from './store.ts';
-import type { Connection } from '../../../gateway/connections.ts';
 import type { CursorKind } from '../../../gateway/cursors.ts';
-import { Edge } from '../../../gateway/connections.ts';
+import { Edge, type Connection } from '../../../gateway/connections.ts';
 
 // Trackers and their messages have database sequence numbers. Their cursors store that number in place of a commit number.
 

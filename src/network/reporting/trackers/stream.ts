@@ -1,7 +1,6 @@
 import type { Clock } from '../../../platform/clock.ts';
 import type { TrackedMessage, TrackerStore } from './store.ts';
-import { LiveStream } from '../../../gateway/live/live-stream.ts';
-import type { LiveItem } from '../../../gateway/live/live-stream.ts';
+import { LiveStream, type LiveItem } from '../../../gateway/live/live-stream.ts';
 import type { Edge } from '../../../gateway/connections.ts';
 
 /** Subscriptions poll the database, because any node may have stored the messages. */

@@ -1,8 +1,7 @@
 import type { Clock } from '../../../platform/clock.ts';
 import { createLogLimiter } from '../../../platform/log-limiter.ts';
 import type { Logger } from '../../../platform/logger.ts';
-import { DatabaseUnavailable } from '../../../projections/postgres/database.ts';
-import type { Database } from '../../../projections/postgres/database.ts';
+import { DatabaseUnavailable, type Database } from '../../../projections/postgres/database.ts';
 import { deleteOrphanedTrackers } from './deleted-owners.ts';
 import { BatchWriter, releaseSources, leaseSources } from './batch-writer.ts';
 import type { Batch, Source, SourceRef } from './message.ts';

@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
 import { limits } from '../../../config/limits.ts';
 import type { EventFeed, FeedQuery } from '../event-feed/feed.ts';
-import { pageJson } from '../event-feed/page.ts';
-import type { FeedPage } from '../event-feed/page.ts';
+import { pageJson, type FeedPage } from '../event-feed/page.ts';
 import type { Checkpoint, PendingBatch } from './table.ts';
 
 export interface Batch extends PendingBatch {

@@ -1,6 +1,5 @@
 import { createHmac } from 'node:crypto';
-import { STATUS_CODES, request as requestPlain } from 'node:http';
-import type { IncomingMessage, OutgoingHttpHeaders } from 'node:http';
+import { STATUS_CODES, request as requestPlain, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
 import { request as requestSecure } from 'node:https';
 import type { WebhookSettings } from '../../../config/addresses/webhook.ts';
 import { limits } from '../../../config/limits.ts';

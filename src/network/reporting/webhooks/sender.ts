@@ -7,11 +7,9 @@ import type { DependencyHealth } from '../../instance/health/health.ts';
 import { FeedError } from '../event-feed/feed-error.ts';
 import type { EventFeed } from '../event-feed/feed.ts';
 import { readBatch } from './batch.ts';
-import { readRecorded } from './checkpoint.ts';
-import type { CheckpointPorts } from './checkpoint.ts';
+import { readRecorded, type CheckpointPorts } from './checkpoint.ts';
 import { updateCheckpoint } from './queries.ts';
-import { postBatch } from './request.ts';
-import type { Failure } from './request.ts';
+import { postBatch, type Failure } from './request.ts';
 import type { Checkpoint, PendingBatch } from './table.ts';
 
 // The sender reads a batch, saves it as pending, posts it, and moves the checkpoint past it. A crash at any point repeats at most that

@@ -1,6 +1,5 @@
 import type { EventLog } from '../../../events/event-log.ts';
-import { settlesWithin } from '../../../platform/clock.ts';
-import type { Clock } from '../../../platform/clock.ts';
+import { settlesWithin, type Clock } from '../../../platform/clock.ts';
 import type { Metrics } from '../../../platform/metrics.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { readDependencyFailures } from '../../instance/health/table.ts';

@@ -6,8 +6,7 @@ import type { Random } from '../../../platform/random.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import { ensureCheckpoint, recordCheckpoint } from './checkpoint.ts';
 import { releaseLease, takeLease } from './queries.ts';
-import { startSender } from './sender.ts';
-import type { Sender, SenderPorts } from './sender.ts';
+import { startSender, type Sender, type SenderPorts } from './sender.ts';
 import { measureLag } from './status.ts';
 import type { OutboundGate } from '../../instance/outbound/gate.ts';
 

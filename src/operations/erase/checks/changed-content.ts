@@ -1,8 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import type { PostContent } from '../../../network/content/posts/events.ts';
-import { nameCommit, unsafe } from './difference.ts';
-import type { CommitPair } from './difference.ts';
+import { nameCommit, unsafe, type CommitPair } from './difference.ts';
 
 /**
  * Follows one user's stream, and remembers each change in the copy until the original shows that the content was deleted. This protects

@@ -1,14 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import { IdSet } from '../../../actors/id-set.ts';
 import type { UserEvent } from '../../../events/event-types.ts';
-import { userStreamOf } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
-import { decider } from '../../../network/commands.ts';
-import type { UserState } from '../../../network/commands.ts';
+import { userStreamOf, type UserId } from '../../../events/ids.ts';
+import { decider, type UserState } from '../../../network/commands.ts';
 import { ChangedContent } from './changed-content.ts';
 import type { Comparison } from './comparison.ts';
-import { nameCommit, pairCommits, unsafe } from './difference.ts';
-import type { CommitPair } from './difference.ts';
+import { nameCommit, pairCommits, unsafe, type CommitPair } from './difference.ts';
 
 type Field = keyof UserState;
 type States = [original: UserState, copy: UserState];

@@ -3,8 +3,7 @@ import type { DomainEvent } from '../../../events/event-types.ts';
 import { streamOwner } from '../../../events/ids.ts';
 import { isRedacted } from '../../../events/redaction.ts';
 import { eventTypes } from '../../../network/events.ts';
-import { nameCommit, unsafe } from './difference.ts';
-import type { CommitPair } from './difference.ts';
+import { nameCommit, unsafe, type CommitPair } from './difference.ts';
 
 /** Positions, cursors and the chains of streams depend on these. */
 const envelope = ['commit', 'stream', 'firstVersion', 'predecessor', 'time'] as const;

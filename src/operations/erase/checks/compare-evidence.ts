@@ -1,9 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
-import { positionParameter, unpackCommitNumber } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
+import { positionParameter, unpackCommitNumber, type Position } from '../../../events/position.ts';
 import { live } from '../../../network/model/live-schema.ts';
-import { listNeededEvidence } from '../../../network/moderation/evidence/needed.ts';
-import type { NeededEvidence } from '../../../network/moderation/evidence/needed.ts';
+import { listNeededEvidence, type NeededEvidence } from '../../../network/moderation/evidence/needed.ts';
 import { findCheckpoint } from '../../../projections/runner/checkpoints.ts';
 import { JobFailed } from '../../jobs/job-failed.ts';
 import type { Comparison } from './comparison.ts';

@@ -1,5 +1,4 @@
-import { streamOwner } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { streamOwner, type UserId } from '../../../events/ids.ts';
 import { BitSet } from '../../../platform/collections/bit-set.ts';
 import { readCommits } from '../../log-copy/read-commits.ts';
 import { compareAccount } from './compare-account.ts';

@@ -1,11 +1,9 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { nameOfStore } from '../../../config/addresses/media-store.ts';
-import type { StoreAddress } from '../../../config/addresses/media-store.ts';
+import { nameOfStore, type StoreAddress } from '../../../config/addresses/media-store.ts';
 import { variants } from '../../../media/image.ts';
 import { openStorage } from '../../../media/storage.ts';
-import { MediaStoreUnavailable } from '../../../media/store/media-store.ts';
-import type { MediaKey, MediaStore } from '../../../media/store/media-store.ts';
+import { MediaStoreUnavailable, type MediaKey, type MediaStore } from '../../../media/store/media-store.ts';
 import { insertMissingUploads } from '../../../network/instance/media/uploads.ts';
 import type { Node } from '../../../node/node.ts';
 import { exists } from '../../../platform/disk/exists.ts';

@@ -7,8 +7,7 @@ import { emptyOrphanedFiles, findServerFolder } from '../../../projections/postg
 import { dropUnfinishedRewrite, rewriteOnline } from '../../../projections/postgres/scrub/rewrite-online.ts';
 import { replaceStatistics } from '../../../projections/postgres/scrub/statistics.ts';
 import { vacuumFull } from '../../../projections/postgres/scrub/vacuum.ts';
-import { ScrubBlocked, waitForOlderTransactions } from '../../../projections/postgres/scrub/waiting.ts';
-import type { ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';
+import { ScrubBlocked, waitForOlderTransactions, type ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';
 import { overwriteWal } from '../../../projections/postgres/scrub/wal.ts';
 import type { JobContext } from '../../jobs/context.ts';
 import { withScrubPorts } from './scrub-ports.ts';

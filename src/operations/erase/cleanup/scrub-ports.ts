@@ -1,8 +1,7 @@
 import type { Node } from '../../../node/node.ts';
 import { createPauser } from '../../../platform/throttle.ts';
 import { withoutTimeouts } from '../../../projections/postgres/database.ts';
-import { ScrubBlocked } from '../../../projections/postgres/scrub/waiting.ts';
-import type { ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';
+import { ScrubBlocked, type ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';
 import type { JobContext } from '../../jobs/context.ts';
 import { JobFailed } from '../../jobs/job-failed.ts';
 import { requireReadSide } from '../../jobs/job.ts';

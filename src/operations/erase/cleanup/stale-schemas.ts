@@ -1,7 +1,6 @@
 import { findOtherSchemas } from '../../../network/extension/tables/schemas.ts';
 import type { Node } from '../../../node/node.ts';
-import { retryWhileLocked } from '../../../projections/postgres/scrub/waiting.ts';
-import type { ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';
+import { retryWhileLocked, type ScrubPorts } from '../../../projections/postgres/scrub/waiting.ts';
 import { dropSchema } from '../../../projections/replay/shadow.ts';
 import { findCheckpoint, lockSchemas, notifySwap } from '../../../projections/runner/checkpoints.ts';
 import { requireReadSide } from '../../jobs/job.ts';

@@ -1,7 +1,6 @@
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { postgresFolder } from '../../../platform/disk/data-directory.ts';
-import type { DataDirectory } from '../../../platform/disk/data-directory.ts';
+import { postgresFolder, type DataDirectory } from '../../../platform/disk/data-directory.ts';
 import { exists } from '../../../platform/disk/exists.ts';
 import { removeOrphans } from '../../../platform/disk/temporary-directory.ts';
 import { findLocalCluster } from '../../cluster/local-cluster.ts';

@@ -1,13 +1,11 @@
 import type { EventLog } from '../../../events/event-log.ts';
-import { userStreamOf } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
+import { userStreamOf, type UserId } from '../../../events/ids.ts';
 import { postKey } from '../../../network/content/posts/redaction.ts';
 import { eventTypes } from '../../../network/events.ts';
 import { imagesInEvent } from '../../../network/instance/media/images-in-event.ts';
 import { messageKey } from '../../../network/messaging/direct-messages/events.ts';
 import { isErasedImage } from '../../../network/model/image.ts';
-import { HoldTracker } from '../../../network/moderation/evidence/holds/tracker.ts';
-import type { Holds } from '../../../network/moderation/evidence/holds/tracker.ts';
+import { HoldTracker, type Holds } from '../../../network/moderation/evidence/holds/tracker.ts';
 import type { PauseIfDue } from '../../../platform/throttle.ts';
 import type { JobContext } from '../../jobs/context.ts';
 import { readCommits } from '../../log-copy/read-commits.ts';

@@ -1,6 +1,5 @@
 import type { Scenario } from '../../../../bin/load.d.ts';
-import { readFollows } from '../../../import/follows-file.ts';
-import type { FollowsFile } from '../../../import/follows-file.ts';
+import { readFollows, type FollowsFile } from '../../../import/follows-file.ts';
 import { openFollows } from '../../../import/follows-format.ts';
 import { readPosts } from '../../../import/posts-file.ts';
 import { openPosts } from '../../../import/posts-format.ts';

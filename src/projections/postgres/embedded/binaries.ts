@@ -1,10 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { installedPostgres, probePostgres } from './installed-binaries.ts';
-import type { InstalledPostgres } from './installed-binaries.ts';
+import { installedPostgres, probePostgres, type InstalledPostgres } from './installed-binaries.ts';
 import { findPackagedPostgres, linkPackagedPostgres, findContainingPackage, platform } from './packaged-binaries.ts';
-import { dataLossWarning } from './run-binaries.ts';
-import type { PostgresBinaries } from './run-binaries.ts';
+import { dataLossWarning, type PostgresBinaries } from './run-binaries.ts';
 
 /** The oldest supported major version. */
 const postgresMajorMin = 14;

@@ -1,8 +1,7 @@
 import { mkdtemp, readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { exists } from '../../../platform/disk/exists.ts';
-import type { PostgresBinaries } from './run-binaries.ts';
-import { collectOutput, explainFailure, spawnUnprivileged } from './run-binaries.ts';
+import { collectOutput, explainFailure, spawnUnprivileged, type PostgresBinaries } from './run-binaries.ts';
 
 /** Runs initdb in a temporary folder and renames it once it is synced, so that a partially created cluster is never used. */
 export async function initializeCluster(binaries: PostgresBinaries, cluster: string, onLaunch?: () => void): Promise<void> {

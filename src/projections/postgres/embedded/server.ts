@@ -5,10 +5,9 @@ import type { Logger } from '../../../platform/logger.ts';
 import { exists } from '../../../platform/disk/exists.ts';
 import { folderForSocket } from '../../../platform/disk/socket-path.ts';
 import { findPostgresBinaries } from './binaries.ts';
-import type { PostgresBinaries } from './run-binaries.ts';
 import { initializeCluster } from './data-files.ts';
 import { stopOrphan, stopPostmaster } from './orphan.ts';
-import { collectOutput, explainFailure, spawnUnprivileged } from './run-binaries.ts';
+import { collectOutput, explainFailure, spawnUnprivileged, type PostgresBinaries } from './run-binaries.ts';
 
 /** A server that has run for this long is considered healthy, which resets the restart backoff. */
 export const postgresHealthyAfterMs = 10_000;

@@ -1,8 +1,7 @@
 import { readFile, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Queryable } from '../database.ts';
-import { waitForOlderTransactions } from './waiting.ts';
-import type { ScrubPorts } from './waiting.ts';
+import { waitForOlderTransactions, type ScrubPorts } from './waiting.ts';
 
 /** Returns the server's data directory if this process can access it. It needs a superuser. */
 export async function findServerFolder(db: Queryable): Promise<string | undefined> {

@@ -1,9 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Queryable } from '../database.ts';
-import { readTableDefinition } from './table-definition.ts';
-import type { TableDefinition } from './table-definition.ts';
-import { lockTimeoutMs, retryWhileLocked, ScrubBlocked, waitForOlderTransactions, withExclusiveLock } from './waiting.ts';
-import type { ScrubPorts } from './waiting.ts';
+import { readTableDefinition, type TableDefinition } from './table-definition.ts';
+import { lockTimeoutMs, retryWhileLocked, ScrubBlocked, waitForOlderTransactions, withExclusiveLock, type ScrubPorts } from './waiting.ts';
 
 // `VACUUM FULL` blocks all queries on a table until it finishes, so a large table is rewritten as in an online schema change:
 //

@@ -1,6 +1,5 @@
 import { sqlStateOf } from '../failures.ts';
-import { retryWhileLocked, withExclusiveLock } from './waiting.ts';
-import type { ScrubPorts } from './waiting.ts';
+import { retryWhileLocked, withExclusiveLock, type ScrubPorts } from './waiting.ts';
 
 const featureNotSupported = '0A000';
 

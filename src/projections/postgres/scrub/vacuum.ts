@@ -1,7 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { sqlStateOf } from '../failures.ts';
-import { interruptAutovacuum, lockTimeoutMs, retryWhileLocked } from './waiting.ts';
-import type { ScrubPorts } from './waiting.ts';
+import { interruptAutovacuum, lockTimeoutMs, retryWhileLocked, type ScrubPorts } from './waiting.ts';
 
 const queryCanceled = '57014';
 

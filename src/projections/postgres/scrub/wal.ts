@@ -1,5 +1,4 @@
-import { ScrubBlocked } from './waiting.ts';
-import type { ScrubPorts } from './waiting.ts';
+import { ScrubBlocked, type ScrubPorts } from './waiting.ts';
 
 /**
  * Removes everything that has been written to the write-ahead log so far. It needs a superuser.

@@ -15,10 +15,8 @@ import { fullSpeed } from '../../../../src/platform/throttle.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { formOf, sample, upload } from '../../../support/images.ts';
 import { s3Missing, startS3Server } from '../../../support/s3-server.ts';
-import { signUp } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { signUp, type UserClient } from '../../../support/user-client.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 let system: WholeSystem;
 let ada: UserClient;

@@ -11,8 +11,7 @@ import { outbox, postsOn, runImport, writeFiles } from '../../../support/archive
 import { allCommits, secret } from '../../../support/editions.ts';
 import { getEvents } from '../../../support/event-feed.ts';
 import { password } from '../../../support/lived-in/people.ts';
-import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
-import type { Member } from '../../../support/moderated-site.ts';
+import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { eraseLog } from '../../../support/redacted-copy.ts';
 import { serverKey } from '../../../support/server-api.ts';
 import { userClient } from '../../../support/user-client.ts';

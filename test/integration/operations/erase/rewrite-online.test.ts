@@ -6,8 +6,7 @@ import { migrate } from '../../../../src/projections/migrate.ts';
 import { withoutTimeouts } from '../../../../src/projections/postgres/database.ts';
 import { dropUnfinishedRewrite, rewriteOnline } from '../../../../src/projections/postgres/scrub/rewrite-online.ts';
 import type { ScrubPorts } from '../../../../src/projections/postgres/scrub/waiting.ts';
-import { startTestPostgres } from '../../../support/postgres.ts';
-import type { TestPostgres } from '../../../support/postgres.ts';
+import { startTestPostgres, type TestPostgres } from '../../../support/postgres.ts';
 
 let postgres: TestPostgres;
 let ports: ScrubPorts;

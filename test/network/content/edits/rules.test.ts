@@ -3,10 +3,8 @@ import { systemClock } from '../../../../src/platform/clock.ts';
 import { endDuePolls } from '../../../../src/network/content/polls/expiry.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
-import { signUp } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { signUp, type UserClient } from '../../../support/user-client.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { upload } from '../../../support/images.ts';
 
 let system: WholeSystem;

@@ -9,8 +9,7 @@ import { Publisher } from '../../../../src/network/content/scheduled-posts/publi
 import { measureDatabaseCost } from '../../../support/database-cost.ts';
 import { download } from '../../../support/images.ts';
 import { html, redirect, startLinkedSite } from '../../../support/linked-site.ts';
-import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
-import type { Member } from '../../../support/moderated-site.ts';
+import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 
 const [news, slow, intranet] = await Promise.all([startLinkedSite(), startLinkedSite(), startLinkedSite()]);
 afterAll(() => Promise.all([news, slow, intranet].map((each) => each.close())));

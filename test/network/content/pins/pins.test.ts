@@ -1,8 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { gql, register } from '../../../support/graphql-client.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 
 let system: WholeSystem;

@@ -4,8 +4,7 @@ import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
 import type { PostId } from '../../../../src/network/model/post-id.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { signUp } from '../../../support/user-client.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 let system: WholeSystem;
 beforeAll(async () => void (system = await startWholeSystem()));

@@ -1,9 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { quiet } from '../../../support/archives.ts';
-import { signUp, userClient } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { signUp, userClient, type UserClient } from '../../../support/user-client.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 describe.each([
   ['memory', {}],

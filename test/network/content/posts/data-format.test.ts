@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { definitionOf } from '../../../../src/actors/decider.ts';
-import type { Command } from '../../../../src/actors/decider.ts';
+import { definitionOf, type Command } from '../../../../src/actors/decider.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { decider } from '../../../../src/network/commands.ts';
 import { eventTypes } from '../../../../src/network/events.ts';

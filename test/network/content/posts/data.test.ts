@@ -6,10 +6,8 @@ import type { GraphqlResponse } from '../../../support/graphql-client.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
 import { actingHeaders, createUserToken, ensureUser, serverKey } from '../../../support/server-api.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
-import { signUp, userClient } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { signUp, userClient, type UserClient } from '../../../support/user-client.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { readZip } from '../../../support/zip.ts';
 
 // Backup, restore and erasure are covered by test/network/data-lifecycle.slow.test.ts.

@@ -2,10 +2,8 @@ import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { apiError } from '../../../../src/gateway/errors.ts';
 import type { PostRule } from '../../../../src/network/content/posts/rule.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
-import { signUp } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { signUp, type UserClient } from '../../../support/user-client.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 const postRule = vi.fn<PostRule>();
 let system: WholeSystem;

@@ -1,9 +1,7 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { joinWithApp } from '../../../support/app-users.ts';
-import type { AppUser } from '../../../support/app-users.ts';
+import { joinWithApp, type AppUser } from '../../../support/app-users.ts';
 import { userClient } from '../../../support/user-client.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 let system: WholeSystem;
 let author: AppUser, follower: AppUser, stranger: AppUser;

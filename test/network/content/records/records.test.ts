@@ -9,10 +9,8 @@ import type { Result } from '../../../../src/network/model/result.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { quiet } from '../../../support/archives.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
-import { signUp } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { signUp, type UserClient } from '../../../support/user-client.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { readZip } from '../../../support/zip.ts';
 
 // Backup, restore and erasure are covered by test/network/data-lifecycle.slow.test.ts.

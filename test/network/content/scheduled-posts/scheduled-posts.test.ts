@@ -5,13 +5,11 @@ import { defaultRates } from '../../../../src/config/rate-settings.ts';
 import { Publisher } from '../../../../src/network/content/scheduled-posts/publisher.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 import type { NetworkServices } from '../../../../src/network/model/context.ts';
-import { joinWithApp } from '../../../support/app-users.ts';
-import type { AppUser } from '../../../support/app-users.ts';
+import { joinWithApp, type AppUser } from '../../../support/app-users.ts';
 import { quiet } from '../../../support/archives.ts';
 import { download, upload } from '../../../support/images.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { readZip } from '../../../support/zip.ts';
 import { gql } from '../../../support/graphql-client.ts';
 

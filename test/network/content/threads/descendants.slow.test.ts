@@ -2,15 +2,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
 import type { UserEvent } from '../../../../src/events/event-types.ts';
-import { newPostId } from '../../../../src/network/model/post-id.ts';
-import type { PostId } from '../../../../src/network/model/post-id.ts';
+import { newPostId, type PostId } from '../../../../src/network/model/post-id.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
 import { measureDatabaseCost } from '../../../support/database-cost.ts';
-import { signUp } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { signUp, type UserClient } from '../../../support/user-client.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 let system: WholeSystem;
 let reader: UserClient;

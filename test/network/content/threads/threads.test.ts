@@ -1,17 +1,14 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import type { UserEvent } from '../../../../src/events/event-types.ts';
-import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
+import { userIdOf, userStreamOf, type UserId } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
-import type { UserId } from '../../../../src/events/ids.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
-import { newPostId } from '../../../../src/network/model/post-id.ts';
-import type { PostId } from '../../../../src/network/model/post-id.ts';
+import { newPostId, type PostId } from '../../../../src/network/model/post-id.ts';
 import { gql, gqlResponse, register } from '../../../support/graphql-client.ts';
 import { subscribeLive } from '../../../support/live-entries.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 // The shape depends on the GraphQL document.
 // oxlint-disable-next-line typescript/no-explicit-any

@@ -10,8 +10,7 @@ import { runQuery } from '../../../../src/network/extension/tables/query.ts';
 import { readCommits } from '../../../../src/operations/log-copy/read-commits.ts';
 import type { Logger } from '../../../../src/platform/logger.ts';
 import type { Database } from '../../../../src/projections/postgres/database.ts';
-import { applyCommits, cleanUpStep } from '../../../../src/projections/runner/apply.ts';
-import type { SchemaWriter } from '../../../../src/projections/runner/apply.ts';
+import { applyCommits, cleanUpStep, type SchemaWriter } from '../../../../src/projections/runner/apply.ts';
 import { ensureLive } from '../../../../src/projections/runner/checkpoints.ts';
 import { createWriter, postIdOf } from '../../../integration/projections/writer.ts';
 

@@ -6,8 +6,7 @@ import { findRemoteObjects } from '../../../../src/network/federation/objects/qu
 import { publicCollection } from '../../../../src/network/federation/protocol/document.ts';
 import { MinuteCounter } from '../../../../src/network/federation/server/minute-counter.ts';
 import { homePosts, readPost, relatedHandles, repliesTo } from '../../../support/federation/reads.ts';
-import { generateKeys, mentioning } from '../../../support/federation/scripted-peer.ts';
-import type { ScriptedPeer, ScriptedUser } from '../../../support/federation/scripted-peer.ts';
+import { generateKeys, mentioning, type ScriptedPeer, type ScriptedUser } from '../../../support/federation/scripted-peer.ts';
 import { useScriptedSite } from '../../../support/federation/scripted-site.ts';
 import { Authenticator } from '../../../../src/network/federation/inbox/authenticator.ts';
 

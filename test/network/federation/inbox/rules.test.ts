@@ -3,12 +3,10 @@ import { findActor } from '../../../../src/network/federation/actors/queries.ts'
 import { publicCollection } from '../../../../src/network/federation/protocol/document.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { homePosts, messageTexts, notificationKinds, readPost, relatedHandles, repliesTo } from '../../../support/federation/reads.ts';
-import { mentioning } from '../../../support/federation/scripted-peer.ts';
-import type { ScriptedUser } from '../../../support/federation/scripted-peer.ts';
+import { mentioning, type ScriptedUser } from '../../../support/federation/scripted-peer.ts';
 import { useScriptedSite } from '../../../support/federation/scripted-site.ts';
 import { quietJob } from '../../../support/moderated-site.ts';
-import { signUp } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
+import { signUp, type UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 
 const { system, peer, other, ada, ben, uriOf, follow } = await useScriptedSite();

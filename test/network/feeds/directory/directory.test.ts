@@ -1,10 +1,8 @@
 import { createRestAPIClient } from 'masto';
 import { expect, test } from 'vitest';
-import { gql, gqlResponse } from '../../../support/graphql-client.ts';
-import type { AnyData } from '../../../support/graphql-client.ts';
+import { gql, gqlResponse, type AnyData } from '../../../support/graphql-client.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
-import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
-import type { Member } from '../../../support/moderated-site.ts';
+import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { eventually } from '../../../support/wait-for.ts';
 
 const { site, join, decide, caseOf } = useModeratedSite();

@@ -8,13 +8,10 @@ import { startDependencyHealth } from '../../../../src/network/instance/health/h
 import { createOutboundGate } from '../../../../src/network/instance/outbound/gate.ts';
 import type { JobName } from '../../../../src/operations/control/protocol.ts';
 import { createTown } from '../../../../src/operations/demo/town.ts';
-import { startSmtpServer } from '../../../support/smtp-server.ts';
-import type { ReceivedMail, SmtpServer } from '../../../support/smtp-server.ts';
-import { signUp } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
+import { startSmtpServer, type ReceivedMail, type SmtpServer } from '../../../support/smtp-server.ts';
+import { signUp, type UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 let system: WholeSystem;

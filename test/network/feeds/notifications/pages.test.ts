@@ -2,8 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import type { AnyData } from '../../../support/graphql-client.ts';
 import { signUp } from '../../../support/user-client.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 let system: WholeSystem;
 

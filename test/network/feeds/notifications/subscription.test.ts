@@ -1,12 +1,14 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import type { PostId } from '../../../../src/network/model/post-id.ts';
-import { formatPosition } from '../../../../src/events/position.ts';
-import type { Position } from '../../../../src/events/position.ts';
+import { formatPosition, type Position } from '../../../../src/events/position.ts';
 import { subscribeLive } from '../../../support/live-entries.ts';
 import { startTestPostgres } from '../../../support/postgres.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startSubscriptionSystem } from '../../../integration/live/subscription-system.ts';
-import type { SubscriptionGateway, SubscriptionSystem } from '../../../integration/live/subscription-system.ts';
+import {
+  startSubscriptionSystem,
+  type SubscriptionGateway,
+  type SubscriptionSystem,
+} from '../../../integration/live/subscription-system.ts';
 
 let system: SubscriptionSystem;
 let gateway: SubscriptionGateway;

@@ -1,10 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { joinWithApp } from '../../../support/app-users.ts';
-import type { AppUser } from '../../../support/app-users.ts';
+import { joinWithApp, type AppUser } from '../../../support/app-users.ts';
 import { importerFor } from '../../../support/imported-history.ts';
 import { formOf, sample } from '../../../support/images.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 let system: WholeSystem;
 let url: string;

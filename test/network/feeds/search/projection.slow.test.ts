@@ -8,8 +8,7 @@ import { tableSql } from '../../../../src/projections/projection.ts';
 import { replay, rollback } from '../../../../src/projections/replay/replay.ts';
 import { inSchema } from '../../../../src/projections/tables/table-sql.ts';
 import { usePostgres } from '../../../integration/projections/setup.ts';
-import { createWriter, postIdOf } from '../../../integration/projections/writer.ts';
-import type { Writer } from '../../../integration/projections/writer.ts';
+import { createWriter, postIdOf, type Writer } from '../../../integration/projections/writer.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { readAll } from '../../../support/whole-log.ts';
 

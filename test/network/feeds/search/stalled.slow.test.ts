@@ -1,13 +1,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { searchSchema } from '../../../../src/network/feeds/search/projection.ts';
-import { joinWithApp } from '../../../support/app-users.ts';
-import type { AppUser } from '../../../support/app-users.ts';
-import { signUp } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
+import { joinWithApp, type AppUser } from '../../../support/app-users.ts';
+import { signUp, type UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 

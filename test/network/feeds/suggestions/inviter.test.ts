@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
-import { gql } from '../../../support/graphql-client.ts';
-import type { AnyData } from '../../../support/graphql-client.ts';
-import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
-import type { Member } from '../../../support/moderated-site.ts';
+import { gql, type AnyData } from '../../../support/graphql-client.ts';
+import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { readAll } from '../../../support/whole-log.ts';
 import { erase } from '../../../integration/redaction/erase.ts';

@@ -4,12 +4,14 @@ import { comparePositions, formatPosition, parsePosition } from '../../../../src
 import { postEdge } from '../../../../src/network/model/edges.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
-import { subscribeLive } from '../../../support/live-entries.ts';
-import type { LiveEntries } from '../../../support/live-entries.ts';
+import { subscribeLive, type LiveEntries } from '../../../support/live-entries.ts';
 import { startTestPostgres } from '../../../support/postgres.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startSubscriptionSystem } from '../../../integration/live/subscription-system.ts';
-import type { SubscriptionGateway, SubscriptionSystem } from '../../../integration/live/subscription-system.ts';
+import {
+  startSubscriptionSystem,
+  type SubscriptionGateway,
+  type SubscriptionSystem,
+} from '../../../integration/live/subscription-system.ts';
 import { sized } from '../../../support/soak.ts';
 
 let system: SubscriptionSystem;

@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { systemClock } from '../../../../src/platform/clock.ts';
 import type { UserId } from '../../../../src/events/ids.ts';
-import { packPosition } from '../../../../src/events/position.ts';
-import type { Position } from '../../../../src/events/position.ts';
+import { packPosition, type Position } from '../../../../src/events/position.ts';
 import { Entry } from '../../../../src/network/feeds/timelines/entry.ts';
 import { showsInHome } from '../../../../src/network/feeds/timelines/rules.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';

@@ -1,14 +1,12 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { DomainEvent } from '../../../../src/events/event-types.ts';
-import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
+import { userIdOf, userStreamOf, type UserId } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
-import type { UserId } from '../../../../src/events/ids.ts';
 import { formatPosition } from '../../../../src/events/position.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
-import { newPostId } from '../../../../src/network/model/post-id.ts';
+import { newPostId, type PostId } from '../../../../src/network/model/post-id.ts';
 import type { PostCreated } from '../../../../src/network/content/posts/events.ts';
-import type { PostId } from '../../../../src/network/model/post-id.ts';
 import { isDeletionInProgress, recentReactionsMax } from '../../../../src/network/feeds/timelines/hydration/queries.ts';
 import { IndexedHydrationCache } from '../../../../src/network/feeds/timelines/hydration/cache.ts';
 import type { TimelineIndex } from '../../../../src/network/feeds/timelines/memory/timeline-index.ts';
@@ -19,12 +17,10 @@ import { homeQuery } from '../../../../web/site/feeds/timelines/operations.gener
 import { tokenOf } from '../../../support/lived-in/log-in.ts';
 import { sized } from '../../../support/soak.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { oneOf } from '../../../api/graphql/generate-operation.ts';
 import { seed } from '../../../support/seeds.ts';
-import { startRemoteGateway } from '../../../support/remote-gateway.ts';
-import type { RemoteGateway } from '../../../support/remote-gateway.ts';
+import { startRemoteGateway, type RemoteGateway } from '../../../support/remote-gateway.ts';
 
 // Compares two gateways. `fast` uses in-memory timelines, the hydration cache and compiled operations. `plain` uses PostgreSQL and standard
 // GraphQL execution.

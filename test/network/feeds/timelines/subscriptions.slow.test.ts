@@ -7,8 +7,11 @@ import { comparePositions, formatPosition } from '../../../../src/events/positio
 import { limits } from '../../../../src/config/limits.ts';
 import { startTestPostgres } from '../../../support/postgres.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startSubscriptionSystem } from '../../../integration/live/subscription-system.ts';
-import type { SubscriptionGateway, SubscriptionSystem } from '../../../integration/live/subscription-system.ts';
+import {
+  startSubscriptionSystem,
+  type SubscriptionGateway,
+  type SubscriptionSystem,
+} from '../../../integration/live/subscription-system.ts';
 import { catchUpsMax } from '../../../../src/network/feeds/timelines/subscriptions/catch-up.ts';
 import { expectTiming } from '../../../support/timing.ts';
 

@@ -5,8 +5,7 @@ import { rankTrends } from '../../../../src/network/feeds/trends/ranking.ts';
 import { newPostId } from '../../../../src/network/model/post-id.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { gql } from '../../../support/graphql-client.ts';
-import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
-import type { Member } from '../../../support/moderated-site.ts';
+import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 
 const { site, join, decide } = useModeratedSite();
 const dayMs = 86_400_000;

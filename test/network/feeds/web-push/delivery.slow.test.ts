@@ -2,11 +2,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { statusOf, untilAlertIs, untilNoWarnings, warningAbout } from '../../../support/dependency-status.ts';
 import { gql, register } from '../../../support/graphql-client.ts';
 import { requestAsApp, newApp } from '../../../support/oauth-app.ts';
-import { startPushService } from '../../../support/push-service.ts';
-import type { PushService } from '../../../support/push-service.ts';
+import { startPushService, type PushService } from '../../../support/push-service.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 // The push service and the phone are test doubles: they verify and decrypt what Starling sends.
 

@@ -3,12 +3,10 @@ import { systemClock } from '../../../../src/platform/clock.ts';
 import { positionParameter } from '../../../../src/events/position.ts';
 import { createPushSender, generateKeys } from '../../../../src/network/feeds/web-push/send.ts';
 import { gql, gqlResponse, register } from '../../../support/graphql-client.ts';
-import { startPushService } from '../../../support/push-service.ts';
+import { startPushService, type Device, type PushService } from '../../../support/push-service.ts';
 import { noInternet } from '../../../../src/platform/http/internet.ts';
-import type { Device, PushService } from '../../../support/push-service.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 let system: WholeSystem;
 let service: PushService;

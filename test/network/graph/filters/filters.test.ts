@@ -7,15 +7,12 @@ import { startMuteExpiry } from '../../../../src/network/graph/filters/expiry.ts
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { hexToNumericId } from '../../../../src/network/model/numeric-ids.ts';
 import { systemClock } from '../../../../src/platform/clock.ts';
-import { joinWithApp } from '../../../support/app-users.ts';
-import type { AppUser } from '../../../support/app-users.ts';
+import { joinWithApp, type AppUser } from '../../../support/app-users.ts';
 import { untilSubscribed } from '../../../support/oauth-app.ts';
-import { startPushService } from '../../../support/push-service.ts';
-import type { PushService } from '../../../support/push-service.ts';
+import { startPushService, type PushService } from '../../../support/push-service.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { readZip } from '../../../support/zip.ts';
 import { storeWordGroups } from '../../../support/legacy-rows.ts';
 

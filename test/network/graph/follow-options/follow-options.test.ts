@@ -14,8 +14,7 @@ import type { AnyData } from '../../../support/graphql-client.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { readZip } from '../../../support/zip.ts';
 
 type User = Awaited<ReturnType<typeof createUser>>;

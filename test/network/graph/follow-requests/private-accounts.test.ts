@@ -6,11 +6,9 @@ import { networkProjection } from '../../../../src/network/tables.ts';
 import { tableSql } from '../../../../src/projections/projection.ts';
 import { inSchema } from '../../../../src/projections/tables/table-sql.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
-import { userClient, signUp } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
+import { userClient, signUp, type UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { seed } from '../../../support/seeds.ts';
 
 let system: WholeSystem;

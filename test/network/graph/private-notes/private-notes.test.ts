@@ -3,16 +3,14 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { limits } from '../../../../src/config/limits.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { createTown } from '../../../../src/operations/demo/town.ts';
-import { joinWithApp } from '../../../support/app-users.ts';
-import type { AppUser } from '../../../support/app-users.ts';
+import { joinWithApp, type AppUser } from '../../../support/app-users.ts';
 import { quiet } from '../../../support/archives.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { readZip } from '../../../support/zip.ts';
 
 // Backup, restore and erasure are covered by test/network/data-lifecycle.slow.test.ts.

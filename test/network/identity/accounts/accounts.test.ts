@@ -3,8 +3,7 @@ import type { Command } from '../../../../src/actors/decider.ts';
 import type { UserId } from '../../../../src/events/ids.ts';
 import { formatPosition } from '../../../../src/events/position.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startSystem } from '../../../integration/gateway/system.ts';
-import type { System } from '../../../integration/gateway/system.ts';
+import { startSystem, type System } from '../../../integration/gateway/system.ts';
 
 let system: System;
 beforeAll(async () => (system = await startSystem()));

@@ -2,8 +2,7 @@ import { createRestAPIClient } from 'masto';
 import { expect, test } from 'vitest';
 import { encodeEvent, generationOf } from '../../../../src/events/codec.ts';
 import { eventTypes } from '../../../../src/network/events.ts';
-import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
-import type { Member } from '../../../support/moderated-site.ts';
+import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { serverKey } from '../../../support/server-api.ts';
 import { readAll } from '../../../support/whole-log.ts';
 

@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { startSystem } from '../../../integration/gateway/system.ts';
-import type { System } from '../../../integration/gateway/system.ts';
+import { startSystem, type System } from '../../../integration/gateway/system.ts';
 
 let system: System;
 beforeAll(async () => (system = await startSystem()));

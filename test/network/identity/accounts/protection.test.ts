@@ -2,12 +2,10 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { limits } from '../../../../src/config/limits.ts';
 import { gqlResponse } from '../../../support/graphql-client.ts';
 import { newApp } from '../../../support/oauth-app.ts';
-import { startSmtpServer } from '../../../support/smtp-server.ts';
-import type { SmtpServer } from '../../../support/smtp-server.ts';
+import { startSmtpServer, type SmtpServer } from '../../../support/smtp-server.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { clientOf, input, password } from '../../../support/system-client.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 let smtp: SmtpServer;
 let system: WholeSystem;

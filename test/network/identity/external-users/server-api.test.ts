@@ -11,8 +11,7 @@ import { gql, gqlResponse } from '../../../support/graphql-client.ts';
 import { actingHeaders, createUserToken, ensureUser, gqlAs, serverKey } from '../../../support/server-api.ts';
 import { signUp, userClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 const newKey = 'the-key-that-replaces-the-other-one';
 const jobContext = { signal: new AbortController().signal, report: () => undefined };

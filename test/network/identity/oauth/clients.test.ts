@@ -4,8 +4,7 @@ import { applyRetention } from '../../../../src/network/retention.ts';
 import { register } from '../../../support/graphql-client.ts';
 import { requestAsApp, newApp } from '../../../support/oauth-app.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 let system: WholeSystem;
 let url: string;

@@ -6,8 +6,7 @@ import { limits } from '../../../../src/config/limits.ts';
 import { gql, gqlResponse, register } from '../../../support/graphql-client.ts';
 import { allowAppMutation, requestAsApp, newApp } from '../../../support/oauth-app.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 let system: WholeSystem;
 let url: string;

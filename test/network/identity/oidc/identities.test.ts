@@ -1,12 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { userIdOf } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
-import { startIdentityProvider } from '../../../support/identity-provider.ts';
-import type { TestProvider } from '../../../support/identity-provider.ts';
+import { startIdentityProvider, type TestProvider } from '../../../support/identity-provider.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { clientOf, input } from '../../../support/system-client.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 const publicUrl = 'https://social.test';
 let provider: TestProvider;

@@ -2,13 +2,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import { createFreshData } from '../../../support/fresh-data.ts';
-import { createTempDir } from '../../../support/temp-dir.ts';
-import type { TempDir } from '../../../support/temp-dir.ts';
-import { startSmtpServer } from '../../../support/smtp-server.ts';
-import type { SmtpServer } from '../../../support/smtp-server.ts';
+import { createTempDir, type TempDir } from '../../../support/temp-dir.ts';
+import { startSmtpServer, type SmtpServer } from '../../../support/smtp-server.ts';
 import { clientOf, input, password } from '../../../support/system-client.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { establishAddressesSql } from '../../../support/email-addresses.ts';
 
 let folder: TempDir;

@@ -9,13 +9,11 @@ import type { JobName } from '../../../../src/operations/control/protocol.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { postgresFolder } from '../../../../src/platform/disk/data-directory.ts';
 import { freshData } from '../../../support/fresh-data.ts';
-import { gql, register } from '../../../support/graphql-client.ts';
-import type { AnyData } from '../../../support/graphql-client.ts';
+import { gql, register, type AnyData } from '../../../support/graphql-client.ts';
 import { formOf, sample } from '../../../support/images.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 // The tests follow one site from its first start, so each builds on the ones before.
 

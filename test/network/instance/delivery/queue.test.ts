@@ -1,15 +1,12 @@
 import { once } from 'node:events';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { silentLogger } from '../../../../src/platform/logger.ts';
-import { createDeliveryQueue } from '../../../../src/network/instance/delivery/queue.ts';
-import type { DeliveryQueue, Lease } from '../../../../src/network/instance/delivery/queue.ts';
+import { createDeliveryQueue, type DeliveryQueue, type Lease } from '../../../../src/network/instance/delivery/queue.ts';
 import { deliveryDestinationsTable } from '../../../../src/network/instance/delivery/table.ts';
-import { startDeliveryWorker } from '../../../../src/network/instance/delivery/worker.ts';
-import type { Channel } from '../../../../src/network/instance/delivery/worker.ts';
+import { startDeliveryWorker, type Channel } from '../../../../src/network/instance/delivery/worker.ts';
 import { migrate } from '../../../../src/projections/migrate.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
-import { startTestPostgres } from '../../../support/postgres.ts';
-import type { TestPostgres } from '../../../support/postgres.ts';
+import { startTestPostgres, type TestPostgres } from '../../../support/postgres.ts';
 import { eventually } from '../../../support/wait-for.ts';
 
 let postgres: TestPostgres;

@@ -1,8 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runCommandLine } from '../../../../src/cli/command-line.ts';
 import { describeSchedule } from '../../../../src/cli/output/erasure.ts';
-import { runsStream } from '../../../../src/events/ids.ts';
-import type { RunId } from '../../../../src/events/ids.ts';
+import { runsStream, type RunId } from '../../../../src/events/ids.ts';
 import { createMemoryLog } from '../../../../src/events/memory-log.ts';
 import { eventTypes } from '../../../../src/network/events.ts';
 import { readSchedule, scheduleNewLog } from '../../../../src/network/instance/erasure/schedule.ts';
@@ -15,8 +14,7 @@ import { systemRandom } from '../../../../src/platform/random.ts';
 import { findMarkers, markerFor } from '../../../support/find-markers.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { signUp } from '../../../support/user-client.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 let system: WholeSystem;
 beforeAll(async () => void (system = await startWholeSystem()));

@@ -3,10 +3,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { statusOf, untilAlertIs, untilNoWarnings, warningAbout } from '../../../support/dependency-status.ts';
 import { gql, register } from '../../../support/graphql-client.ts';
 import { upload } from '../../../support/images.ts';
-import { startSmtpServer } from '../../../support/smtp-server.ts';
-import type { SmtpServer } from '../../../support/smtp-server.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startSmtpServer, type SmtpServer } from '../../../support/smtp-server.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 let smtp: SmtpServer;
 let system: WholeSystem;

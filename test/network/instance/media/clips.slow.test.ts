@@ -9,8 +9,7 @@ import { ffmpeg, ffmpegMissing, generateClip, pattern, phoneClip, secretTags, sl
 import { gql, register } from '../../../support/graphql-client.ts';
 import { download, formOf, postImages, upload } from '../../../support/images.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 

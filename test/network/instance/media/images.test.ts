@@ -3,14 +3,12 @@ import { connect } from 'node:net';
 import { isBlurhashValid } from 'blurhash';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { newPostId } from '../../../../src/network/model/post-id.ts';
-import { userStreamOf } from '../../../../src/events/ids.ts';
-import type { UserId } from '../../../../src/events/ids.ts';
+import { userStreamOf, type UserId } from '../../../../src/events/ids.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { Decoder } from '../../../../src/media/decoder.ts';
 import { download, formOf, sample } from '../../../support/images.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startMediaSystem } from './system.ts';
-import type { MediaUser, MediaSystem } from './system.ts';
+import { startMediaSystem, type MediaUser, type MediaSystem } from './system.ts';
 import sharp from 'sharp';
 import { gql } from '../../../support/graphql-client.ts';
 

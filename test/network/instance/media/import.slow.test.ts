@@ -8,8 +8,7 @@ import { limits } from '../../../../src/config/limits.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { download, sample } from '../../../support/images.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 let system: WholeSystem;
 beforeAll(async () => {

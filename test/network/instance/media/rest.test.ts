@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { download, formOf, sample } from '../../../support/images.ts';
-import { startMediaSystem } from './system.ts';
-import type { MediaUser, MediaSystem } from './system.ts';
+import { startMediaSystem, type MediaUser, type MediaSystem } from './system.ts';
 
 let system: MediaSystem;
 let ada: MediaUser;

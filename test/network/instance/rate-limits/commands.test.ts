@@ -4,8 +4,7 @@ import { userIdOf } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { decider } from '../../../../src/network/commands.ts';
 import { bystanderCharge, createCharge, directCharge } from '../../../../src/network/instance/rate-limits/charges.ts';
-import { computeCharges, policyOf, withoutDropped } from '../../../../src/network/instance/rate-limits/policy.ts';
-import type { RateLimitPolicy } from '../../../../src/network/instance/rate-limits/policy.ts';
+import { computeCharges, policyOf, withoutDropped, type RateLimitPolicy } from '../../../../src/network/instance/rate-limits/policy.ts';
 import { ann, annRegistered, bob, given, post1, post2 } from '../../../support/given.ts';
 
 test.each([true, false])('SetRateLimitExemption records %s even if it was recorded before', (exempt) => {

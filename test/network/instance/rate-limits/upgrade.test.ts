@@ -1,8 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { DomainEvent } from '../../../../src/events/event-types.ts';
-import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
+import { userIdOf, userStreamOf, type RunId, type StreamName } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
-import type { RunId, StreamName } from '../../../../src/events/ids.ts';
 import { openLmdbLog } from '../../../../src/events/lmdb/log.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import { eventTypes } from '../../../../src/network/events.ts';

@@ -5,13 +5,11 @@ import type { Handle } from '../../../../src/platform/handle.ts';
 import { redactDeleted } from '../../../../src/operations/log-copy/forget.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
-import { userClient, signUp } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
+import { userClient, signUp, type UserClient } from '../../../support/user-client.ts';
 import { download } from '../../../support/images.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { readAll } from '../../../support/whole-log.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { readZip } from '../../../support/zip.ts';
 
 let system: WholeSystem;

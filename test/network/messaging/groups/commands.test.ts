@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
-import { conversationIdOf, messageEvents, successorIdOf } from '../../../../src/network/messaging/direct-messages/events.ts';
-import type { ConversationId, MessageId } from '../../../../src/network/messaging/direct-messages/events.ts';
+import {
+  conversationIdOf,
+  messageEvents,
+  successorIdOf,
+  type ConversationId,
+  type MessageId,
+} from '../../../../src/network/messaging/direct-messages/events.ts';
 import { ann, annRegistered, bob, given, post1 } from '../../../support/given.ts';
 
 const [conversationId, messageId] = [conversationIdOf([ann, bob]), post1 as string as MessageId];

@@ -7,14 +7,11 @@ import { verifySystem } from '../../../../src/operations/verify/verify-system.ts
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { tokenOf } from '../../../support/lived-in/log-in.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
-import { startPushService } from '../../../support/push-service.ts';
-import type { PushService } from '../../../support/push-service.ts';
-import { signUp, userClient } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
+import { startPushService, type PushService } from '../../../support/push-service.ts';
+import { signUp, userClient, type UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { readAll } from '../../../support/whole-log.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { exportOf, groupClient, handlesOf, hold, sendTo } from './client.ts';
 
 let system: WholeSystem;

@@ -5,14 +5,11 @@ import { createChoices, markersIn } from '../../../integration/redaction/choices
 import { differingRows, projectRows, replayRows } from '../../../integration/redaction/derived-state.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
 import { seedsToRun } from '../../../support/seeds.ts';
-import { signUp } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
+import { signUp, type UserClient } from '../../../support/user-client.ts';
 import { readAll } from '../../../support/whole-log.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { exportOf, groupClient, handlesOf, hold, sendTo } from './client.ts';
-import { GroupModel } from './model.ts';
-import type { Commit } from './model.ts';
+import { GroupModel, type Commit } from './model.ts';
 
 const postgres = usePostgres();
 let system: WholeSystem;

@@ -1,20 +1,15 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Command } from '../../../../src/actors/decider.ts';
 import type { DomainEvent } from '../../../../src/events/event-types.ts';
-import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
-import type { UserId } from '../../../../src/events/ids.ts';
+import { userIdOf, userStreamOf, type UserId } from '../../../../src/events/ids.ts';
 import type { MessageId } from '../../../../src/network/messaging/direct-messages/events.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
-import { createWriter, postIdOf } from '../../../integration/projections/writer.ts';
-import type { Writer } from '../../../integration/projections/writer.ts';
-import { measureDatabaseCost } from '../../../support/database-cost.ts';
-import type { DatabaseCost } from '../../../support/database-cost.ts';
+import { createWriter, postIdOf, type Writer } from '../../../integration/projections/writer.ts';
+import { measureDatabaseCost, type DatabaseCost } from '../../../support/database-cost.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
-import { signUp } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { signUp, type UserClient } from '../../../support/user-client.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 // Inboxes in which the few wanted conversations lie behind many others. Sender 0 wrote first.
 

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { userStreamOf } from '../../../../src/events/ids.ts';
-import type { UserId } from '../../../../src/events/ids.ts';
+import { userStreamOf, type UserId } from '../../../../src/events/ids.ts';
 import { packEventPosition, unpackPosition } from '../../../../src/events/position.ts';
 import { readConversations } from '../../../../src/network/messaging/direct-messages/queries/conversations.ts';
 import type { Reads } from '../../../../src/network/messaging/direct-messages/queries/messages.ts';
@@ -11,8 +10,7 @@ import { silentLogger } from '../../../../src/platform/logger.ts';
 import type { Page, PageRange } from '../../../../src/projections/pages.ts';
 import { usePostgres } from '../../../integration/projections/setup.ts';
 import { createWriter } from '../../../integration/projections/writer.ts';
-import { createChoices } from '../../../integration/redaction/choices.ts';
-import type { Choices } from '../../../integration/redaction/choices.ts';
+import { createChoices, type Choices } from '../../../integration/redaction/choices.ts';
 import { differingRows, projectRows, replayRows } from '../../../integration/redaction/derived-state.ts';
 import { seedsToRun } from '../../../support/seeds.ts';
 import { readAll } from '../../../support/whole-log.ts';

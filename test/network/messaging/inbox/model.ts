@@ -1,7 +1,6 @@
 import type { DomainEvent } from '../../../../src/events/event-types.ts';
 import type { UserId } from '../../../../src/events/ids.ts';
-import { conversationIdOf } from '../../../../src/network/messaging/direct-messages/events.ts';
-import type { ConversationId, MessageId } from '../../../../src/network/messaging/direct-messages/events.ts';
+import { conversationIdOf, type ConversationId, type MessageId } from '../../../../src/network/messaging/direct-messages/events.ts';
 
 interface Message {
   readonly id: MessageId;

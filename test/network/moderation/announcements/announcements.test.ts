@@ -4,8 +4,7 @@ import { limits } from '../../../../src/config/limits.ts';
 import { appendAnnouncement } from '../../../support/announcements.ts';
 import type { AnyData } from '../../../support/graphql-client.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
-import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
-import type { Member } from '../../../support/moderated-site.ts';
+import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 

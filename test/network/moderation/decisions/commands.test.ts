@@ -1,8 +1,13 @@
 import { describe, test } from 'vitest';
 import { parseMessageId } from '../../../../src/network/messaging/direct-messages/events.ts';
 import type { Decide } from '../../../../src/network/moderation/decisions/commands.ts';
-import { commandLineDecisionId, parseDecisionId } from '../../../../src/network/moderation/decisions/events.ts';
-import type { DecisionFields, Measure, ModerationDecided } from '../../../../src/network/moderation/decisions/events.ts';
+import {
+  commandLineDecisionId,
+  parseDecisionId,
+  type DecisionFields,
+  type Measure,
+  type ModerationDecided,
+} from '../../../../src/network/moderation/decisions/events.ts';
 import { annRegistered, bob, given, post1 } from '../../../support/given.ts';
 
 const decisionId = parseDecisionId('01890000-0000-7000-8000-0000000000d1')!;

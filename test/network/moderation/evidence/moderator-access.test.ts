@@ -3,8 +3,7 @@ import { verifySystem } from '../../../../src/operations/verify/verify-system.ts
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { isReportedProfileImage } from '../../../../src/network/instance/media/sweeper.ts';
 import { password } from '../../../support/lived-in/people.ts';
-import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
-import type { Member } from '../../../support/moderated-site.ts';
+import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { userClient } from '../../../support/user-client.ts';
 import { download } from '../../../support/images.ts';
 

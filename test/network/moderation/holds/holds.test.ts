@@ -3,8 +3,7 @@ import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/platform/handle.ts';
 import { allCommits } from '../../../support/editions.ts';
 import { password } from '../../../support/lived-in/people.ts';
-import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
-import type { Member } from '../../../support/moderated-site.ts';
+import { quietJob, useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 import { checkedErasure, dayMs, daysAgo, eraseLog } from '../../../support/redacted-copy.ts';
 import { userClient } from '../../../support/user-client.ts';
 

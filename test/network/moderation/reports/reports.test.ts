@@ -8,8 +8,7 @@ import { silentLogger } from '../../../../src/platform/logger.ts';
 import type { Node } from '../../../../src/node/node.ts';
 import { networkProjection, projections } from '../../../../src/network/tables.ts';
 import { replay } from '../../../../src/projections/replay/replay.ts';
-import { startSystem } from '../../../integration/gateway/system.ts';
-import type { System } from '../../../integration/gateway/system.ts';
+import { startSystem, type System } from '../../../integration/gateway/system.ts';
 import { closeReportJob, listReportsJob, deletePostJob } from '../../../../src/operations/admin/moderation.ts';
 import { createUserJob, deleteUserJob, listUsersJob, passwordJob, restoreJob, suspendJob } from '../../../../src/operations/admin/users.ts';
 

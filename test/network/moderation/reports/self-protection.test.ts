@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { password } from '../../../support/lived-in/people.ts';
-import { useModeratedSite } from '../../../support/moderated-site.ts';
-import type { Member } from '../../../support/moderated-site.ts';
+import { useModeratedSite, type Member } from '../../../support/moderated-site.ts';
 
 const { site, join, caseOf, decide } = useModeratedSite();
 const followersOnly = { visibility: 'FOLLOWERS' };

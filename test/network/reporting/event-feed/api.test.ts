@@ -11,11 +11,9 @@ import { eventsSubscription, getEvents, getPage, requestEvents, subscribeToEvent
 import { serverKey } from '../../../support/server-api.ts';
 import { gql } from '../../../support/graphql-client.ts';
 import { quietJob } from '../../../support/moderated-site.ts';
-import { signUp } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
+import { signUp, type UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 
 let system: WholeSystem;
 let url: string;

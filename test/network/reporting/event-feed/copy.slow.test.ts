@@ -7,8 +7,7 @@ import { gql } from '../../../support/graphql-client.ts';
 import { useModeratedSite } from '../../../support/moderated-site.ts';
 import { seed } from '../../../support/seeds.ts';
 import { Copy } from './copy.ts';
-import { askAs, createRandomActions } from './random-actions.ts';
-import type { User } from './random-actions.ts';
+import { askAs, createRandomActions, type User } from './random-actions.ts';
 
 const fixture = useModeratedSite({ serverKeys: serverKey, rates: 'off' });
 const { site } = fixture;

@@ -1,14 +1,12 @@
 import type { Command } from '../../../../src/actors/decider.ts';
-import { newTimedId } from '../../../../src/events/ids.ts';
-import type { UserId } from '../../../../src/events/ids.ts';
+import { newTimedId, type UserId } from '../../../../src/events/ids.ts';
 import type { RecordId } from '../../../../src/network/content/records/keys.ts';
 import type { PostId } from '../../../../src/network/model/post-id.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
 import { ensureUser, gqlAs, serverKey } from '../../../support/server-api.ts';
 import { gql, register } from '../../../support/graphql-client.ts';
 import { importerFor } from '../../../support/imported-history.ts';
-import { quietJob } from '../../../support/moderated-site.ts';
-import type { Member, useModeratedSite } from '../../../support/moderated-site.ts';
+import { quietJob, type Member, type useModeratedSite } from '../../../support/moderated-site.ts';
 
 export interface User {
   readonly id: UserId;

@@ -4,8 +4,7 @@ import { inSchema } from '../../../../src/projections/tables/table-sql.ts';
 import { tableSql } from '../../../../src/projections/projection.ts';
 import { statisticsProjection } from '../../../../src/projections/statistics/projection.ts';
 import { usePostgres } from '../../../integration/projections/setup.ts';
-import { createWriter, runIdOf, startTime } from '../../../integration/projections/writer.ts';
-import type { Writer } from '../../../integration/projections/writer.ts';
+import { createWriter, runIdOf, startTime, type Writer } from '../../../integration/projections/writer.ts';
 
 const postgres = usePostgres();
 

@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { eventually } from '../../../support/wait-for.ts';
-import { startSystem } from '../../../integration/gateway/system.ts';
-import type { System } from '../../../integration/gateway/system.ts';
+import { startSystem, type System } from '../../../integration/gateway/system.ts';
 
 let system: System;
 beforeAll(async () => {

@@ -1,8 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { startTrackerWorker } from '../../../../src/network/reporting/trackers/worker.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
-import { DatabaseUnavailable } from '../../../../src/projections/postgres/database.ts';
-import type { Database } from '../../../../src/projections/postgres/database.ts';
+import { DatabaseUnavailable, type Database } from '../../../../src/projections/postgres/database.ts';
 import { createManualClock } from '../../../support/manual-clock.ts';
 
 /** Starts a worker whose every database call fails with `error`. */

@@ -1,27 +1,22 @@
 import { Webhook } from 'standardwebhooks';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { readConfig } from '../../../../src/config/config.ts';
-import type { RawSettings } from '../../../../src/config/config.ts';
+import { readConfig, type RawSettings } from '../../../../src/config/config.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { openEventFeed } from '../../../../src/network/event-feed.ts';
 import { startDependencyHealth } from '../../../../src/network/instance/health/health.ts';
 import { startWebhook } from '../../../../src/network/reporting/webhooks/worker.ts';
 import { projections } from '../../../../src/network/tables.ts';
-import { systemClock } from '../../../../src/platform/clock.ts';
-import type { Clock } from '../../../../src/platform/clock.ts';
+import { systemClock, type Clock } from '../../../../src/platform/clock.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import { openDatabase } from '../../../../src/projections/postgres/pg-database.ts';
 import { findEmbeddedPostgres } from '../../../../src/projections/postgres/embedded/server.ts';
 import { postgresFolder } from '../../../../src/platform/disk/data-directory.ts';
 import { statusOf, untilAlertIs, warningAbout } from '../../../support/dependency-status.ts';
 import { eraseLog } from '../../../support/redacted-copy.ts';
-import { signUp } from '../../../support/user-client.ts';
-import type { UserClient } from '../../../support/user-client.ts';
+import { signUp, type UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
-import { startReceiver, webhookSecret } from '../../../support/webhook-receiver.ts';
-import type { WebhookReceiver, WebhookRequest } from '../../../support/webhook-receiver.ts';
-import { startWholeSystem } from '../../../support/whole-system.ts';
-import type { WholeSystem } from '../../../support/whole-system.ts';
+import { startReceiver, webhookSecret, type WebhookReceiver, type WebhookRequest } from '../../../support/webhook-receiver.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { createOutboundGate } from '../../../../src/network/instance/outbound/gate.ts';
 
 // The system has no webhook. Each test starts its own workers, so that it can choose their settings and clocks.

@@ -1,7 +1,6 @@
 import { subscribe } from '../../../base/live.ts';
-import { mutate } from '../../model/mutate.ts';
+import { mutate, type Mutation, type CommandInput } from '../../model/mutate.ts';
 import { cachedPost } from '../../model/posts.ts';
-import type { Mutation, CommandInput } from '../../model/mutate.ts';
 import type { PostContent } from '../../model/fragments.generated.ts';
 import { postChangesSubscription } from './operations.generated.ts';
 

@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { execute } from '../../../base/api.ts';
-import type { ApiError } from '../../../base/api.ts';
+import { execute, type ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import type { PostDialogProps } from '../posts/open-dialog.ts';

@@ -4,8 +4,7 @@ import { Icon } from '../../../ui/icon.tsx';
 import { fullTime } from '../../../ui/time.tsx';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
 import { usePost } from './use-post.ts';
-import type { PostVersionsQuery } from './operations.generated.ts';
-import { postVersionsQuery } from './operations.generated.ts';
+import { postVersionsQuery, type PostVersionsQuery } from './operations.generated.ts';
 import './edits.css';
 
 type Version = NonNullable<PostVersionsQuery['post']>['edits'][number];

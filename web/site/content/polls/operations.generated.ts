@@ -1,11 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import type { PostContent } from '../../model/fragments.generated.ts';
-import type { UserError } from '../../model/operations.generated.ts';
-import { mediaFragment } from '../../model/fragments.generated.ts';
-import { postContentFragment } from '../../model/fragments.generated.ts';
-import { remoteOriginFragment } from '../../model/fragments.generated.ts';
-import { userErrorFragment } from '../../model/operations.generated.ts';
+import { mediaFragment, postContentFragment, remoteOriginFragment, type PostContent } from '../../model/fragments.generated.ts';
+import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type VoteInput = {
   readonly choices: ReadonlyArray<number>;

@@ -1,10 +1,7 @@
 import { locale, t } from '../../../base/texts.ts';
-import { Icon } from '../../../ui/icon.tsx';
-import type { IconName } from '../../../ui/icon.tsx';
-import { Menu } from '../../../ui/menu.tsx';
-import type { MenuItem } from '../../../ui/menu.tsx';
-import { react } from '../reactions/react.ts';
-import type { Reaction } from '../reactions/react.ts';
+import { Icon, type IconName } from '../../../ui/icon.tsx';
+import { Menu, type MenuItem } from '../../../ui/menu.tsx';
+import { react, type Reaction } from '../reactions/react.ts';
 import { viewer } from '../../model/viewer.ts';
 import { navigate } from '../../navigation/router.ts';
 import { openComposer, composeQuote } from './composer/open.ts';

@@ -1,6 +1,5 @@
 import { effect, untracked } from '@preact/signals';
-import { token } from '../../../base/api.ts';
-import type { ApiError } from '../../../base/api.ts';
+import { token, type ApiError } from '../../../base/api.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
@@ -9,13 +8,11 @@ import { storePost, postPath, recordReply } from '../../model/posts.ts';
 import { upload, uploadAgain, uploadOf } from '../../instance/media/uploads.ts';
 import { viewer } from '../../model/viewer.ts';
 import { draftsOf, draftOf } from '../../model/drafts.ts';
-import { pendingPosts, outbox, discardDraft, removePendingPost, markFailed } from '../../model/outbox.ts';
+import { pendingPosts, outbox, discardDraft, removePendingPost, markFailed, type PendingPost } from '../../model/outbox.ts';
 import { keysOf } from '../../instance/media/draft-images.ts';
-import type { PendingPost } from '../../model/outbox.ts';
 import { connection } from '../../../base/live.ts';
-import type { CreatePostInput } from '../../model/operations.generated.ts';
 import type { Post } from '../../model/fragments.generated.ts';
-import { createPostMutation } from '../../model/operations.generated.ts';
+import { createPostMutation, type CreatePostInput } from '../../model/operations.generated.ts';
 
 const retryMs = 3_000;
 

@@ -1,7 +1,6 @@
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { Form } from '../../../ui/form.tsx';
-import type { FormValues } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { Query } from '../../components/query.tsx';
 import { draftOf, saveDraft } from '../../model/drafts.ts';
@@ -9,8 +8,12 @@ import { mutate } from '../../model/mutate.ts';
 import { cachedPost } from '../../model/posts.ts';
 import { changePost } from '../edits/changes.ts';
 import type { PostDialogProps } from '../posts/open-dialog.ts';
-import { defaultQuotePolicyQuery, setDefaultQuotePolicyMutation, setQuotePolicyMutation } from './operations.generated.ts';
-import type { QuotePolicy } from './operations.generated.ts';
+import {
+  defaultQuotePolicyQuery,
+  setDefaultQuotePolicyMutation,
+  setQuotePolicyMutation,
+  type QuotePolicy,
+} from './operations.generated.ts';
 
 const choices = Object.entries({
   EVERYBODY: t('quotePolicy.everybody'),

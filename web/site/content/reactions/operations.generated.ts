@@ -1,13 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import type { UserError } from '../../model/operations.generated.ts';
-import type { UserPage } from '../../model/fragments.generated.ts';
-import { listedUserFragment } from '../../model/fragments.generated.ts';
-import { pageInfoFragment } from '../../model/fragments.generated.ts';
-import { remoteOriginFragment } from '../../model/fragments.generated.ts';
-import { userErrorFragment } from '../../model/operations.generated.ts';
-import { userFragment } from '../../model/fragments.generated.ts';
-import { userPageFragment } from '../../model/fragments.generated.ts';
+import { listedUserFragment, pageInfoFragment, remoteOriginFragment, type UserPage, userFragment, userPageFragment } from '../../model/fragments.generated.ts';
+import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type BookmarkInput = { readonly commandId?: string | null; readonly id: string };
 

@@ -1,9 +1,7 @@
 import type { ApiError } from '../../../base/api.ts';
 import { showToast } from '../../../ui/toast.tsx';
-import { mutate } from '../../model/mutate.ts';
+import { mutate, type Mutation } from '../../model/mutate.ts';
 import { cachedPost, updatePost } from '../../model/posts.ts';
-import type { LikeInput } from './operations.generated.ts';
-import type { Mutation } from '../../model/mutate.ts';
 import type { Post } from '../../model/fragments.generated.ts';
 import {
   unlikeMutation,
@@ -12,6 +10,7 @@ import {
   removeBookmarkMutation,
   likeMutation,
   bookmarkMutation,
+  type LikeInput,
 } from './operations.generated.ts';
 
 const reactions = {

@@ -1,9 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
-import type { Media } from '../../model/fragments.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
-import type { UserError } from '../../model/operations.generated.ts';
-import { mediaFragment } from '../../model/fragments.generated.ts';
-import { userErrorFragment } from '../../model/operations.generated.ts';
+import { mediaFragment, type Media } from '../../model/fragments.generated.ts';
+import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type CancelScheduledPostInput = { readonly commandId?: string | null; readonly id: string };
 

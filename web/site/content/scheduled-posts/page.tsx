@@ -1,17 +1,19 @@
 import { useState } from 'preact/hooks';
 import { t, translateServerMessage } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { Form } from '../../../ui/form.tsx';
-import type { FormValues } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { fullTime } from '../../../ui/time.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
-import { Query } from '../../components/query.tsx';
-import type { Reload } from '../../components/query.tsx';
+import { Query, type Reload } from '../../components/query.tsx';
 import { Gallery } from '../../instance/media/gallery.tsx';
 import { mutate } from '../../model/mutate.ts';
-import { cancelScheduledPostMutation, scheduledPostsQuery, updateScheduledPostMutation } from './operations.generated.ts';
-import type { ScheduledPost } from './operations.generated.ts';
+import {
+  cancelScheduledPostMutation,
+  scheduledPostsQuery,
+  updateScheduledPostMutation,
+  type ScheduledPost,
+} from './operations.generated.ts';
 import { scheduledCount } from './send.ts';
 import { TimeField } from './time-field.tsx';
 import { suggestTime } from './toggle.tsx';

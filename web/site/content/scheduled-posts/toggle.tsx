@@ -1,7 +1,6 @@
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { draftOf, saveDraft } from '../../model/drafts.ts';
-import type { Draft } from '../../model/drafts.ts';
+import { draftOf, saveDraft, type Draft } from '../../model/drafts.ts';
 
 const hourMs = 3_600_000;
 

@@ -1,13 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import type { Post } from '../../model/fragments.generated.ts';
-import type { UserError } from '../../model/operations.generated.ts';
-import { mediaFragment } from '../../model/fragments.generated.ts';
-import { postContentFragment } from '../../model/fragments.generated.ts';
-import { postFragment } from '../../model/fragments.generated.ts';
-import { remoteOriginFragment } from '../../model/fragments.generated.ts';
-import { userErrorFragment } from '../../model/operations.generated.ts';
-import { userFragment } from '../../model/fragments.generated.ts';
+import { mediaFragment, postContentFragment, postFragment, remoteOriginFragment, type Post, userFragment } from '../../model/fragments.generated.ts';
+import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type ThreadInput = { readonly commandId?: string | null; readonly id: string };
 

@@ -1,7 +1,6 @@
 // Generated from participation.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import type { UserError } from '../../model/operations.generated.ts';
-import { userErrorFragment } from '../../model/operations.generated.ts';
+import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type ThreadInput = { readonly commandId?: string | null; readonly id: string };
 

@@ -1,13 +1,10 @@
 import { signal } from '@preact/signals';
-import { execute } from '../../../base/api.ts';
-import type { ApiError } from '../../../base/api.ts';
+import { execute, type ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { showToast } from '../../../ui/toast.tsx';
-import { mutate } from '../../model/mutate.ts';
+import { mutate, type Mutation } from '../../model/mutate.ts';
 import { viewer } from '../../model/viewer.ts';
-import type { Mutation } from '../../model/mutate.ts';
-import type { ThreadInput, ParticipationQuery } from './participation.generated.ts';
-import { participationQuery, leaveThreadMutation } from './participation.generated.ts';
+import { participationQuery, leaveThreadMutation, type ThreadInput, type ParticipationQuery } from './participation.generated.ts';
 
 /** A thread's reply controls and participants, and the viewer's role in it. */
 export type Participation = NonNullable<ParticipationQuery['post']>;

@@ -1,5 +1,4 @@
-import { batch, computed, signal } from '@preact/signals';
-import type { ReadonlySignal, Signal } from '@preact/signals';
+import { batch, computed, signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import { ApiError, execute } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
 import { t } from '../../../base/texts.ts';
@@ -10,8 +9,7 @@ import { isMutedOrBlocked } from '../../model/users.ts';
 import { refreshPost, storePost, cachedPost, recordReply } from '../../model/posts.ts';
 import { viewer } from '../../model/viewer.ts';
 import type { Post } from '../../model/fragments.generated.ts';
-import type { ThreadLine } from './operations.generated.ts';
-import { threadQuery, threadChangesSubscription, moreRepliesQuery } from './operations.generated.ts';
+import { threadQuery, threadChangesSubscription, moreRepliesQuery, type ThreadLine } from './operations.generated.ts';
 
 /** Together with the ancestors, a page of 100 would exceed the limit on query complexity. */
 const pageSize = 50;

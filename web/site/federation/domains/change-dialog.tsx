@@ -1,12 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import { t } from '../../../base/texts.ts';
-import type { Totals } from './change.ts';
 import type { ChangeDomainRulesInput } from './operations.generated.ts';
 import { useState } from 'preact/hooks';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { sendChange } from './change.ts';
+import { sendChange, type Totals } from './change.ts';
 import { Fact } from './fact.tsx';
 
 export interface ChangeProps {

@@ -1,5 +1,4 @@
-import { changeDomainRulesMutation } from './operations.generated.ts';
-import type { ChangeDomainRulesInput, DomainRuleInput } from './operations.generated.ts';
+import { changeDomainRulesMutation, type ChangeDomainRulesInput, type DomainRuleInput } from './operations.generated.ts';
 import { mutateOnce } from '../../model/mutate.ts';
 
 export type Totals = Record<'changes' | 'accounts' | 'incomingFollows' | 'outgoingFollows', number>;

@@ -1,7 +1,6 @@
 import { t, locale } from '../../../base/texts.ts';
 import { execute } from '../../../base/api.ts';
-import type { DomainRule, Peer } from './operations.generated.ts';
-import { findDomainRulesQuery, retryDeliveriesMutation } from './operations.generated.ts';
+import { findDomainRulesQuery, retryDeliveriesMutation, type DomainRule, type Peer } from './operations.generated.ts';
 import { useEffect, useState } from 'preact/hooks';
 import { Form } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';

@@ -1,8 +1,7 @@
 import { t } from '../../../base/texts.ts';
 import type { DomainRule } from './operations.generated.ts';
 import { useState } from 'preact/hooks';
-import { ChangeDialog } from './change-dialog.tsx';
-import type { ChangeProps } from './change-dialog.tsx';
+import { ChangeDialog, type ChangeProps } from './change-dialog.tsx';
 import { SeverityField } from './severity.tsx';
 
 export const newRule: DomainRule = { domain: '', severity: 'SUSPEND', rejectMedia: false, rejectReports: false, comment: '' };

@@ -1,15 +1,12 @@
 import Papa from 'papaparse';
 import { t } from '../../../base/texts.ts';
 import { execute } from '../../../base/api.ts';
-import type { DomainSeverity } from './operations.generated.ts';
-import { exportDomainRulesQuery } from './operations.generated.ts';
+import { exportDomainRulesQuery, type DomainSeverity } from './operations.generated.ts';
 import { useRef, useState } from 'preact/hooks';
-import { readDomainList } from '../../../../src/text/domain-list.ts';
-import type { DomainList } from '../../../../src/text/domain-list.ts';
+import { readDomainList, type DomainList } from '../../../../src/text/domain-list.ts';
 import { Form } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { ChangeDialog } from './change-dialog.tsx';
-import type { ChangeProps } from './change-dialog.tsx';
+import { ChangeDialog, type ChangeProps } from './change-dialog.tsx';
 import { SeverityField } from './severity.tsx';
 
 const revokeDelayMs = 60_000;

@@ -1,12 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
-import type { ListedUser } from '../../model/fragments.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
-import type { PageInfo } from '../../model/fragments.generated.ts';
-import type { User } from '../../model/fragments.generated.ts';
-import { listedUserFragment } from '../../model/fragments.generated.ts';
-import { pageInfoFragment } from '../../model/fragments.generated.ts';
-import { remoteOriginFragment } from '../../model/fragments.generated.ts';
-import { userFragment } from '../../model/fragments.generated.ts';
+import { listedUserFragment, pageInfoFragment, remoteOriginFragment, type ListedUser, type PageInfo, type User, userFragment } from '../../model/fragments.generated.ts';
 
 export type DirectoryOrder = 'ACTIVE' | 'NEW';
 

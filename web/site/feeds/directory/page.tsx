@@ -11,8 +11,7 @@ import { createPaged } from '../../model/pagination.ts';
 import { storeUser } from '../../model/users.ts';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
-import { directoryQuery } from './operations.generated.ts';
-import type { DirectoryOrder } from './operations.generated.ts';
+import { directoryQuery, type DirectoryOrder } from './operations.generated.ts';
 import './directory.css';
 
 export function DirectoryPage() {

@@ -6,8 +6,7 @@ import { UserRow } from '../../graph/relationships/user-row.tsx';
 import { RoleBadge } from '../../identity/roles/badge.tsx';
 import { storeUser } from '../../model/users.ts';
 import { viewer } from '../../model/viewer.ts';
-import { staffQuery } from './operations.generated.ts';
-import type { StaffQuery } from './operations.generated.ts';
+import { staffQuery, type StaffQuery } from './operations.generated.ts';
 import './directory.css';
 
 /** A section of the About page, which is useful without it if the request fails. */

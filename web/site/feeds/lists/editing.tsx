@@ -1,11 +1,9 @@
 import { signal } from '@preact/signals';
 import { t } from '../../../base/texts.ts';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { mutate } from '../../model/mutate.ts';
 import './lists.css';
-import { ToggleButton } from '../../../ui/toggle-button.tsx';
-import type { ToggleProps } from '../../../ui/toggle-button.tsx';
-import type { FormValues } from '../../../ui/form.tsx';
+import { ToggleButton, type ToggleProps } from '../../../ui/toggle-button.tsx';
 import { removeFromListMutation, createListMutation, addToListMutation } from './operations.generated.ts';
 
 /** Incremented whenever a list changes, to invalidate cached views. */

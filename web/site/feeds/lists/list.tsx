@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { Menu } from '../../../ui/menu.tsx';
 import { Query } from '../../components/query.tsx';
 import { mutate } from '../../model/mutate.ts';
@@ -15,9 +15,14 @@ import { Members } from './members.tsx';
 import { listsVersion } from './editing.tsx';
 import { cachedView } from '../../navigation/view-cache.ts';
 import { ReplyPolicyDialog } from './reply-policy.tsx';
-import type { FormValues } from '../../../ui/form.tsx';
-import type { List } from './operations.generated.ts';
-import { renameListMutation, listTimelineQuery, listQuery, listPostsSubscription, deleteListMutation } from './operations.generated.ts';
+import {
+  renameListMutation,
+  listTimelineQuery,
+  listQuery,
+  listPostsSubscription,
+  deleteListMutation,
+  type List,
+} from './operations.generated.ts';
 
 export function ListPage({ id }: { readonly id: string }) {
   // Caching the list lets Back render its posts immediately and restore the scroll position.

@@ -1,20 +1,8 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
-import type { Edge } from '../timelines/operations.generated.ts';
-import type { GroupedEdges } from '../timelines/operations.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
-import type { PageInfo } from '../../model/fragments.generated.ts';
-import type { Post } from '../../model/fragments.generated.ts';
-import type { User } from '../../model/fragments.generated.ts';
-import type { UserError } from '../../model/operations.generated.ts';
-import { edgeFragment } from '../timelines/operations.generated.ts';
-import { groupedEdgesFragment } from '../timelines/operations.generated.ts';
-import { mediaFragment } from '../../model/fragments.generated.ts';
-import { pageInfoFragment } from '../../model/fragments.generated.ts';
-import { postContentFragment } from '../../model/fragments.generated.ts';
-import { postFragment } from '../../model/fragments.generated.ts';
-import { remoteOriginFragment } from '../../model/fragments.generated.ts';
-import { userErrorFragment } from '../../model/operations.generated.ts';
-import { userFragment } from '../../model/fragments.generated.ts';
+import { edgeFragment, groupedEdgesFragment, type Edge, type GroupedEdges } from '../timelines/operations.generated.ts';
+import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, remoteOriginFragment, type PageInfo, type Post, type User, userFragment } from '../../model/fragments.generated.ts';
+import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type CreateListInput = {
   readonly commandId?: string | null;

@@ -1,12 +1,10 @@
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { Query } from '../../components/query.tsx';
 import { listsVersion } from './editing.tsx';
-import type { FormValues } from '../../../ui/form.tsx';
-import type { ListReplyPolicy } from './operations.generated.ts';
-import { setListReplyPolicyMutation, listReplyPolicyQuery } from './operations.generated.ts';
+import { setListReplyPolicyMutation, listReplyPolicyQuery, type ListReplyPolicy } from './operations.generated.ts';
 
 /** Reads the policy when it opens, because an app may have changed it since the list was loaded. */
 export function ReplyPolicyDialog({ id, onClose }: { readonly id: string; readonly onClose: () => void }) {

@@ -1,7 +1,6 @@
 import { computed } from '@preact/signals';
 import { groupNotifications } from './group.ts';
-import { liveNotifications, isPostNotification, storeNotification } from './live.ts';
-import type { NotificationEdge } from './live.ts';
+import { liveNotifications, isPostNotification, storeNotification, type NotificationEdge } from './live.ts';
 import { createPaged } from '../../model/pagination.ts';
 import { notificationsQuery } from './operations.generated.ts';
 

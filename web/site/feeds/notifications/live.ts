@@ -6,8 +6,12 @@ import { storeUser } from '../../model/users.ts';
 import { storePost, recordReply } from '../../model/posts.ts';
 import { unread, refreshUnreadCount } from '../../model/unread.ts';
 import { viewer } from '../../model/viewer.ts';
-import type { NotificationsQuery } from './operations.generated.ts';
-import { notificationsPositionQuery, newNotificationsSubscription, markNotificationsReadMutation } from './operations.generated.ts';
+import {
+  notificationsPositionQuery,
+  newNotificationsSubscription,
+  markNotificationsReadMutation,
+  type NotificationsQuery,
+} from './operations.generated.ts';
 
 export type NotificationEdge = NotificationsQuery['page']['edges'][number];
 export type Notification = NotificationEdge['node'];

@@ -1,15 +1,13 @@
 import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
-import { execute } from '../../../base/api.ts';
-import type { ApiError } from '../../../base/api.ts';
+import { execute, type ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import type { NotificationGroup } from './group.ts';
-import { createNotificationList } from './list.ts';
-import type { Tab } from './list.ts';
+import { createNotificationList, type Tab } from './list.ts';
 import { resyncCount, isPostNotification, markRead } from './live.ts';
 import { PageHeader } from '../../components/page-header.tsx';
 import { PagedList } from '../../components/paged-list.tsx';

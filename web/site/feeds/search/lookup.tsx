@@ -7,8 +7,7 @@ import { Spinner } from '../../../ui/spinner.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { PostRow } from '../../content/posts/post.tsx';
 import { UserRow } from '../../graph/relationships/user-row.tsx';
-import { resolveRemote } from '../../model/resolve.ts';
-import type { Resolved } from '../../model/resolve.ts';
+import { resolveRemote, type Resolved } from '../../model/resolve.ts';
 import { useViewCache } from '../../navigation/use-view-cache.ts';
 
 interface LookupProps {

@@ -7,8 +7,7 @@ import { cachedPost, postsInView } from '../../model/posts.ts';
 import { viewer } from '../../model/viewer.ts';
 import { route } from '../../navigation/router.ts';
 import { reported } from '../../moderation/reports/reported-users.ts';
-import type { SuggestionsQuery } from './operations.generated.ts';
-import { suggestionsQuery } from './operations.generated.ts';
+import { suggestionsQuery, type SuggestionsQuery } from './operations.generated.ts';
 
 type Suggestion = SuggestionsQuery['suggestions'][number];
 

@@ -1,13 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import type { PageInfo } from '../../model/fragments.generated.ts';
-import type { Post } from '../../model/fragments.generated.ts';
-import { mediaFragment } from '../../model/fragments.generated.ts';
-import { pageInfoFragment } from '../../model/fragments.generated.ts';
-import { postContentFragment } from '../../model/fragments.generated.ts';
-import { postFragment } from '../../model/fragments.generated.ts';
-import { remoteOriginFragment } from '../../model/fragments.generated.ts';
-import { userFragment } from '../../model/fragments.generated.ts';
+import { mediaFragment, pageInfoFragment, postContentFragment, postFragment, remoteOriginFragment, type PageInfo, type Post, userFragment } from '../../model/fragments.generated.ts';
 
 export type TimelineScope = 'ALL' | 'LOCAL' | 'REMOTE';
 

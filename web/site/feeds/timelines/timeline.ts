@@ -1,15 +1,19 @@
-import { batch, computed, signal } from '@preact/signals';
-import type { ReadonlySignal } from '@preact/signals';
+import { batch, computed, signal, type ReadonlySignal } from '@preact/signals';
 import { subscribe } from '../../../base/live.ts';
-import { buildRows } from './rows.ts';
-import type { Entry, Member, Row } from './rows.ts';
+import { buildRows, type Entry, type Member, type Row } from './rows.ts';
 import { cachedView } from '../../navigation/view-cache.ts';
-import type { PageVariables, PageQuery, PagedState } from '../../model/pagination.ts';
 import { refreshPost, storePost, cachedPost } from '../../model/posts.ts';
-import type { PublicPostsSubscription, PostPage, HomeQuery, HomeChangesSubscription, Edge } from './operations.generated.ts';
 import type { WithVariables, Operation } from '../../../base/operation.ts';
-import { createPagedBy } from '../../model/pagination.ts';
-import { publicTimelineQuery, publicPostsSubscription } from './operations.generated.ts';
+import { createPagedBy, type PageVariables, type PageQuery, type PagedState } from '../../model/pagination.ts';
+import {
+  publicTimelineQuery,
+  publicPostsSubscription,
+  type PublicPostsSubscription,
+  type PostPage,
+  type HomeQuery,
+  type HomeChangesSubscription,
+  type Edge,
+} from './operations.generated.ts';
 
 type GroupedPage = HomeQuery['page'];
 

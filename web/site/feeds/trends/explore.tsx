@@ -10,8 +10,7 @@ import { useViewCache } from '../../navigation/use-view-cache.ts';
 import { HashtagRow } from './hashtag-row.tsx';
 import type { TrendInput } from './operations.generated.ts';
 import { RemovedTrends } from './removed.tsx';
-import { createTrends } from './trends.ts';
-import type { Trends } from './trends.ts';
+import { createTrends, type Trends } from './trends.ts';
 import './explore.css';
 
 export function Explore() {

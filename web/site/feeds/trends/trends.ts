@@ -1,13 +1,10 @@
-import { signal } from '@preact/signals';
-import type { ReadonlySignal } from '@preact/signals';
-import { execute } from '../../../base/api.ts';
-import type { ApiError } from '../../../base/api.ts';
+import { signal, type ReadonlySignal } from '@preact/signals';
+import { execute, type ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { storePost } from '../../model/posts.ts';
-import { removeTrendMutation, restoreTrendMutation, trendsQuery } from './operations.generated.ts';
-import type { TrendingHashtag, TrendInput } from './operations.generated.ts';
+import { removeTrendMutation, restoreTrendMutation, trendsQuery, type TrendingHashtag, type TrendInput } from './operations.generated.ts';
 
 type State = { readonly hashtags: readonly TrendingHashtag[]; readonly postIds: readonly string[] } | { readonly problem: string };
 

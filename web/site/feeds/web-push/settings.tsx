@@ -2,8 +2,7 @@ import { useRef, useState } from 'preact/hooks';
 import { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
-import { pushChoice } from './preference.ts';
-import type { PushKinds } from './preference.ts';
+import { pushChoice, type PushKinds } from './preference.ts';
 import { turnPushOff, turnPushOn } from './subscription.ts';
 import './settings.css';
 

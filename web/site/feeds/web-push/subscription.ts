@@ -2,8 +2,7 @@ import { siteUrl } from '../../../base/urls.ts';
 import { execute, token } from '../../../base/api.ts';
 import { language } from '../../../base/texts.ts';
 import { mutateOnce } from '../../model/mutate.ts';
-import { pushChoice } from './preference.ts';
-import type { PushKinds } from './preference.ts';
+import { pushChoice, type PushKinds } from './preference.ts';
 import { webPushKeyQuery, unsubscribeWebPushMutation, subscribeWebPushMutation } from './operations.generated.ts';
 
 /** Requires notification permission. */

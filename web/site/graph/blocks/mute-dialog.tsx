@@ -1,11 +1,10 @@
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { cachedUser, storeUser } from '../../model/users.ts';
 import { DurationField, parseDurationField } from './duration-field.tsx';
-import type { FormValues } from '../../../ui/form.tsx';
 import { muteMutation } from '../relationships/operations.generated.ts';
 
 export function MuteDialog({ handle, onClose }: { readonly handle: string; readonly onClose: () => void }) {

@@ -1,14 +1,12 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { execute } from '../../../base/api.ts';
-import type { ApiError } from '../../../base/api.ts';
+import { execute, type ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { changeViewer } from '../../model/viewer.ts';
 import { openReportDialog } from '../../model/report-target.ts';
 import { Query } from '../../components/query.tsx';
-import type { SuspendedRelation, SuspendedAccount } from './operations.generated.ts';
 import {
   unmuteSuspendedMutation,
   unfollowSuspendedMutation,
@@ -18,6 +16,8 @@ import {
   removeSuspendedFollowerMutation,
   muteSuspendedMutation,
   blockSuspendedMutation,
+  type SuspendedRelation,
+  type SuspendedAccount,
 } from './operations.generated.ts';
 import { UserHandle } from '../../components/user-handle.tsx';
 import '../follow-requests/requests.css';

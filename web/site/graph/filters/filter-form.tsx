@@ -1,16 +1,20 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { changePreferences } from './preferences.ts';
-import type { Filter } from './preferences.ts';
+import { changePreferences, type Filter } from './preferences.ts';
 import { DurationField, parseDurationField } from '../blocks/duration-field.tsx';
 import { describeExpiry } from '../blocks/expiry.ts';
-import type { FilterKeywordInput, FilterContext, FilterAction } from './operations.generated.ts';
-import type { FormValues } from '../../../ui/form.tsx';
-import { updateFilterMutation, deleteFilterMutation, createFilterMutation } from './operations.generated.ts';
+import {
+  updateFilterMutation,
+  deleteFilterMutation,
+  createFilterMutation,
+  type FilterKeywordInput,
+  type FilterContext,
+  type FilterAction,
+} from './operations.generated.ts';
 
 export const actionLabels = (): Record<Filter['action'], string> => ({
   WARN: t('filters.warn'),

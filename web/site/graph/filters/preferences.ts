@@ -1,11 +1,9 @@
 import { batch, signal } from '@preact/signals';
 import { execute, token } from '../../../base/api.ts';
 import { clearViewCache } from '../../navigation/view-cache.ts';
-import { mutate } from '../../model/mutate.ts';
+import { mutate, type Mutation, type CommandInput } from '../../model/mutate.ts';
 import { refreshUnreadCount } from '../../model/unread.ts';
-import type { Mutation, CommandInput } from '../../model/mutate.ts';
-import type { PreferencesQuery } from './operations.generated.ts';
-import { preferencesQuery } from './operations.generated.ts';
+import { preferencesQuery, type PreferencesQuery } from './operations.generated.ts';
 
 export type Preferences = PreferencesQuery;
 export type Filter = Preferences['filters'][number];

@@ -1,9 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import type { Relationship } from '../../model/fragments.generated.ts';
-import type { UserError } from '../../model/operations.generated.ts';
-import { relationshipFragment } from '../../model/fragments.generated.ts';
-import { userErrorFragment } from '../../model/operations.generated.ts';
+import { relationshipFragment, type Relationship } from '../../model/fragments.generated.ts';
+import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type SetFollowOptionsInput = {
   readonly commandId?: string | null;

@@ -1,12 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import type { PageInfo } from '../../model/fragments.generated.ts';
-import type { User } from '../../model/fragments.generated.ts';
-import type { UserError } from '../../model/operations.generated.ts';
-import { pageInfoFragment } from '../../model/fragments.generated.ts';
-import { remoteOriginFragment } from '../../model/fragments.generated.ts';
-import { userErrorFragment } from '../../model/operations.generated.ts';
-import { userFragment } from '../../model/fragments.generated.ts';
+import { pageInfoFragment, remoteOriginFragment, type PageInfo, type User, userFragment } from '../../model/fragments.generated.ts';
+import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type FollowInput = { readonly commandId?: string | null; readonly handle: string };
 

@@ -11,8 +11,7 @@ import { UserRow } from '../relationships/user-row.tsx';
 import { Empty } from '../../components/empty.tsx';
 import { SuspendedAccounts } from '../blocks/suspended.tsx';
 import './requests.css';
-import { changeFollower } from './followers.tsx';
-import type { FollowerMutation } from './followers.tsx';
+import { changeFollower, type FollowerMutation } from './followers.tsx';
 import type { User } from '../../model/fragments.generated.ts';
 import { removeFollowerMutation, hasFollowRequestsQuery, followRequestsQuery, acceptFollowerMutation } from './operations.generated.ts';
 

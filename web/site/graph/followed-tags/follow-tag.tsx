@@ -3,8 +3,7 @@ import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { mutate } from '../../model/mutate.ts';
 import { ToggleButton } from '../../../ui/toggle-button.tsx';
-import type { FollowsTagQuery } from './operations.generated.ts';
-import { unfollowTagMutation, followsTagQuery, followTagMutation } from './operations.generated.ts';
+import { unfollowTagMutation, followsTagQuery, followTagMutation, type FollowsTagQuery } from './operations.generated.ts';
 
 export function TagButton({ tag, isOn }: { readonly tag: string; readonly isOn: boolean }) {
   const change = (shouldFollow: boolean) => mutate(shouldFollow ? followTagMutation : unfollowTagMutation, { tag });

@@ -1,11 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import type { UserPage } from '../../model/fragments.generated.ts';
-import { listedUserFragment } from '../../model/fragments.generated.ts';
-import { pageInfoFragment } from '../../model/fragments.generated.ts';
-import { remoteOriginFragment } from '../../model/fragments.generated.ts';
-import { userFragment } from '../../model/fragments.generated.ts';
-import { userPageFragment } from '../../model/fragments.generated.ts';
+import { listedUserFragment, pageInfoFragment, remoteOriginFragment, type UserPage, userFragment, userPageFragment } from '../../model/fragments.generated.ts';
 
 export type FollowersQuery = { readonly parent: { readonly page: UserPage } | null };
 export const followersQuery = (

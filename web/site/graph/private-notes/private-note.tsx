@@ -1,10 +1,8 @@
 import { useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { Form } from '../../../ui/form.tsx';
-import type { FormValues } from '../../../ui/form.tsx';
-import { Query } from '../../components/query.tsx';
-import type { Reload } from '../../components/query.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
+import { Query, type Reload } from '../../components/query.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { privateNoteQuery, setPrivateNoteMutation } from './operations.generated.ts';
 import './private-note.css';

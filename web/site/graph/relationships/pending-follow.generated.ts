@@ -1,7 +1,6 @@
 // Generated from pending-follow.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import type { Relationship } from '../../model/fragments.generated.ts';
-import { relationshipFragment } from '../../model/fragments.generated.ts';
+import { relationshipFragment, type Relationship } from '../../model/fragments.generated.ts';
 
 export type PendingFollowQuery = { readonly user: Relationship | null };
 export const pendingFollowQuery = (

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
-import { needsFollowRequest, cachedUser } from '../../model/users.ts';
+import { needsFollowRequest, cachedUser, type CachedUser } from '../../model/users.ts';
 import { toggleRelationship } from './toggle-relationship.ts';
 import { viewer } from '../../model/viewer.ts';
 import { mutedUntil } from '../blocks/expiry.ts';
@@ -10,7 +10,6 @@ import { Excerpt } from '../../components/rich-text.tsx';
 import { navigate } from '../../navigation/router.ts';
 import { DisplayName } from '../../components/emoji-text.tsx';
 import { UserHandle } from '../../components/user-handle.tsx';
-import type { CachedUser } from '../../model/users.ts';
 import './user-row.css';
 
 interface UserRowProps {

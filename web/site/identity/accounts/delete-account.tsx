@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { discardAllDrafts } from '../../model/outbox.ts';
@@ -10,7 +10,6 @@ import { viewer } from '../../model/viewer.ts';
 import { loginMethods } from './login-methods.ts';
 import { withReauthentication } from './reauthentication.tsx';
 import { navigate } from '../../navigation/router.ts';
-import type { FormValues } from '../../../ui/form.tsx';
 import { DeletionWarning } from './deletion-warning.tsx';
 
 export function DeleteAccount() {

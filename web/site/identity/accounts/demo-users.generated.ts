@@ -1,8 +1,6 @@
 // Generated from demo-users.graphql by `npm run generate`. Do not edit.
 import type { Operation } from '../../../base/operation.ts';
-import type { User } from '../../model/fragments.generated.ts';
-import { remoteOriginFragment } from '../../model/fragments.generated.ts';
-import { userFragment } from '../../model/fragments.generated.ts';
+import { remoteOriginFragment, type User, userFragment } from '../../model/fragments.generated.ts';
 
 export type DemoUsersQuery = {
   readonly june: User | null;

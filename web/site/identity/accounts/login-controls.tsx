@@ -1,5 +1,4 @@
-import { render } from 'preact';
-import type { ComponentChildren } from 'preact';
+import { render, type ComponentChildren } from 'preact';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { Form } from '../../../ui/form.tsx';

@@ -1,7 +1,6 @@
 import { signal } from '@preact/signals';
 import { execute, token } from '../../../base/api.ts';
-import type { LoginMethodsQuery } from './operations.generated.ts';
-import { loginMethodsQuery, identityProviderQuery } from './operations.generated.ts';
+import { loginMethodsQuery, identityProviderQuery, type LoginMethodsQuery } from './operations.generated.ts';
 
 export type LoginMethods = LoginMethodsQuery['waysIn'];
 

@@ -1,11 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
 import { t } from '../../../base/texts.ts';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { fullTime } from '../../../ui/time.tsx';
 import { mutateOnce, mutate } from '../../model/mutate.ts';
-import { provider, loginMethods } from './login-methods.ts';
-import type { LoginMethods } from './login-methods.ts';
+import { provider, loginMethods, type LoginMethods } from './login-methods.ts';
 import { newCode } from './new-recovery-code.ts';
 import { ActionButton, CopyableSecret, showDialog } from './login-controls.tsx';
 import { withReauthentication } from './reauthentication.tsx';
@@ -13,7 +12,6 @@ import { CodeCard } from './recovery-code.tsx';
 import { refreshLoginMethods, changeLoginMethod } from './change-login-method.ts';
 import { PasskeySettings } from '../passkeys/settings.tsx';
 import { ProviderSettings } from '../oidc/settings.tsx';
-import type { FormValues } from '../../../ui/form.tsx';
 import { removePasswordMutation, makeRecoveryCodeMutation, makeLoginLinkMutation, changePasswordMutation } from './operations.generated.ts';
 
 interface Props {

@@ -3,7 +3,7 @@ import { normalizeHandle } from '../../../../src/text/handles.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Avatar } from '../../../ui/avatar.tsx';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { logIn } from './session.ts';
 import { useTitle } from '../../components/page-header.tsx';
@@ -11,7 +11,6 @@ import { offerMissingRecoveryCode } from './recovery-code.tsx';
 import { PasswordlessLogin } from './passwordless-login.tsx';
 import { returnAfterLogin, route } from '../../navigation/router.ts';
 import { DemoUsers } from './demo-users.tsx';
-import type { FormValues } from '../../../ui/form.tsx';
 import { isMembersOnly, site } from '../../../base/site.ts';
 import './login.css';
 

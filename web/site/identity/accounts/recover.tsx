@@ -1,13 +1,12 @@
 import { token } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { HandleField } from '../../../ui/handle-field.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { returnAfterLogin } from '../../navigation/router.ts';
 import { LoginPage } from './login-controls.tsx';
 import { offerRecoveryCode } from './recovery-code.tsx';
-import type { FormValues } from '../../../ui/form.tsx';
 import { recoverAccountMutation } from './operations.generated.ts';
 import { mutateOnce } from '../../model/mutate.ts';
 

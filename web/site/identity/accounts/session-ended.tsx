@@ -1,14 +1,13 @@
 import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { hasUnsentDrafts, discardAllDrafts } from '../../model/outbox.ts';
 import { forgetViewer, formerViewer } from '../../model/viewer.ts';
 import { logIn } from './session.ts';
 import { PasswordlessLogin } from './lazy.tsx';
 import { UserAvatar } from '../../components/user-avatar.tsx';
-import type { FormValues } from '../../../ui/form.tsx';
 import './session-ended.css';
 
 /** Lets the user log in again without leaving the page or losing drafts. */

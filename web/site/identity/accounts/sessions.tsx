@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { execute } from '../../../base/api.ts';
-import type { ApiError } from '../../../base/api.ts';
+import { execute, type ApiError } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Time } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
@@ -8,8 +7,7 @@ import { mutateOnce } from '../../model/mutate.ts';
 import { deviceName } from './device-name.ts';
 import { LogOut } from './log-out.tsx';
 import { describeScopes } from '../oauth/scopes.ts';
-import type { SessionsQuery } from './operations.generated.ts';
-import { sessionsQuery, endSessionMutation } from './operations.generated.ts';
+import { sessionsQuery, endSessionMutation, type SessionsQuery } from './operations.generated.ts';
 
 type Session = SessionsQuery['sessions'][number];
 

@@ -1,19 +1,16 @@
 import { useEffect, useState } from 'preact/hooks';
 import { siteUrl } from '../../../base/urls.ts';
-import { execute, token as session } from '../../../base/api.ts';
-import type { ApiError } from '../../../base/api.ts';
+import { execute, token as session, type ApiError } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { PasswordField } from '../../../ui/password-field.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutateOnce } from '../../model/mutate.ts';
 import { logOut } from '../accounts/session.ts';
 import { navigate, route } from '../../navigation/router.ts';
 import { StepPage, useForgetEndedSession } from './step-page.tsx';
-import type { AccountLinkQuery } from './operations.generated.ts';
-import type { FormValues } from '../../../ui/form.tsx';
-import { undoEmailChangeMutation, confirmEmailMutation, accountLinkQuery } from './operations.generated.ts';
+import { undoEmailChangeMutation, confirmEmailMutation, accountLinkQuery, type AccountLinkQuery } from './operations.generated.ts';
 import { resetPasswordMutation } from '../password-reset/operations.generated.ts';
 
 const steps = { RESET: Reset, CONFIRM: Confirm, UNDO: Undo };

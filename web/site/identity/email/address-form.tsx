@@ -1,12 +1,11 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { language, t } from '../../../base/texts.ts';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutateOnce } from '../../model/mutate.ts';
 import { viewer } from '../../model/viewer.ts';
 import { withReauthentication } from '../accounts/reauthentication.tsx';
 import { awaitingConfirmation } from './unconfirmed.ts';
-import type { FormValues } from '../../../ui/form.tsx';
 import { changeEmailMutation } from './operations.generated.ts';
 import './email.css';
 

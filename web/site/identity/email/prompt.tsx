@@ -4,8 +4,7 @@ import { storedSignal } from '../../../base/storage.ts';
 import { lazy } from '../../../ui/lazy.tsx';
 import { viewer } from '../../model/viewer.ts';
 import { awaitingConfirmation } from './unconfirmed.ts';
-import type { EmailStatusQuery } from './prompt.generated.ts';
-import { emailStatusQuery } from './prompt.generated.ts';
+import { emailStatusQuery, type EmailStatusQuery } from './prompt.generated.ts';
 
 const Card = lazy(async () => (await import('./prompt-card.tsx')).PromptCard, { hideSpinner: true });
 

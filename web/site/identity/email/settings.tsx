@@ -7,8 +7,14 @@ import { mutateOnce } from '../../model/mutate.ts';
 import { withReauthentication } from '../accounts/reauthentication.tsx';
 import { AddressForm, requestEmailChange } from './address-form.tsx';
 import { UndoLinks } from './undo-links.tsx';
-import type { EmailAddressesQuery, Email } from './operations.generated.ts';
-import { setEmailLanguageMutation, removeEmailMutation, emailAddressesQuery, cancelEmailChangeMutation } from './operations.generated.ts';
+import {
+  setEmailLanguageMutation,
+  removeEmailMutation,
+  emailAddressesQuery,
+  cancelEmailChangeMutation,
+  type EmailAddressesQuery,
+  type Email,
+} from './operations.generated.ts';
 
 type Addresses = EmailAddressesQuery;
 

@@ -2,8 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { fullTime } from '../../../ui/time.tsx';
-import type { UndoLinksQuery } from './operations.generated.ts';
-import { undoLinksQuery } from './operations.generated.ts';
+import { undoLinksQuery, type UndoLinksQuery } from './operations.generated.ts';
 
 type UndoLink = UndoLinksQuery['waysIn']['emailUndoLinks'][number];
 

@@ -11,10 +11,8 @@ import { withReauthentication } from '../accounts/reauthentication.tsx';
 import { UserAvatar } from '../../components/user-avatar.tsx';
 import { navigate, route } from '../../navigation/router.ts';
 import { Login } from '../accounts/login.tsx';
-import { describeScopes } from './scopes.ts';
-import type { App } from './scopes.ts';
-import type { AppRequestQuery, AllowAppMutation } from './operations.generated.ts';
-import { appRequestQuery, allowAppMutation } from './operations.generated.ts';
+import { describeScopes, type App } from './scopes.ts';
+import { appRequestQuery, allowAppMutation, type AppRequestQuery, type AllowAppMutation } from './operations.generated.ts';
 import './authorize.css';
 
 type Request = AppRequestQuery['appRequest'];

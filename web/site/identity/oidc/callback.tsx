@@ -1,10 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
 import { siteUrl } from '../../../base/urls.ts';
-import { execute, token } from '../../../base/api.ts';
-import type { ApiError } from '../../../base/api.ts';
+import { execute, token, type ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { HandleField } from '../../../ui/handle-field.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { Rules } from '../../instance/about/about.tsx';
@@ -13,16 +12,16 @@ import { savedInvitation } from '../registration/invitation.ts';
 import { navigate } from '../../navigation/router.ts';
 import { loadProvider, provider } from '../accounts/login-methods.ts';
 import { LoginPage } from '../accounts/login-controls.tsx';
-import { providerLogout, takePendingRedirect } from './redirect.tsx';
-import type { PendingRedirect } from './redirect.tsx';
-import type { FormValues } from '../../../ui/form.tsx';
-import type { RegistrationRulesQuery, LoginByProviderMutation, Joining } from './operations.generated.ts';
+import { providerLogout, takePendingRedirect, type PendingRedirect } from './redirect.tsx';
 import {
   registrationRulesQuery,
   proveByProviderMutation,
   loginByProviderMutation,
   linkProviderMutation,
   joinByProviderMutation,
+  type RegistrationRulesQuery,
+  type LoginByProviderMutation,
+  type Joining,
 } from './operations.generated.ts';
 import { mutateOnce } from '../../model/mutate.ts';
 

@@ -1,7 +1,6 @@
 import { t } from '../../../base/texts.ts';
-import type { BeginPasskeyMutation } from './operations.generated.ts';
 import type { Operation, NoVariables } from '../../../base/operation.ts';
-import { beginPasskeyMutation, addPasskeyMutation } from './operations.generated.ts';
+import { beginPasskeyMutation, addPasskeyMutation, type BeginPasskeyMutation } from './operations.generated.ts';
 import { mutateOnce } from '../../model/mutate.ts';
 
 // Binary fields are converted to and from base64url here, because older browsers and some password managers lack WebAuthn's JSON helpers.

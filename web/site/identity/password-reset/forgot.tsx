@@ -3,10 +3,9 @@ import { siteUrl } from '../../../base/urls.ts';
 import { execute } from '../../../base/api.ts';
 import { rich, t } from '../../../base/texts.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { mutateOnce } from '../../model/mutate.ts';
 import { StepPage, useForgetEndedSession } from '../email/step-page.tsx';
-import type { FormValues } from '../../../ui/form.tsx';
 import { sendsMailQuery, requestPasswordResetMutation } from './operations.generated.ts';
 
 export function Forgot() {

@@ -3,12 +3,12 @@ import { t } from '../../../base/texts.ts';
 import { fullTime, Time } from '../../../ui/time.tsx';
 import { Query } from '../../components/query.tsx';
 import { reportOutcome } from './actions.ts';
-import type { ApplicationsQuery } from './operations.generated.ts';
 import {
   refuseApplicationsMutation,
   refuseApplicationMutation,
   approveApplicationMutation,
   applicationsQuery,
+  type ApplicationsQuery,
 } from './operations.generated.ts';
 import { mutateOnce } from '../../model/mutate.ts';
 

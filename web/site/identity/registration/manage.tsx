@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { rich, t } from '../../../base/texts.ts';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { fullTime } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { Query } from '../../components/query.tsx';
@@ -12,9 +12,14 @@ import { InvitedMembers } from './invited-members.tsx';
 import { Applications } from './applications.tsx';
 import { MembersOnlySettings } from './members-only-settings.tsx';
 import { registrationModeTexts } from '../../instance/about/registration-modes.ts';
-import type { FormValues } from '../../../ui/form.tsx';
-import type { RegistrationSettingsQuery, Joining } from './operations.generated.ts';
-import { setJoiningMutation, registrationSettingsQuery, endInvitationMutation, createInvitationMutation } from './operations.generated.ts';
+import {
+  setJoiningMutation,
+  registrationSettingsQuery,
+  endInvitationMutation,
+  createInvitationMutation,
+  type RegistrationSettingsQuery,
+  type Joining,
+} from './operations.generated.ts';
 import { mutateOnce } from '../../model/mutate.ts';
 import '../../instance/about/about.css';
 import './registration.css';

@@ -9,8 +9,7 @@ import { MembersOnlyField } from '../registration/members-only-field.tsx';
 import { ModeField } from '../registration/mode-field.tsx';
 import { setJoiningMutation } from '../registration/operations.generated.ts';
 import { ensureInvitation } from './invite-step.tsx';
-import { setupAccessQuery } from './operations.generated.ts';
-import type { SetupAccessQuery } from './operations.generated.ts';
+import { setupAccessQuery, type SetupAccessQuery } from './operations.generated.ts';
 import { goToStep, progress, updateProgress } from './progress.ts';
 import { Step } from './step.tsx';
 

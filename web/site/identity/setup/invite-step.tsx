@@ -6,8 +6,11 @@ import { Query } from '../../components/query.tsx';
 import { mutateOnce } from '../../model/mutate.ts';
 import { viewer } from '../../model/viewer.ts';
 import { LocalLinkNote, ShareButtons } from '../registration/invitation-link.tsx';
-import { createInvitationMutation, registrationSettingsQuery } from '../registration/operations.generated.ts';
-import type { RegistrationSettingsQuery } from '../registration/operations.generated.ts';
+import {
+  createInvitationMutation,
+  registrationSettingsQuery,
+  type RegistrationSettingsQuery,
+} from '../registration/operations.generated.ts';
 import { Step } from './step.tsx';
 
 /** Enough for a family, a team or a school class. */

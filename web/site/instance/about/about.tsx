@@ -8,8 +8,7 @@ import { registrationModeTexts } from './registration-modes.ts';
 import { RichText } from '../../components/rich-text.tsx';
 import { Query } from '../../components/query.tsx';
 import { site, isMembersOnly } from '../../../base/site.ts';
-import type { About } from './operations.generated.ts';
-import { aboutQuery } from './operations.generated.ts';
+import { aboutQuery, type About } from './operations.generated.ts';
 import { AcceptedFiles } from '../media/accepted-files.tsx';
 import './about.css';
 

@@ -2,7 +2,7 @@ import { useId, useState } from 'preact/hooks';
 import { languageNames } from '../../../../src/i18n/text.ts';
 import { ApiError, execute } from '../../../base/api.ts';
 import { language, t } from '../../../base/texts.ts';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { navigate } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
@@ -11,9 +11,7 @@ import { LinkPreviewsSetting } from './link-previews.tsx';
 import { LogoField } from './logo-field.tsx';
 import { Query } from '../../components/query.tsx';
 import { identity } from '../../../base/site.ts';
-import type { About } from './operations.generated.ts';
-import type { FormValues } from '../../../ui/form.tsx';
-import { describeSiteMutation, aboutQuery } from './operations.generated.ts';
+import { describeSiteMutation, aboutQuery, type About } from './operations.generated.ts';
 
 export function EditSite() {
   return (

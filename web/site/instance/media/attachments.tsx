@@ -3,9 +3,8 @@ import { t } from '../../../base/texts.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { loadFile } from './files.ts';
 import type { Attachment } from '../../model/drafts.ts';
-import { uploadAgain, uploadOf } from './uploads.ts';
+import { uploadAgain, uploadOf, type Upload } from './uploads.ts';
 import { useObjectUrl } from './file-picker.tsx';
-import type { Upload } from './uploads.ts';
 import './attachments.css';
 
 const descriptionMax = 1_500;

@@ -5,10 +5,8 @@ import { newCommandId } from '../../model/mutate.ts';
 import { isScalable, imageBytesMax } from './scale-image.ts';
 import { isClip, tooLarge } from './send-image.ts';
 import { keepOnlyUploads, upload } from './uploads.ts';
-import { drafts, draftOf, saveDraft } from '../../model/drafts.ts';
-import type { Draft } from '../../model/drafts.ts';
-import type { PendingPost } from '../../model/outbox.ts';
-import { pendingPosts } from '../../model/outbox.ts';
+import { drafts, draftOf, saveDraft, type Draft } from '../../model/drafts.ts';
+import { pendingPosts, type PendingPost } from '../../model/outbox.ts';
 
 const imagesMax = 4;
 

@@ -17,10 +17,14 @@ import { RichText } from '../../components/rich-text.tsx';
 import { ChangeLine } from '../groups/change-line.tsx';
 import type { Chat } from './chat.ts';
 import { isGroup, formatNames, handlesOf } from './members.tsx';
-import { discardUnsent, sendAgain, unsent } from './unsent.ts';
-import type { Unsent } from './unsent.ts';
-import type { Message, Conversation } from './operations.generated.ts';
-import { unlikeMessageMutation, likeMessageMutation, deleteMessageMutation } from './operations.generated.ts';
+import { discardUnsent, sendAgain, unsent, type Unsent } from './unsent.ts';
+import {
+  unlikeMessageMutation,
+  likeMessageMutation,
+  deleteMessageMutation,
+  type Message,
+  type Conversation,
+} from './operations.generated.ts';
 import { NameWithHost } from '../../components/names.tsx';
 
 /** A gap of this length between messages gets a timestamp. */

@@ -1,11 +1,15 @@
 import { batch, signal } from '@preact/signals';
-import { execute } from '../../../base/api.ts';
-import type { ApiError } from '../../../base/api.ts';
+import { execute, type ApiError } from '../../../base/api.ts';
 import { subscribe } from '../../../base/live.ts';
 import { storeUser } from '../../model/users.ts';
 import { lastSent } from './unsent.ts';
-import type { MessageChangesSubscription, Message, Conversation } from './operations.generated.ts';
-import { messageChangesSubscription, conversationQuery } from './operations.generated.ts';
+import {
+  messageChangesSubscription,
+  conversationQuery,
+  type MessageChangesSubscription,
+  type Message,
+  type Conversation,
+} from './operations.generated.ts';
 
 /** Identifies a conversation either by id or by its other members. */
 export interface ConversationTarget {

@@ -3,8 +3,7 @@ import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Spinner } from '../../../ui/spinner.tsx';
 import { Icon } from '../../../ui/icon.tsx';
-import { Menu } from '../../../ui/menu.tsx';
-import type { MenuItem } from '../../../ui/menu.tsx';
+import { Menu, type MenuItem } from '../../../ui/menu.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutateOnce } from '../../model/mutate.ts';
 import { PageHeader } from '../../components/page-header.tsx';
@@ -12,21 +11,19 @@ import { UserAvatar } from '../../components/user-avatar.tsx';
 import { relationshipMenuItems } from '../../graph/relationships/menu-items.ts';
 import { navigate } from '../../navigation/router.ts';
 import { Empty } from '../../components/empty.tsx';
-import { GroupDialog, groupMenuItems } from '../groups/actions.tsx';
-import type { GroupAction } from '../groups/actions.tsx';
+import { GroupDialog, groupMenuItems, type GroupAction } from '../groups/actions.tsx';
 import { Bubbles } from './bubbles.tsx';
-import { createChat } from './chat.ts';
-import type { Chat, ConversationTarget } from './chat.ts';
+import { createChat, type Chat, type ConversationTarget } from './chat.ts';
 import { UnavailableAvatar, PrivacyNote, handlesOf, isGroup, titleOf } from './members.tsx';
 import { ConversationStatus, showError } from './status.tsx';
 import { sendDraft } from './unsent.ts';
 import { MessageComposer } from './message-composer.tsx';
-import type { Conversation } from './operations.generated.ts';
 import {
   muteConversationMutation,
   markConversationReadMutation,
   archiveConversationMutation,
   unarchiveConversationMutation,
+  type Conversation,
 } from './operations.generated.ts';
 import { UserHandle } from '../../components/user-handle.tsx';
 

@@ -18,8 +18,7 @@ import { RequestsNote, UnavailableAvatar, PrivacyNote, isGroup, titleOf } from '
 import { Recipients, othersMax } from './recipients.tsx';
 import { conversationPath } from './unread.ts';
 import { unsent } from './unsent.ts';
-import type { ListedConversation } from './operations.generated.ts';
-import { conversationsQuery } from './operations.generated.ts';
+import { conversationsQuery, type ListedConversation } from './operations.generated.ts';
 import { UserHandle } from '../../components/user-handle.tsx';
 
 export function Inbox() {

@@ -1,17 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
-import type { ListedUser } from '../../model/fragments.generated.ts';
-import type { Media } from '../../model/fragments.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
-import type { PageInfo } from '../../model/fragments.generated.ts';
-import type { RemoteOrigin } from '../../model/fragments.generated.ts';
-import type { User } from '../../model/fragments.generated.ts';
-import type { UserError } from '../../model/operations.generated.ts';
-import { listedUserFragment } from '../../model/fragments.generated.ts';
-import { mediaFragment } from '../../model/fragments.generated.ts';
-import { pageInfoFragment } from '../../model/fragments.generated.ts';
-import { remoteOriginFragment } from '../../model/fragments.generated.ts';
-import { userErrorFragment } from '../../model/operations.generated.ts';
-import { userFragment } from '../../model/fragments.generated.ts';
+import { listedUserFragment, mediaFragment, pageInfoFragment, remoteOriginFragment, type ListedUser, type Media, type PageInfo, type RemoteOrigin, type User, userFragment } from '../../model/fragments.generated.ts';
+import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type ConversationInput = { readonly id: string; readonly upTo?: string | null };
 

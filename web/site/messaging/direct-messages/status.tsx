@@ -5,8 +5,12 @@ import { mutateOnce } from '../../model/mutate.ts';
 import { navigate } from '../../navigation/router.ts';
 import { allowGroupRejoinMutation } from '../groups/operations.generated.ts';
 import { RequestsNote, formatMembers, isGroup, isolate } from './members.tsx';
-import { acceptMessageRequestMutation, declineMessageRequestMutation, unarchiveConversationMutation } from './operations.generated.ts';
-import type { Conversation } from './operations.generated.ts';
+import {
+  acceptMessageRequestMutation,
+  declineMessageRequestMutation,
+  unarchiveConversationMutation,
+  type Conversation,
+} from './operations.generated.ts';
 
 interface StatusProps {
   readonly details: Conversation;

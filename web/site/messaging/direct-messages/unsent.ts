@@ -7,8 +7,7 @@ import { draftOf, isDraftEmpty, saveDraft } from '../../model/drafts.ts';
 import { hasUnsentDrafts, discardDraft } from '../../model/outbox.ts';
 import { upload, uploadAgain, uploadOf } from '../../instance/media/uploads.ts';
 import { viewer } from '../../model/viewer.ts';
-import type { Message } from './operations.generated.ts';
-import { sendMessageMutation } from './operations.generated.ts';
+import { sendMessageMutation, type Message } from './operations.generated.ts';
 
 // An unsent message is stored as a draft under its `commandId`. It therefore survives a reload with its images, is delivered once, and is
 // discarded on logout.

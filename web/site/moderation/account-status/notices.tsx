@@ -7,8 +7,7 @@ import { Icon } from '../../../ui/icon.tsx';
 import { Time } from '../../../ui/time.tsx';
 import { cardLinkProps } from '../../navigation/router.ts';
 import { unreadNotices } from '../../model/unread.ts';
-import type { UnreadNoticesQuery } from './operations.generated.ts';
-import { unreadNoticesQuery } from './operations.generated.ts';
+import { unreadNoticesQuery, type UnreadNoticesQuery } from './operations.generated.ts';
 
 type Notice = UnreadNoticesQuery['standing']['unread'][number];
 

@@ -1,10 +1,8 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
-import type { Entry } from '../record/operations.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
-import type { UserError } from '../../model/operations.generated.ts';
-import { entryFragment } from '../record/operations.generated.ts';
+import { entryFragment, type Entry } from '../record/operations.generated.ts';
 import { evidenceFragment } from '../evidence/fragments.generated.ts';
-import { userErrorFragment } from '../../model/operations.generated.ts';
+import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type AppealInput = {
   readonly commandId?: string | null;

@@ -4,7 +4,7 @@ import { siteUrl } from '../../../base/urls.ts';
 import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { fullTime, Time } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
@@ -12,16 +12,19 @@ import { discardAllDrafts } from '../../model/outbox.ts';
 import { forgetViewer } from '../../model/viewer.ts';
 import { PageHeader } from '../../components/page-header.tsx';
 import { navigate } from '../../navigation/router.ts';
-import { Query } from '../../components/query.tsx';
-import type { Reload } from '../../components/query.tsx';
+import { Query, type Reload } from '../../components/query.tsx';
 import { suspensionPass } from '../../model/suspension-pass.ts';
 import { unreadNotices } from '../../model/unread.ts';
 import { Handle, PlainText, MessageField } from '../evidence/text.tsx';
 import { RecordEntry } from '../record/entry.tsx';
 import type { Entry } from '../record/operations.generated.ts';
-import type { AccountStatusQuery } from './operations.generated.ts';
-import type { FormValues } from '../../../ui/form.tsx';
-import { markNoticesReadMutation, deleteSuspendedAccountMutation, appealMutation, accountStatusQuery } from './operations.generated.ts';
+import {
+  markNoticesReadMutation,
+  deleteSuspendedAccountMutation,
+  appealMutation,
+  accountStatusQuery,
+  type AccountStatusQuery,
+} from './operations.generated.ts';
 import { DeletionWarning } from '../../identity/accounts/deletion-warning.tsx';
 
 /** Shows moderation actions against the viewer, and the viewer's reports. It is the only account page that suspended users can open. */

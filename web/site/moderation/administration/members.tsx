@@ -9,8 +9,7 @@ import { createPaged } from '../../model/pagination.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { useHistoryState } from '../../navigation/use-history-state.ts';
 import { AccountOrigin, UserSummary } from '../evidence/evidence.tsx';
-import { MemberFilters, noFilters } from './member-filters.tsx';
-import type { Filters } from './member-filters.tsx';
+import { MemberFilters, noFilters, type Filters } from './member-filters.tsx';
 import { searchMembersQuery, staffHandlesQuery } from './operations.generated.ts';
 import './members.css';
 

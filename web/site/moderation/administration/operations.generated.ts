@@ -1,11 +1,8 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
-import type { ModeratedUser } from '../evidence/fragments.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
-import type { PageInfo } from '../../model/fragments.generated.ts';
-import type { UserError } from '../../model/operations.generated.ts';
-import { moderatedUserFragment } from '../evidence/fragments.generated.ts';
-import { pageInfoFragment } from '../../model/fragments.generated.ts';
-import { userErrorFragment } from '../../model/operations.generated.ts';
+import { moderatedUserFragment, type ModeratedUser } from '../evidence/fragments.generated.ts';
+import { pageInfoFragment, type PageInfo } from '../../model/fragments.generated.ts';
+import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type GiveResetLinkInput = { readonly handle: string; readonly password?: string | null };
 

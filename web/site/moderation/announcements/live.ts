@@ -5,8 +5,7 @@ import { t } from '../../../base/texts.ts';
 import { siteUrl } from '../../../base/urls.ts';
 import { showToast } from '../../../ui/toast.tsx';
 import { route } from '../../navigation/router.ts';
-import { announcementChangesSubscription } from './live.generated.ts';
-import type { Announcement } from './live.generated.ts';
+import { announcementChangesSubscription, type Announcement } from './live.generated.ts';
 
 /** The current announcements, kept up to date on every page. Undefined until they have loaded. */
 export const announcements = signal<readonly Announcement[] | undefined>(undefined);

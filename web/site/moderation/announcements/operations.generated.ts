@@ -1,9 +1,7 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
-import type { Announcement } from './live.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
-import type { UserError } from '../../model/operations.generated.ts';
-import { announcementFragment } from './live.generated.ts';
-import { userErrorFragment } from '../../model/operations.generated.ts';
+import { announcementFragment, type Announcement } from './live.generated.ts';
+import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type DismissAnnouncementInput = { readonly commandId?: string | null; readonly id: string };
 

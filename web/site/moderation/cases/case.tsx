@@ -8,16 +8,14 @@ import { mutate } from '../../model/mutate.ts';
 import { isViewer } from '../../model/viewer.ts';
 import { PageHeader } from '../../components/page-header.tsx';
 import { Empty } from '../../components/empty.tsx';
-import { Query } from '../../components/query.tsx';
-import type { Reload } from '../../components/query.tsx';
+import { Query, type Reload } from '../../components/query.tsx';
 import { AppealCard } from '../decisions/appeal-card.tsx';
 import { DecisionForm } from '../decisions/decide.tsx';
 import { Handle, PlainText, MessageField } from '../evidence/text.tsx';
 import { AccountOrigin, PostEvidence, UserSummary } from '../evidence/evidence.tsx';
 import { RecordEntry } from '../record/entry.tsx';
 import { AccountActions } from '../administration/account-actions.tsx';
-import type { Case } from './operations.generated.ts';
-import { makeNoteMutation, lookAtCaseMutation, caseQuery } from './operations.generated.ts';
+import { makeNoteMutation, lookAtCaseMutation, caseQuery, type Case } from './operations.generated.ts';
 import { isRemoteHandle } from '../../../../src/text/addresses.ts';
 
 interface CaseTarget {

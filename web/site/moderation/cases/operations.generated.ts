@@ -1,15 +1,9 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
-import type { Appeal } from '../decisions/operations.generated.ts';
-import type { Entry } from '../record/operations.generated.ts';
-import type { Evidence } from '../evidence/fragments.generated.ts';
-import type { ModeratedUser } from '../evidence/fragments.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
-import type { UserError } from '../../model/operations.generated.ts';
-import { appealFragment } from '../decisions/operations.generated.ts';
-import { entryFragment } from '../record/operations.generated.ts';
-import { evidenceFragment } from '../evidence/fragments.generated.ts';
-import { moderatedUserFragment } from '../evidence/fragments.generated.ts';
-import { userErrorFragment } from '../../model/operations.generated.ts';
+import { appealFragment, type Appeal } from '../decisions/operations.generated.ts';
+import { entryFragment, type Entry } from '../record/operations.generated.ts';
+import { evidenceFragment, moderatedUserFragment, type Evidence, type ModeratedUser } from '../evidence/fragments.generated.ts';
+import { type UserError, userErrorFragment } from '../../model/operations.generated.ts';
 
 export type MakeNoteInput = { readonly commandId?: string | null; readonly handle: string; readonly words: string };
 

@@ -3,15 +3,13 @@ import { siteUrl } from '../../../base/urls.ts';
 import { t } from '../../../base/texts.ts';
 import { Time } from '../../../ui/time.tsx';
 import { Empty } from '../../components/empty.tsx';
-import { Query } from '../../components/query.tsx';
-import type { Reload } from '../../components/query.tsx';
+import { Query, type Reload } from '../../components/query.tsx';
 import { casePath } from '../../identity/roles/role.ts';
 import { queueLength } from '../account-status/live.ts';
 import { Handle, PlainText } from '../evidence/text.tsx';
 import { formatData, UserSummary } from '../evidence/evidence.tsx';
 import { AppealCard } from '../decisions/appeal-card.tsx';
-import type { QueuedCase, QueueQuery } from './operations.generated.ts';
-import { queueQuery } from './operations.generated.ts';
+import { queueQuery, type QueuedCase, type QueueQuery } from './operations.generated.ts';
 
 type Application = QueueQuery['applications'][number];
 

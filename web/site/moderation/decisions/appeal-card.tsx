@@ -3,7 +3,7 @@ import { siteUrl } from '../../../base/urls.ts';
 import type { ApiError } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { Time } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
@@ -11,9 +11,7 @@ import type { Reload } from '../../components/query.tsx';
 import { casePath } from '../../identity/roles/role.ts';
 import { RecordEntry } from '../record/entry.tsx';
 import { PlainText, MessageField } from '../evidence/text.tsx';
-import type { Appeal } from './operations.generated.ts';
-import type { FormValues } from '../../../ui/form.tsx';
-import { answerAppealMutation } from './operations.generated.ts';
+import { answerAppealMutation, type Appeal } from './operations.generated.ts';
 
 export function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readonly reload: Reload }) {
   const [granted, setGranted] = useState<boolean>();

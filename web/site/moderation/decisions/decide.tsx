@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { headlineOf } from '../../../../src/i18n/moderation.ts';
 import { ApiError } from '../../../base/api.ts';
 import { locale, t } from '../../../base/texts.ts';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { navigate } from '../../navigation/router.ts';
@@ -10,9 +10,7 @@ import type { Reload } from '../../components/query.tsx';
 import { RecordEntry } from '../record/entry.tsx';
 import { MessageField } from '../evidence/text.tsx';
 import type { Case } from '../cases/operations.generated.ts';
-import type { FormValues } from '../../../ui/form.tsx';
-import type { Measure } from './operations.generated.ts';
-import { decideMutation } from './operations.generated.ts';
+import { decideMutation, type Measure } from './operations.generated.ts';
 import { isRemoteHandle } from '../../../../src/text/addresses.ts';
 
 const verbs = {

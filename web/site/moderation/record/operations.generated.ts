@@ -1,7 +1,6 @@
 // Generated from operations.graphql by `npm run generate`. Do not edit.
-import type { Evidence } from '../evidence/fragments.generated.ts';
 import type { Operation } from '../../../base/operation.ts';
-import { evidenceFragment } from '../evidence/fragments.generated.ts';
+import { evidenceFragment, type Evidence } from '../evidence/fragments.generated.ts';
 
 export type AppealState = 'DECLINED' | 'GRANTED' | 'OPEN';
 

@@ -1,11 +1,10 @@
 import { t, rich } from '../../../base/texts.ts';
 import { Dialog } from '../../../ui/dialog.tsx';
-import { Form } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { showToast } from '../../../ui/toast.tsx';
 import { mutate } from '../../model/mutate.ts';
 import { neverSuggest } from './reported-users.ts';
 import { pendingReport } from '../../model/report-target.ts';
-import type { FormValues } from '../../../ui/form.tsx';
 import { reportMutation } from './operations.generated.ts';
 import { hostOfHandle } from '../../../../src/text/addresses.ts';
 import { site } from '../../../base/site.ts';

@@ -1,8 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
 import { site } from '../../../base/site.ts';
 import { t } from '../../../base/texts.ts';
-import { Form } from '../../../ui/form.tsx';
-import type { FormValues } from '../../../ui/form.tsx';
+import { Form, type FormValues } from '../../../ui/form.tsx';
 import { ListImportForm } from './list-import.tsx';
 import { uploadFile } from './requests.ts';
 

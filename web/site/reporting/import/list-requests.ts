@@ -3,8 +3,13 @@ import { execute } from '../../../base/api.ts';
 import { t } from '../../../base/texts.ts';
 import { mutateOnce } from '../../model/mutate.ts';
 import { readAccountList } from './account-list.ts';
-import { accountListImportQuery, clearAccountListImportMutation, importAccountListMutation } from './operations.generated.ts';
-import type { AccountListKind, ListProgress } from './operations.generated.ts';
+import {
+  accountListImportQuery,
+  clearAccountListImportMutation,
+  importAccountListMutation,
+  type AccountListKind,
+  type ListProgress,
+} from './operations.generated.ts';
 
 /** Keeps each request below the limit for a body. */
 const batchSize = 250;

@@ -2,8 +2,7 @@ import { ApiError } from '../../../base/api.ts';
 import { locale, t } from '../../../base/texts.ts';
 import { fullTime } from '../../../ui/time.tsx';
 import { showToast } from '../../../ui/toast.tsx';
-import { cancelImport } from './requests.ts';
-import type { Import } from './requests.ts';
+import { cancelImport, type Import } from './requests.ts';
 
 type Labels = Readonly<Record<string, string>>;
 

@@ -1,6 +1,5 @@
 import { limits } from '../../../../config/limits.ts';
-import { pageRange } from '../../../../gateway/connections.ts';
-import type { PageArguments } from '../../../../gateway/connections.ts';
+import { pageRange, type PageArguments } from '../../../../gateway/connections.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
@@ -8,8 +7,7 @@ import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import { readHistory } from '../history.ts';
-import { toPostVersion } from '../versions.ts';
-import type { PostVersion } from '../versions.ts';
+import { toPostVersion, type PostVersion } from '../versions.ts';
 import type { PostChange } from '../watchers.ts';
 
 /** The versions of a post that the viewer may read, newest first. Empty if the post was never edited. */

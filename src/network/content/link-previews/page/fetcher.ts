@@ -1,13 +1,11 @@
 import { limits } from '../../../../config/limits.ts';
 import type { Clock } from '../../../../platform/clock.ts';
-import { createGuardedClient, RequestRefused } from '../../../../platform/http/guarded-client.ts';
-import type { Destinations, GetOptions } from '../../../../platform/http/guarded-client.ts';
+import { createGuardedClient, RequestRefused, type Destinations, type GetOptions } from '../../../../platform/http/guarded-client.ts';
 import { InternetDisabled } from '../../../../platform/http/internet.ts';
 import { NonPublicAddress } from '../../../../platform/http/public-agents.ts';
 import { isOnSite } from '../link.ts';
 import { decodeHtml } from './decode.ts';
-import { parseMetadata } from './metadata.ts';
-import type { PageMetadata } from './metadata.ts';
+import { parseMetadata, type PageMetadata } from './metadata.ts';
 
 export type FetchedPage =
   | { readonly ok: true; readonly metadata: PageMetadata; readonly imageFile: Buffer | undefined }

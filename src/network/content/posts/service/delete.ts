@@ -1,11 +1,9 @@
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import { parsePostId } from '../../../model/post-id.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import { parsePostId, type PostId } from '../../../model/post-id.ts';
 import { loadOrWait } from '../../../model/read-your-writes.ts';
-import { fail, toResult } from '../../../model/result.ts';
-import type { Result } from '../../../model/result.ts';
+import { fail, toResult, type Result } from '../../../model/result.ts';
 import type { PostActionInput } from '../input.ts';
 
 /** Deletes one of the viewer's posts. Deleting it again succeeds and changes nothing. */

@@ -1,5 +1,4 @@
-import { unpackPosition } from '../../../../events/position.ts';
-import type { Position } from '../../../../events/position.ts';
+import { unpackPosition, type Position } from '../../../../events/position.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import { asEntry } from '../../../model/entry-row.ts';

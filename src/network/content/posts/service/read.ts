@@ -2,18 +2,15 @@ import DataLoader from 'dataloader';
 import { limits } from '../../../../config/limits.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
-import { parsePostId } from '../../../model/post-id.ts';
-import type { PostId } from '../../../model/post-id.ts';
-import { waitForAtLeast } from '../../../model/read-your-writes.ts';
-import type { AtLeast } from '../../../model/read-your-writes.ts';
+import { parsePostId, type PostId } from '../../../model/post-id.ts';
+import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { findMentions } from '../queries.ts';
 import { findPostIdAt } from '../position-queries.ts';
 import { readSummaries } from '../summary-queries.ts';
 import type { PostSummary } from '../../../model/summaries.ts';
-import { when } from '../../../../platform/maybe-promise.ts';
-import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
+import { when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { parsePostPath } from '../path.ts';
 
 /** Returns null if the post does not exist or the viewer may not see it. */

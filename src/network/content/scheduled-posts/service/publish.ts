@@ -1,7 +1,6 @@
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import type { Context } from '../../../model/context.ts';
-import { toResult } from '../../../model/result.ts';
-import type { Result } from '../../../model/result.ts';
+import { toResult, type Result } from '../../../model/result.ts';
 import { requestPreview } from '../../link-previews/request.ts';
 import { sendPostCommand } from '../../posts/rule.ts';
 import type { ScheduledPost } from '../queries.ts';

@@ -1,9 +1,7 @@
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import { waitForAtLeast } from '../../../model/read-your-writes.ts';
-import type { AtLeast } from '../../../model/read-your-writes.ts';
-import { selectByAuthor, selectById } from '../queries.ts';
-import type { ScheduledPost } from '../queries.ts';
+import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
+import { selectByAuthor, selectById, type ScheduledPost } from '../queries.ts';
 import type { ScheduleId } from '../schedule-id.ts';
 
 /** Returns the viewer's scheduled posts, earliest first. */

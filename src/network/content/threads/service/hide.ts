@@ -1,14 +1,12 @@
 import { limits } from '../../../../config/limits.ts';
-import { comparePositions } from '../../../../events/position.ts';
-import type { Position } from '../../../../events/position.ts';
+import { comparePositions, type Position } from '../../../../events/position.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { findActiveOrSuspended } from '../../../graph/relationships/suspended.ts';
 import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
-import { fail, toResult } from '../../../model/result.ts';
-import type { Result } from '../../../model/result.ts';
+import { fail, toResult, type Result } from '../../../model/result.ts';
 import type { PostActionInput } from '../../posts/input.ts';
 import type { PostResult } from '../../posts/result.ts';
 import { findRepliesToHide, loadLine } from '../lines.ts';

@@ -1,6 +1,5 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { toConnection, pageRange } from '../../../../gateway/connections.ts';
-import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
+import { toConnection, pageRange, type Connection, type PageArguments } from '../../../../gateway/connections.ts';
 import { apiError, badUserInput } from '../../../../gateway/errors.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
@@ -10,18 +9,15 @@ import { postEdge } from '../../../model/edges.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { findPost } from '../../../model/lookups.ts';
 import { createPageLoader } from '../../../model/page-loader.ts';
-import { parsePostId } from '../../../model/post-id.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import { parsePostId, type PostId } from '../../../model/post-id.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { loadAddressees, findOtherParticipants } from '../addressees.ts';
 import { readDescendantIds } from '../descendants.ts';
 import { loadParticipation } from '../participation.ts';
 import { readAncestors, readAncestorIds, readReplies, readDescendants } from '../queries.ts';
-import { loadLine } from '../lines.ts';
-import { loadThreadState } from '../state.ts';
-import type { ThreadLine } from '../lines.ts';
-import type { ThreadState } from '../state.ts';
+import { loadLine, type ThreadLine } from '../lines.ts';
+import { loadThreadState, type ThreadState } from '../state.ts';
 
 /** The most ancestors or descendants that one call returns. */
 const postsMax = 4_096;

@@ -1,5 +1,4 @@
-import { InvalidSignature, requireCovered, signedHosts } from './signature.ts';
-import type { Signature, SignedRequest } from './signature.ts';
+import { InvalidSignature, requireCovered, signedHosts, type Signature, type SignedRequest } from './signature.ts';
 
 const parameterPattern = /\s*(\w+)=(?:"([^"]*)"|([\d.]+))\s*(?:,|$)/gy;
 

@@ -1,7 +1,6 @@
 import { httpbis } from 'http-message-signatures';
 import { isInnerList, parseDictionary, serializeInnerList, serializeItem } from 'structured-headers';
-import { InvalidSignature, requireCovered, signedHosts } from './signature.ts';
-import type { Signature, SignedRequest } from './signature.ts';
+import { InvalidSignature, requireCovered, signedHosts, type Signature, type SignedRequest } from './signature.ts';
 
 const malformed = 'The Signature or Signature-Input header does not follow RFC 9421.';
 

@@ -1,5 +1,4 @@
-import { hash, sign } from 'node:crypto';
-import type { KeyObject } from 'node:crypto';
+import { hash, sign, type KeyObject } from 'node:crypto';
 import { serializeString } from 'structured-headers';
 
 /** Most servers understand only draft-cavage-http-signatures, which preceded RFC 9421. */

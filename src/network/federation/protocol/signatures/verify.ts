@@ -1,11 +1,9 @@
-import { hash, verify } from 'node:crypto';
-import type { KeyObject } from 'node:crypto';
+import { hash, verify, type KeyObject } from 'node:crypto';
 import { limits } from '../../../../config/limits.ts';
 import { isUri } from '../document.ts';
 import { parseCavage } from './cavage.ts';
 import { parseRfc9421 } from './rfc9421.ts';
-import { InvalidSignature } from './signature.ts';
-import type { Signature, SignedRequest } from './signature.ts';
+import { InvalidSignature, type Signature, type SignedRequest } from './signature.ts';
 
 /**
  * Checks everything that needs no key: the covered headers, the date and the digest of the body.

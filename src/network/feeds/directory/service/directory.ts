@@ -1,14 +1,11 @@
-import { Edge, pageRange, toConnection } from '../../../../gateway/connections.ts';
-import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
+import { Edge, pageRange, toConnection, type Connection, type PageArguments } from '../../../../gateway/connections.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
-import { waitForAtLeast } from '../../../model/read-your-writes.ts';
-import type { AtLeast } from '../../../model/read-your-writes.ts';
+import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { revealsMembers } from '../access.ts';
-import { readDirectory } from '../queries.ts';
-import type { DirectoryOrder } from '../queries.ts';
+import { readDirectory, type DirectoryOrder } from '../queries.ts';
 
 export interface DirectoryInput extends PageArguments, AtLeast {
   readonly order: DirectoryOrder;

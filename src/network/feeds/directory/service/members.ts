@@ -1,6 +1,5 @@
 import { limits } from '../../../../config/limits.ts';
-import { Edge, pageRange, toConnection } from '../../../../gateway/connections.ts';
-import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
+import { Edge, pageRange, toConnection, type Connection, type PageArguments } from '../../../../gateway/connections.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import { tokenizeQuery } from '../../../../text/search-words.ts';
@@ -8,8 +7,7 @@ import type { Context } from '../../../model/context.ts';
 import { parseHandleInput } from '../../../model/lookups.ts';
 import { requireReviewer } from '../../../moderation/cases/service/access.ts';
 import type { ModeratedAccount } from '../../../moderation/decisions/accounts.ts';
-import { searchAccounts } from '../account-queries.ts';
-import type { MemberFilter } from '../account-queries.ts';
+import { searchAccounts, type MemberFilter } from '../account-queries.ts';
 
 export interface MemberSearch extends MemberFilter, PageArguments {
   readonly text?: string | null;

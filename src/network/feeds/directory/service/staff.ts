@@ -1,9 +1,7 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { when } from '../../../../platform/maybe-promise.ts';
-import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
+import { when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { getAccountSummary } from '../../../content/posts/service/account-summary.ts';
-import { findStaff } from '../../../identity/roles/roles.ts';
-import type { Role } from '../../../identity/roles/roles.ts';
+import { findStaff, type Role } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';
 import type { AccountSummary } from '../../../model/summaries.ts';
 import type { UserRow } from '../../../model/user-row.ts';

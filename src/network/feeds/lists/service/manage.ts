@@ -1,16 +1,13 @@
 import type { Command } from '../../../../actors/decider.ts';
-import { newTimedId, userIdOf } from '../../../../events/ids.ts';
-import type { UserId } from '../../../../events/ids.ts';
+import { newTimedId, userIdOf, type UserId } from '../../../../events/ids.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { findUserId, parseAccountInput } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { fail, toResult } from '../../../model/result.ts';
-import type { IdempotentInput, Result } from '../../../model/result.ts';
+import { fail, toResult, type IdempotentInput, type Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
-import { parseListId, parseListTitle } from '../events.ts';
-import type { ListId, ReplyPolicy } from '../events.ts';
+import { parseListId, parseListTitle, type ListId, type ReplyPolicy } from '../events.ts';
 
 interface ListInput extends IdempotentInput {
   readonly id: string;

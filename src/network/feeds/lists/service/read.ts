@@ -1,9 +1,7 @@
 import DataLoader from 'dataloader';
 import { userIdOf } from '../../../../events/ids.ts';
-import { pageRange } from '../../../../gateway/connections.ts';
-import { resumePosition } from '../../../../gateway/cursors.ts';
-import type { PageArguments, Connection } from '../../../../gateway/connections.ts';
-import type { ResumeArguments } from '../../../../gateway/cursors.ts';
+import { pageRange, type PageArguments, type Connection } from '../../../../gateway/connections.ts';
+import { resumePosition, type ResumeArguments } from '../../../../gateway/cursors.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
@@ -14,14 +12,11 @@ import type { Context } from '../../../model/context.ts';
 import { parseAccountInput } from '../../../model/lookups.ts';
 import { createPageLoader } from '../../../model/page-loader.ts';
 import type { PostRow } from '../../../model/post-row.ts';
-import { waitForAtLeast } from '../../../model/read-your-writes.ts';
-import type { AtLeast } from '../../../model/read-your-writes.ts';
+import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import type { PostItem } from '../../timelines/subscriptions/post-item.ts';
 import { listErrors } from '../errors.ts';
-import { parseListId } from '../events.ts';
-import type { ListId } from '../events.ts';
-import { findLists, findOwnedLists, readMemberCounts, readMembers } from '../queries.ts';
-import type { ListRow, OwnedLists } from '../queries.ts';
+import { parseListId, type ListId } from '../events.ts';
+import { findLists, findOwnedLists, readMemberCounts, readMembers, type ListRow, type OwnedLists } from '../queries.ts';
 import type { CountsOption } from '../../timelines/service.ts';
 
 /** The viewer's lists, or only those that contain the user with the handle `with`. */

@@ -4,25 +4,29 @@ import type { LogId, UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import type { Relation, ViewerReactions } from '../../../model/viewer-state.ts';
-import { isJustWritten } from '../../../model/post-id.ts';
+import { isJustWritten, type PostId } from '../../../model/post-id.ts';
 import type { PostCreated } from '../../../content/posts/events.ts';
-import type { PostId } from '../../../model/post-id.ts';
 import type { QuoteState } from '../../../content/quotes/queries.ts';
-import { rowWithCounts } from '../../../model/post-row.ts';
-import type { PostCounts, PostRow } from '../../../model/post-row.ts';
+import { rowWithCounts, type PostCounts, type PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { toNewPostRow } from '../../../content/posts/new-row.ts';
-import { isDeletionInProgress, readCounts, readRecentReactions, readUsers, readPosts } from './queries.ts';
-import type { CachedCounts, CachedUser, RecentReactions } from './queries.ts';
+import {
+  isDeletionInProgress,
+  readCounts,
+  readRecentReactions,
+  readUsers,
+  readPosts,
+  type CachedCounts,
+  type CachedUser,
+  type RecentReactions,
+} from './queries.ts';
 import type { CachedPost, HydrationCache } from '../../../model/hydration.ts';
 import { positionToNumber } from '../memory/entry-lists.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
-import { all, when } from '../../../../platform/maybe-promise.ts';
-import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
+import { all, when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { AccountDeletions } from './deletions.ts';
 import { RowCache } from './row-cache.ts';
-import { noMentions } from '../../../model/resolved-post.ts';
-import type { ResolvedPost } from '../../../model/resolved-post.ts';
+import { noMentions, type ResolvedPost } from '../../../model/resolved-post.ts';
 import { isBlocked, isHidden } from '../../../visibility/accounts-policy.ts';
 import { canViewPost, isMeantFor, passesFeedRules } from '../../../visibility/policy.ts';
 import type { AccountSummary, PostSummary } from '../../../model/summaries.ts';

@@ -1,7 +1,6 @@
 import type { PostId } from '../../../model/post-id.ts';
 import type { PostAndAuthorCounts, PostRow } from '../../../model/post-row.ts';
-import { withCounts } from '../entry.ts';
-import type { Entry } from '../entry.ts';
+import { withCounts, type Entry } from '../entry.ts';
 import { SharedRead } from '../shared-read.ts';
 import type { TimelineReads } from '../reads.ts';
 

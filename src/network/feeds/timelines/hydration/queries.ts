@@ -1,16 +1,20 @@
 import type { LogId, UserId } from '../../../../events/ids.ts';
-import { plainArray } from '../../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
 import { live } from '../../../model/live-schema.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import type { ViewerReactions } from '../../../model/viewer-state.ts';
-import { postColumns, postCountColumns, postCounts, postRow } from '../../../model/post-row.ts';
-import { userColumns, userRow } from '../../../model/user-row.ts';
-import type { PostColumns, PostCountColumns, PostCounts } from '../../../model/post-row.ts';
-import type { UserColumns, UserRow } from '../../../model/user-row.ts';
+import {
+  postColumns,
+  postCountColumns,
+  postCounts,
+  postRow,
+  type PostColumns,
+  type PostCountColumns,
+  type PostCounts,
+} from '../../../model/post-row.ts';
+import { userColumns, userRow, type UserColumns, type UserRow } from '../../../model/user-row.ts';
 import type { CachedPost } from '../../../model/hydration.ts';
-import { mentionsColumn, resolvedPost } from '../../../model/resolved-post.ts';
-import type { MentionsColumn, ResolvedPost } from '../../../model/resolved-post.ts';
+import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } from '../../../model/resolved-post.ts';
 
 // For each column that is read here, `IndexedHydrationCache.apply` must handle the events that change it.
 

@@ -1,13 +1,11 @@
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { when } from '../../../../platform/maybe-promise.ts';
-import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
+import { when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { readAccountSummaries } from '../../../content/posts/account-summary-queries.ts';
 import type { AccountSummary } from '../../../model/summaries.ts';
 import type { AccountDeletions } from './deletions.ts';
-import { readViewerSummaries } from './queries.ts';
-import type { ViewerSummary } from './queries.ts';
+import { readViewerSummaries, type ViewerSummary } from './queries.ts';
 import { RowCache } from './row-cache.ts';
 
 /** These rows are small, so this size holds more users than the cache of profiles does. */

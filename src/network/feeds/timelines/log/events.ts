@@ -1,13 +1,11 @@
 import type { RecordedCommit } from '../../../../events/event-log.ts';
-import { streamOwner } from '../../../../events/ids.ts';
-import type { LogId } from '../../../../events/ids.ts';
+import { streamOwner, type LogId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { EventType } from '../../../../events/event-types.ts';
 import { filterEventTypes } from '../../../graph/filters/events.ts';
 import { followedTagEventTypes } from '../../../graph/followed-tags/events.ts';
 import { postChangeEventTypes } from '../../../content/edits/events.ts';
-import type { Entry } from '../entry.ts';
-import type { EntryRef } from '../entry.ts';
+import type { Entry, EntryRef } from '../entry.ts';
 import type { UserFollowed } from '../../../graph/follows/events.ts';
 import { listTimelineEventTypes } from '../../lists/events.ts';
 import { followerChangeEvents } from '../../../graph/follow-requests/effective-follows.ts';

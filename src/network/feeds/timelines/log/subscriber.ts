@@ -1,12 +1,9 @@
-import { LogCorrupt, LogEndLost } from '../../../../events/event-log.ts';
-import type { RecordedCommit } from '../../../../events/event-log.ts';
+import { LogCorrupt, LogEndLost, type RecordedCommit } from '../../../../events/event-log.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { lastPositionOf } from '../../../../events/position.ts';
-import type { Position } from '../../../../events/position.ts';
+import { lastPositionOf, type Position } from '../../../../events/position.ts';
 import { startOfLog } from '../../../../gateway/connections.ts';
 import { toEffectiveFollows, followerChangeEvents, followStartEvents } from '../../../graph/follow-requests/effective-follows.ts';
-import { sessionRevokingEvents, extractEvents } from './events.ts';
-import type { EnrichedEvent, Batch } from './events.ts';
+import { sessionRevokingEvents, extractEvents, type EnrichedEvent, type Batch } from './events.ts';
 import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
 import { IndexUpdater } from './index-updater.ts';

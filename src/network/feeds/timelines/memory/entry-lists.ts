@@ -1,5 +1,4 @@
-import type { Position } from '../../../../events/position.ts';
-import { packEventPosition } from '../../../../events/position.ts';
+import { packEventPosition, type Position } from '../../../../events/position.ts';
 import type { Entry } from '../entry.ts';
 import { LinkedLists } from '../../../../platform/collections/linked-lists.ts';
 import { NumberArray, none } from '../../../../platform/collections/number-array.ts';

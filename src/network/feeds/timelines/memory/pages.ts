@@ -1,13 +1,10 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { ProfileFilter } from '../queries.ts';
 import type { PageRange } from '../../../../projections/pages.ts';
-import { showsByFollowedTag, showsInHome, showsOnProfile } from '../rules.ts';
+import { showsByFollowedTag, showsInHome, showsOnProfile, type TimelineView } from '../rules.ts';
 import type { Entry } from '../entry.ts';
-import type { TimelineView } from '../rules.ts';
-import { publicOwner } from './timeline-index.ts';
-import { positionToNumber, entryPlace } from './entry-lists.ts';
-import type { EntryLists, EntryFilter } from './entry-lists.ts';
-import type { TimelineIndex } from './timeline-index.ts';
+import { publicOwner, type TimelineIndex } from './timeline-index.ts';
+import { positionToNumber, entryPlace, type EntryLists, type EntryFilter } from './entry-lists.ts';
 import type { AccountState } from '../../../visibility/accounts-policy.ts';
 import { isListedFor } from '../../../visibility/policy.ts';
 import type { CachedList } from '../../lists/cache.ts';

@@ -4,8 +4,7 @@ import { LargeSet, SetsByKey } from '../../../../platform/collections/large-coll
 import { toTagKey } from '../../../graph/followed-tags/events.ts';
 import { NumberSets } from './number-sets.ts';
 import { bytesPerId, UserNumbers } from './user-numbers.ts';
-import { anonymousViewer } from '../../../visibility/accounts-policy.ts';
-import type { AccountState, Viewer } from '../../../visibility/accounts-policy.ts';
+import { anonymousViewer, type AccountState, type Viewer } from '../../../visibility/accounts-policy.ts';
 import type { FollowOption, FollowOptionChosen } from '../../../graph/follow-options/events.ts';
 
 /** The memory for a user's id and eight array slots, measured just after the arrays grew. */

@@ -1,18 +1,15 @@
 import type { DomainEvent } from '../../../../events/event-types.ts';
-import type { Position } from '../../../../events/position.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { comparePositions } from '../../../../events/position.ts';
+import { comparePositions, type Position } from '../../../../events/position.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
-import { rowAfterEdit } from '../../../content/edits/events.ts';
-import type { PostEdited } from '../../../content/edits/events.ts';
+import { rowAfterEdit, type PostEdited } from '../../../content/edits/events.ts';
 import type { LinkPreviewAttached } from '../../../content/link-previews/events.ts';
 import { Entry, profileChanges } from '../entry.ts';
 import { EntryStore } from './entry-store.ts';
 import { Relations } from './relations.ts';
 import { positionToNumber, EntryLists } from './entry-lists.ts';
-import { noMentions } from '../../../model/resolved-post.ts';
-import type { ResolvedPost } from '../../../model/resolved-post.ts';
+import { noMentions, type ResolvedPost } from '../../../model/resolved-post.ts';
 import { asEntry } from '../../../model/entry-row.ts';
 import { rowAfterPolicyChange } from '../../../content/quotes/events.ts';
 

@@ -1,8 +1,6 @@
-import { userIdOf } from '../../../../events/ids.ts';
+import { userIdOf, type UserId } from '../../../../events/ids.ts';
 import type { Handle } from '../../../../platform/handle.ts';
-import type { UserId } from '../../../../events/ids.ts';
-import { comparePositions } from '../../../../events/position.ts';
-import type { Position } from '../../../../events/position.ts';
+import { comparePositions, type Position } from '../../../../events/position.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import { PostItem } from './post-item.ts';
 import { showsByFollowedTag } from '../rules.ts';
@@ -14,10 +12,8 @@ import type { ReplyPolicy } from '../../lists/events.ts';
 import { SetsByKey } from '../../../../platform/collections/large-collections.ts';
 import { NotificationItem, Removal } from './items.ts';
 import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
-import { changesPreferences } from './delivery-event.ts';
-import type { DeliveryEvent } from './delivery-event.ts';
-import { shows, stillShows, isHome, timelineKey } from './timeline.ts';
-import type { Timeline, FeedStream, AudienceView, Audience } from './timeline.ts';
+import { changesPreferences, type DeliveryEvent } from './delivery-event.ts';
+import { shows, stillShows, isHome, timelineKey, type Timeline, type FeedStream, type AudienceView, type Audience } from './timeline.ts';
 import { isMutedOrBlocked } from '../../../visibility/accounts-policy.ts';
 
 interface MutableAudience extends Audience {

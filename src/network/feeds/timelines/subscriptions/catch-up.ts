@@ -1,23 +1,20 @@
 import type { EventLog } from '../../../../events/event-log.ts';
-import type { Position } from '../../../../events/position.ts';
 import { limits } from '../../../../config/limits.ts';
 import type { CaughtUp } from '../../../../projections/runner/caught-up.ts';
 import { Semaphore } from '../../../../platform/semaphore.ts';
 import { startOfLog } from '../../../../gateway/connections.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
-import { comparePositions, formatPosition, packPosition } from '../../../../events/position.ts';
+import { comparePositions, formatPosition, packPosition, type Position } from '../../../../events/position.ts';
 import { Entry } from '../entry.ts';
 import { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { Audiences } from './audiences.ts';
-import { stillShows } from './timeline.ts';
+import { stillShows, type Timeline } from './timeline.ts';
 import { collectInvalidations } from './invalidations.ts';
 import { otherUserOf } from '../../../model/live/account-events.ts';
-import type { Timeline } from './timeline.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
-import { readSnapshot } from './snapshot.ts';
-import type { Snapshot } from './snapshot.ts';
+import { readSnapshot, type Snapshot } from './snapshot.ts';
 import type { TimelineReads } from '../reads.ts';
 import type { ResolvedPost } from '../../../model/resolved-post.ts';
 

@@ -1,6 +1,5 @@
-import { userIdOf } from '../../../../events/ids.ts';
+import { userIdOf, type UserId } from '../../../../events/ids.ts';
 import type { Handle } from '../../../../platform/handle.ts';
-import type { UserId } from '../../../../events/ids.ts';
 import type { PostCreated } from '../../../content/posts/events.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import type { Position } from '../../../../events/position.ts';

@@ -1,5 +1,4 @@
-import { comparePositions } from '../../../../events/position.ts';
-import type { Position } from '../../../../events/position.ts';
+import { comparePositions, type Position } from '../../../../events/position.ts';
 import type { Invalidations } from '../../../model/live/feed-item.ts';
 import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
 import type { DeliveryEvent } from './delivery-event.ts';

@@ -1,5 +1,4 @@
-import type { Position } from '../../../../events/position.ts';
-import { packPosition } from '../../../../events/position.ts';
+import { packPosition, type Position } from '../../../../events/position.ts';
 import { Entry, withCounts } from '../entry.ts';
 import { PostItem } from './post-item.ts';
 import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';

@@ -1,11 +1,9 @@
 import type { PostId } from '../../../model/post-id.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { formatPosition, packPosition, unpackPosition } from '../../../../events/position.ts';
-import type { Position } from '../../../../events/position.ts';
+import { formatPosition, packPosition, unpackPosition, type Position } from '../../../../events/position.ts';
 import { formatCursor } from '../../../../gateway/cursors.ts';
-import { notificationEdge } from '../../notifications/notification.ts';
+import { notificationEdge, type NotificationRow } from '../../notifications/notification.ts';
 import type { RemovedEntry } from './queries.ts';
-import type { NotificationRow } from '../../notifications/notification.ts';
 import { MemoizedEdge } from '../../../model/edges.ts';
 import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
 

@@ -4,8 +4,7 @@ import type { Position } from '../../../../events/position.ts';
 import { parseHashtag } from '../../../../text/entities.ts';
 import { postEdge } from '../../../model/edges.ts';
 import type { Invalidations, FeedItem } from '../../../model/live/feed-item.ts';
-import type { Entry } from '../entry.ts';
-import type { Repost, EntryRef } from '../entry.ts';
+import type { Entry, Repost, EntryRef } from '../entry.ts';
 
 /**
  * An entry being delivered. It is separate from `Entry` because serialized messages live as long as this object, and the index must not

@@ -1,19 +1,14 @@
 import type { LogId, UserId } from '../../../../events/ids.ts';
 import type { PostId } from '../../../model/post-id.ts';
-import { positionParameter, unpackPosition, positionOrNull } from '../../../../events/position.ts';
-import type { Position } from '../../../../events/position.ts';
-import { plainArray } from '../../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../../projections/postgres/database.ts';
+import { positionParameter, unpackPosition, positionOrNull, type Position } from '../../../../events/position.ts';
+import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
 import { hiddenFrom, isMutedOrBlocked, isBlocked } from '../../../visibility/accounts-sql.ts';
 import { homeEntries, homeCtes } from '../home.ts';
-import { entryRows } from '../../../model/entry-row.ts';
-import type { EntryColumns } from '../../../model/entry-row.ts';
+import { entryRows, type EntryColumns } from '../../../model/entry-row.ts';
 import { live } from '../../../model/live-schema.ts';
 import { isMeantFor, canViewPost, isListedFor } from '../../../visibility/sql.ts';
-import { mentionsColumn, resolvedPost } from '../../../model/resolved-post.ts';
-import type { MentionsColumn, ResolvedPost } from '../../../model/resolved-post.ts';
-import { publicEntriesSql } from '../scope.ts';
-import type { TimelineScope } from '../scope.ts';
+import { mentionsColumn, resolvedPost, type MentionsColumn, type ResolvedPost } from '../../../model/resolved-post.ts';
+import { publicEntriesSql, type TimelineScope } from '../scope.ts';
 
 /** A deleted post or an undone repost. */
 export interface RemovedEntry {

@@ -1,7 +1,6 @@
-import type { Position } from '../../../../events/position.ts';
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { comparePositions } from '../../../../events/position.ts';
+import { comparePositions, type Position } from '../../../../events/position.ts';
 import type { CatchUp } from './queries.ts';
 import type { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';

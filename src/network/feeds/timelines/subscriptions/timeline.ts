@@ -2,13 +2,11 @@ import type { UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import { PostItem } from './post-item.ts';
-import { showsByFollowedTag, showsInHome, showsOnProfile } from '../rules.ts';
-import type { TimelineView } from '../rules.ts';
+import { showsByFollowedTag, showsInHome, showsOnProfile, type TimelineView } from '../rules.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import type { ListId } from '../../lists/events.ts';
 import { isListedFor, isMeantFor } from '../../../visibility/policy.ts';
-import { isInScope } from '../scope.ts';
-import type { TimelineScope } from '../scope.ts';
+import { isInScope, type TimelineScope } from '../scope.ts';
 
 /** The timeline that a subscription watches. `viewerId` is null for an anonymous viewer. */
 export type Timeline =

@@ -7,8 +7,7 @@ import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { fail, toResult } from '../../../model/result.ts';
-import type { IdempotentInput, Result } from '../../../model/result.ts';
+import { fail, toResult, type IdempotentInput, type Result } from '../../../model/result.ts';
 import type { Trend } from '../events.ts';
 import { findRemovedTrends, isTrendRemoved } from '../queries.ts';
 

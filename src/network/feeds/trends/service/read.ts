@@ -4,10 +4,8 @@ import { toPattern } from '../../../graph/filters/patterns.ts';
 import { hidesIn, matchRules } from '../../../graph/filters/rules.ts';
 import type { Context } from '../../../model/context.ts';
 import type { PostRow } from '../../../model/post-row.ts';
-import { waitForAtLeast } from '../../../model/read-your-writes.ts';
-import type { AtLeast } from '../../../model/read-your-writes.ts';
-import { filterHashtags, filterPosts } from '../queries.ts';
-import type { TrendingHashtag } from '../queries.ts';
+import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
+import { filterHashtags, filterPosts, type TrendingHashtag } from '../queries.ts';
 
 export interface TrendsInput extends AtLeast {
   readonly first: number | null;

@@ -1,6 +1,5 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { toNumericId } from '../../../../events/position.ts';
-import type { Position } from '../../../../events/position.ts';
+import { toNumericId, type Position } from '../../../../events/position.ts';
 import type { Translate } from '../../../../i18n/catalogue.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { findPosts } from '../../../content/posts/queries.ts';

@@ -3,17 +3,12 @@ import type { Command } from '../../../../actors/decider.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import { waitForLogTail, waitForAtLeast } from '../../../model/read-your-writes.ts';
-import type { AtLeast } from '../../../model/read-your-writes.ts';
-import { fail, toResult } from '../../../model/result.ts';
-import type { Result } from '../../../model/result.ts';
+import { waitForLogTail, waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
+import { fail, toResult, type Result } from '../../../model/result.ts';
 import { migrateKeyNow } from '../../../model/row-migration/migrate-keys.ts';
-import { applyInput, hashInput, newId } from '../apply-input.ts';
-import type { FilterInput } from '../apply-input.ts';
-import { filterContexts, isFilterId } from '../filter.ts';
-import type { Filter } from '../filter.ts';
-import { conversionCommand, exclusiveWordsOf, listFilters, plainFilter } from '../list-filters.ts';
-import type { ListedFilter } from '../list-filters.ts';
+import { applyInput, hashInput, newId, type FilterInput } from '../apply-input.ts';
+import { filterContexts, isFilterId, type Filter } from '../filter.ts';
+import { conversionCommand, exclusiveWordsOf, listFilters, plainFilter, type ListedFilter } from '../list-filters.ts';
 import { wordGroupsMigration } from '../migration.ts';
 
 /** The filter is missing only after a retry, if it has been deleted since. */

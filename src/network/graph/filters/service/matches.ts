@@ -1,8 +1,7 @@
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import type { PostRow } from '../../../model/post-row.ts';
-import { when } from '../../../../platform/maybe-promise.ts';
-import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
+import { when, type MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { Filter } from '../filter.ts';
 import { listFilters } from '../list-filters.ts';
 import type { Rules } from '../rules.ts';

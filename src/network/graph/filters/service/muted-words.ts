@@ -1,11 +1,8 @@
 import { sendCommand } from '../../../../gateway/send-command.ts';
-import { viewerOf } from '../../../../gateway/context.ts';
-import type { CommandResult } from '../../../../gateway/context.ts';
+import { viewerOf, type CommandResult } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import { waitForAtLeast } from '../../../model/read-your-writes.ts';
-import type { AtLeast } from '../../../model/read-your-writes.ts';
-import { fail, toResult } from '../../../model/result.ts';
-import type { Result } from '../../../model/result.ts';
+import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
+import { fail, toResult, type Result } from '../../../model/result.ts';
 import { migrateKeyNow } from '../../../model/row-migration/migrate-keys.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { parseDuration } from '../../relationships/mute-duration.ts';
@@ -14,8 +11,7 @@ import { wordGroupsMigration } from '../migration.ts';
 import { parseMutedWord } from '../parse-word.ts';
 import { toPattern } from '../patterns.ts';
 import { findPatternPositions, findRules } from '../queries.ts';
-import { effectiveMutedWords } from '../rules.ts';
-import type { MutedWord } from '../rules.ts';
+import { effectiveMutedWords, type MutedWord } from '../rules.ts';
 
 export interface WordInput {
   readonly word: string;

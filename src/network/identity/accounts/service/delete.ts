@@ -1,8 +1,7 @@
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
-import { toResult } from '../../../model/result.ts';
-import type { Result } from '../../../model/result.ts';
+import { toResult, type Result } from '../../../model/result.ts';
 import { requireReauthentication } from '../reauthentication.ts';
 
 interface DeleteAccountInput {

@@ -3,11 +3,9 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
 import { parseHandleInput } from '../../../model/lookups.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { fail } from '../../../model/result.ts';
-import type { Result } from '../../../model/result.ts';
+import { fail, type Result } from '../../../model/result.ts';
 import { createChallengeStore } from '../challenges.ts';
-import { completeLogin } from '../open-session.ts';
-import type { SessionResult } from '../open-session.ts';
+import { completeLogin, type SessionResult } from '../open-session.ts';
 import { requireReauthentication } from '../reauthentication.ts';
 import { findCredentials } from '../queries.ts';
 

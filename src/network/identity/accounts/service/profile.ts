@@ -5,14 +5,11 @@ import { apiError } from '../../../../gateway/errors.ts';
 import { claimImage } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
 import { parseAccountInput } from '../../../model/lookups.ts';
-import { waitForAtLeast } from '../../../model/read-your-writes.ts';
-import type { AtLeast } from '../../../model/read-your-writes.ts';
-import { fail, toResult } from '../../../model/result.ts';
-import type { Result } from '../../../model/result.ts';
+import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
+import { fail, toResult, type Result } from '../../../model/result.ts';
 import type { ProfileField, UserRow } from '../../../model/user-row.ts';
 import { loadViewer } from '../../../model/viewer.ts';
-import { profileImageKinds, profileImagesOf } from '../events.ts';
-import type { ProfileImages } from '../events.ts';
+import { profileImageKinds, profileImagesOf, type ProfileImages } from '../events.ts';
 import { parseBio, parseName, parseProfileFields } from '../names.ts';
 
 interface UpdateProfileInput {

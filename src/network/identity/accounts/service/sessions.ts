@@ -5,12 +5,10 @@ import { apiError, badUserInput } from '../../../../gateway/errors.ts';
 import type { SessionSummary } from '../../../../gateway/sessions/sessions.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
-import { fail, toResult } from '../../../model/result.ts';
-import type { Failure, Result } from '../../../model/result.ts';
+import { fail, toResult, type Failure, type Result } from '../../../model/result.ts';
 import { loginFailureCode } from '../../registration/applicants.ts';
 import { checkPassword, checkPasswordByEmail } from '../check-password.ts';
-import { completeLogin } from '../open-session.ts';
-import type { SessionResult } from '../open-session.ts';
+import { completeLogin, type SessionResult } from '../open-session.ts';
 
 interface LoginInput {
   readonly handle: string;

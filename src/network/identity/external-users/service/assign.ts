@@ -1,15 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
-import { userIdOf } from '../../../../events/ids.ts';
-import type { UserId } from '../../../../events/ids.ts';
+import { userIdOf, type UserId } from '../../../../events/ids.ts';
 import { hasCode } from '../../../../gateway/errors.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
 import { waitForPosition } from '../../../model/read-your-writes.ts';
-import { fail, toResult } from '../../../model/result.ts';
-import type { Result } from '../../../model/result.ts';
+import { fail, toResult, type Result } from '../../../model/result.ts';
 import { noPassword } from '../../accounts/login-methods.ts';
-import { release, reserve } from '../reservations.ts';
-import type { Reservation } from '../reservations.ts';
+import { release, reserve, type Reservation } from '../reservations.ts';
 import { findCurrentUser } from './read.ts';
 
 export interface AssignedUser {

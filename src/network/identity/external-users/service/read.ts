@@ -6,8 +6,7 @@ import type { Context, NetworkServices } from '../../../model/context.ts';
 import { loadUserAt, waitForLogTail } from '../../../model/read-your-writes.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { externalIdRule, parseExternalId } from '../external-id.ts';
-import { findExternalIds, findExternalUser } from '../queries.ts';
-import type { ExternalUser } from '../queries.ts';
+import { findExternalIds, findExternalUser, type ExternalUser } from '../queries.ts';
 
 /**
  * Reflects every write that was acknowledged before the call, on any gateway.

@@ -4,15 +4,13 @@ import { apiError } from '../../../../gateway/errors.ts';
 import type { Handle } from '../../../../platform/handle.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
 import { parseHandleInput } from '../../../model/lookups.ts';
-import { fail } from '../../../model/result.ts';
-import type { Result } from '../../../model/result.ts';
+import { fail, type Result } from '../../../model/result.ts';
 import { parseName } from '../../accounts/names.ts';
 import { findCredentials } from '../../accounts/queries.ts';
 import { findApplication } from '../../registration/applications.ts';
 import { findRole } from '../../roles/roles.ts';
 import { isDeleted } from '../queries.ts';
-import { assign, findAssigned } from './assign.ts';
-import type { AssignedUser } from './assign.ts';
+import { assign, findAssigned, type AssignedUser } from './assign.ts';
 
 interface EnsureUserInput {
   readonly externalId: string;

@@ -6,8 +6,7 @@ import { live } from '../../../model/live-schema.ts';
 import type { OutboxPorts } from '../../../model/outbox-relay.ts';
 import type { RowMigration } from '../../../model/row-migration/row-migration.ts';
 import { invitationIdOf, invitationIdSql } from './codes.ts';
-import { invitationStreamOf } from './events.ts';
-import type { InvitationCreated } from './events.ts';
+import { invitationStreamOf, type InvitationCreated } from './events.ts';
 
 // Every change of an invitation is a row of `starling.invitations` first (see `outbox-relay.ts`), which is deleted once the read model has
 // its events. Its row lock enforces the usage limit, and revoking works while the log is unavailable.

@@ -2,14 +2,12 @@ import type { UserId } from '../../../../events/ids.ts';
 import type { GatewayServices } from '../../../../gateway/context.ts';
 import { rethrowAsApiError } from '../../../model/append-failure.ts';
 import type { NetworkServices } from '../../../model/context.ts';
-import { recordOrDefer } from '../../../model/outbox-relay.ts';
-import type { OutboxPorts } from '../../../model/outbox-relay.ts';
+import { recordOrDefer, type OutboxPorts } from '../../../model/outbox-relay.ts';
 import type { Handle } from '../../../../platform/handle.ts';
 import { live } from '../../../model/live-schema.ts';
 import { isDeleted } from '../../../visibility/accounts-sql.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { hasValidIssuer } from '../../accounts/issuers.ts';
-import type { Issuer } from '../../accounts/issuers.ts';
+import { hasValidIssuer, type Issuer } from '../../accounts/issuers.ts';
 import { invitationIdSql, newCode, normalizeCode } from './codes.ts';
 import { currentInvitations, lockInvitation, recordInvitation, sharedColumns } from './outbox.ts';
 

@@ -1,21 +1,17 @@
 import { limits } from '../../../../config/limits.ts';
-import { userIdOf } from '../../../../events/ids.ts';
-import type { UserId } from '../../../../events/ids.ts';
+import { userIdOf, type UserId } from '../../../../events/ids.ts';
 import { pageRange } from '../../../../gateway/connections.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import { apiError, badUserInput } from '../../../../gateway/errors.ts';
 import type { Context } from '../../../model/context.ts';
-import { fail } from '../../../model/result.ts';
-import type { Result } from '../../../model/result.ts';
+import { fail, type Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { commonErrors } from '../../../model/user-errors.ts';
 import { withIdentity } from '../../oidc/ownership.ts';
 import { requireModerator } from '../../roles/roles.ts';
-import { markApproved, markRejected, removeApplication, countApplications, listApplications } from '../applications.ts';
-import type { Application } from '../applications.ts';
+import { markApproved, markRejected, removeApplication, countApplications, listApplications, type Application } from '../applications.ts';
 import type { Admission } from '../events.ts';
-import { createAccount } from '../sign-up.ts';
-import type { SignUpResult } from '../sign-up.ts';
+import { createAccount, type SignUpResult } from '../sign-up.ts';
 import { notifyOfApproval } from '../mails.ts';
 
 // Staff review of applications. Every function checks the viewer's role, and decisions are added to the moderation record.

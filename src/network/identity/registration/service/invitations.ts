@@ -6,12 +6,17 @@ import { serverMessage } from '../../../../i18n/server-message.ts';
 import { parseLine } from '../../../instance/about/text-input.ts';
 import { authorizeIssuer } from '../../accounts/issuers.ts';
 import { findUsersById } from '../../accounts/queries.ts';
-import { authorizeModerator, catchUp, isCommandLine } from '../../roles/caller.ts';
-import type { Caller, CommandLine } from '../../roles/caller.ts';
+import { authorizeModerator, catchUp, isCommandLine, type Caller, type CommandLine } from '../../roles/caller.ts';
 import { recordAdmission, tryRecordAdmission } from './applications.ts';
 import { normalizeCode } from '../invitations/codes.ts';
-import { createInvitation, endInvitation, listInvitations, readInvitedHandles } from '../invitations/store.ts';
-import type { Invitation, InvitationOptions } from '../invitations/store.ts';
+import {
+  createInvitation,
+  endInvitation,
+  listInvitations,
+  readInvitedHandles,
+  type Invitation,
+  type InvitationOptions,
+} from '../invitations/store.ts';
 
 // Actions by logged-in staff are added to the moderation record. Command-line actions are not, because they have no account.
 

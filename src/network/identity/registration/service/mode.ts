@@ -1,7 +1,5 @@
-import { authorizeOperator, isCommandLine } from '../../roles/caller.ts';
-import type { Caller } from '../../roles/caller.ts';
-import { readCachedMode } from '../mode-cache.ts';
-import type { RegistrationMode } from '../mode-cache.ts';
+import { authorizeOperator, isCommandLine, type Caller } from '../../roles/caller.ts';
+import { readCachedMode, type RegistrationMode } from '../mode-cache.ts';
 
 export async function getRegistrationMode(caller: Caller): Promise<RegistrationMode> {
   return !isCommandLine(caller) && caller.services.backendOnly ? 'CLOSED' : readCachedMode(caller.services.database);

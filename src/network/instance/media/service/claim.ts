@@ -3,12 +3,9 @@ import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import type { Context } from '../../../model/context.ts';
-import { isImageId } from '../../../model/image.ts';
-import type { Image, Purpose } from '../../../model/image.ts';
-import { fail } from '../../../model/result.ts';
-import type { Result } from '../../../model/result.ts';
-import { parseCaption } from '../caption.ts';
-import type { CaptionInput } from '../caption.ts';
+import { isImageId, type Image, type Purpose } from '../../../model/image.ts';
+import { fail, type Result } from '../../../model/result.ts';
+import { parseCaption, type CaptionInput } from '../caption.ts';
 
 // A use case claims an upload before it sends a command that refers to it, so that the sweeper does not delete the files in the meantime.
 

@@ -3,8 +3,7 @@ import type { Context } from '../../../model/context.ts';
 import type { Image } from '../../../model/image.ts';
 import type { UploadSource } from '../intake.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
-import { parseCaption } from '../caption.ts';
-import type { CaptionInput } from '../caption.ts';
+import { parseCaption, type CaptionInput } from '../caption.ts';
 import type { Upload } from '../uploads.ts';
 
 /**

@@ -1,14 +1,11 @@
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { readPage } from '../../../../projections/pages.ts';
-import type { List, Page, PageRange } from '../../../../projections/pages.ts';
-import { plainArray } from '../../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../../projections/postgres/database.ts';
+import { readPage, type List, type Page, type PageRange } from '../../../../projections/pages.ts';
+import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
 import { isBlocked } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/live-schema.ts';
 import { hasChosen } from '../../../identity/privacy/table.ts';
-import { joinMembership } from '../../groups/group-sql.ts';
-import type { GroupRow } from '../../groups/group-sql.ts';
+import { joinMembership, type GroupRow } from '../../groups/group-sql.ts';
 import { resolveConversationId } from '../../groups/queries.ts';
 import { inboxWithMarks, isArchived, isMuted, isShown, joinMarks } from '../../inbox/states.ts';
 import type { ConversationId } from '../events.ts';

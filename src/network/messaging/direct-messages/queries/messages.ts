@@ -1,20 +1,15 @@
 import type { LogId, UserId } from '../../../../events/ids.ts';
-import { positionParameter, unpackPosition } from '../../../../events/position.ts';
-import type { Position } from '../../../../events/position.ts';
-import { readPages } from '../../../../projections/pages.ts';
-import type { List, Page, PageRange, Rows } from '../../../../projections/pages.ts';
+import { positionParameter, unpackPosition, type Position } from '../../../../events/position.ts';
+import { readPages, type List, type Page, type PageRange, type Rows } from '../../../../projections/pages.ts';
 import type { Queryable } from '../../../../projections/postgres/database.ts';
 import { isBlocked } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/live-schema.ts';
 import type { Image } from '../../../model/image.ts';
 import type { PostId } from '../../../model/post-id.ts';
-import { userColumns, userRow } from '../../../model/user-row.ts';
-import type { UserColumns, UserRow } from '../../../model/user-row.ts';
-import { describeChange } from '../../groups/change.ts';
-import type { ChangeRow } from '../../groups/change.ts';
+import { userColumns, userRow, type UserColumns, type UserRow } from '../../../model/user-row.ts';
+import { describeChange, type ChangeRow } from '../../groups/change.ts';
 import { changeColumn } from '../../groups/group-sql.ts';
-import { messageTime } from '../events.ts';
-import type { ConversationId, MessageId } from '../events.ts';
+import { messageTime, type ConversationId, type MessageId } from '../events.ts';
 import { isReadable, wasDelivered } from './rules.ts';
 import type { RemoteContent } from '../../../model/remote.ts';
 

@@ -1,6 +1,5 @@
 import type { UserId } from '../../../../events/ids.ts';
-import { plainArray } from '../../../../projections/postgres/database.ts';
-import type { Queryable } from '../../../../projections/postgres/database.ts';
+import { plainArray, type Queryable } from '../../../../projections/postgres/database.ts';
 import { isBlocked } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/live-schema.ts';
 import { joinMembership } from '../../groups/group-sql.ts';

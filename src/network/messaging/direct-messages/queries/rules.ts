@@ -1,5 +1,4 @@
-import { doesFollow, isInactive, isLimited } from '../../../visibility/accounts-sql.ts';
-import type { UserSql } from '../../../visibility/accounts-sql.ts';
+import { doesFollow, isInactive, isLimited, type UserSql } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/live-schema.ts';
 import { deliveryObstacles } from '../tables.ts';
 

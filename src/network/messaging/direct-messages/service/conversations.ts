@@ -1,23 +1,25 @@
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import { toNumericId, unpackPosition } from '../../../../events/position.ts';
-import type { Position } from '../../../../events/position.ts';
-import { Edge, toConnection, pageRange } from '../../../../gateway/connections.ts';
-import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
+import { toNumericId, unpackPosition, type Position } from '../../../../events/position.ts';
+import { Edge, toConnection, pageRange, type Connection, type PageArguments } from '../../../../gateway/connections.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { serverMessage } from '../../../../i18n/server-message.ts';
 import type { Page, PageRange } from '../../../../projections/pages.ts';
 import type { Context } from '../../../model/context.ts';
 import { findOrFetchUserId } from '../../../model/lookups.ts';
-import { waitForAtLeast, waitForLogTail } from '../../../model/read-your-writes.ts';
-import type { AtLeast } from '../../../model/read-your-writes.ts';
+import { waitForAtLeast, waitForLogTail, type AtLeast } from '../../../model/read-your-writes.ts';
 import type { UserRow } from '../../../model/user-row.ts';
 import { countUnread } from '../../inbox/unread.ts';
-import { parseConversationId } from '../events.ts';
-import type { ConversationId } from '../events.ts';
-import { findConversationWith, findConversation, findConversationId, readConversations } from '../queries/conversations.ts';
-import type { ConversationRow, Folder } from '../queries/conversations.ts';
+import { parseConversationId, type ConversationId } from '../events.ts';
+import {
+  findConversationWith,
+  findConversation,
+  findConversationId,
+  readConversations,
+  type ConversationRow,
+  type Folder,
+} from '../queries/conversations.ts';
 import type { MessageRow } from '../queries/messages.ts';
 
 /** Message requests are listed separately from other conversations. */

@@ -1,16 +1,13 @@
 import type { Command } from '../../../../actors/decider.ts';
-import { userIdOf } from '../../../../events/ids.ts';
+import { userIdOf, type UserId } from '../../../../events/ids.ts';
 import type { Handle } from '../../../../platform/handle.ts';
-import type { UserId } from '../../../../events/ids.ts';
 import { clearLockouts } from '../../../../gateway/sessions/operator-locks.ts';
 import { hashPassword } from '../../../../gateway/sessions/passwords.ts';
 import { parseName } from '../../../identity/accounts/names.ts';
 import { purgeAddress, revokeUndoLinks } from '../../../identity/email/confirm.ts';
 import type { CommandLine } from '../../../identity/roles/caller.ts';
-import { toResult } from '../../../model/result.ts';
-import type { Result } from '../../../model/result.ts';
-import { isDeletedAccount, readAccounts, similarHandles } from '../queries.ts';
-import type { AccountFilter, AccountRow } from '../queries.ts';
+import { toResult, type Result } from '../../../model/result.ts';
+import { isDeletedAccount, readAccounts, similarHandles, type AccountFilter, type AccountRow } from '../queries.ts';
 
 /** The most handles to compare when suggesting a similar one. */
 const similarHandlesMax = 100_000;

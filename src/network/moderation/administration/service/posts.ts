@@ -1,9 +1,7 @@
 import type { Handle } from '../../../../platform/handle.ts';
 import type { CommandLine } from '../../../identity/roles/caller.ts';
-import { parsePostId } from '../../../model/post-id.ts';
-import type { PostId } from '../../../model/post-id.ts';
-import { fail, toResult } from '../../../model/result.ts';
-import type { Result } from '../../../model/result.ts';
+import { parsePostId, type PostId } from '../../../model/post-id.ts';
+import { fail, toResult, type Result } from '../../../model/result.ts';
 import { findAuthor } from '../queries.ts';
 import { findPostIdAt } from '../../../content/posts/position-queries.ts';
 import { parsePostPath } from '../../../content/posts/path.ts';

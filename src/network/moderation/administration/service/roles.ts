@@ -4,8 +4,7 @@ import { deleteLinks } from '../../../identity/email/links.ts';
 import { forbidDelegatedSession } from '../../../identity/accounts/reauthentication.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
-import { fail, toResult } from '../../../model/result.ts';
-import type { IdempotentInput, Result } from '../../../model/result.ts';
+import { fail, toResult, type IdempotentInput, type Result } from '../../../model/result.ts';
 import { findAccountByHandle } from '../../decisions/accounts.ts';
 import { notifyUser } from '../../decisions/notify.ts';
 

@@ -8,14 +8,17 @@ import { parseText } from '../../../instance/about/text-input.ts';
 import { rethrowAsApiError } from '../../../model/append-failure.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForPosition } from '../../../model/read-your-writes.ts';
-import { fail } from '../../../model/result.ts';
-import type { Failure, IdempotentInput, Result } from '../../../model/result.ts';
+import { fail, type Failure, type IdempotentInput, type Result } from '../../../model/result.ts';
 import { appendSystemEvent } from '../../../model/system-stream.ts';
 import { requireCurrentModerator } from '../../cases/service/access.ts';
-import { announcementStream, parseAnnouncementId } from '../events.ts';
-import type { AnnouncementId, AnnouncementRemoved, AnnouncementSaved } from '../events.ts';
-import { findAnnouncement, readCurrentAnnouncements } from '../queries.ts';
-import type { Announcement } from '../queries.ts';
+import {
+  announcementStream,
+  parseAnnouncementId,
+  type AnnouncementId,
+  type AnnouncementRemoved,
+  type AnnouncementSaved,
+} from '../events.ts';
+import { findAnnouncement, readCurrentAnnouncements, type Announcement } from '../queries.ts';
 
 interface ContentInput {
   readonly text: string;

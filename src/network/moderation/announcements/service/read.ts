@@ -3,15 +3,11 @@ import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import { sendCommand } from '../../../../gateway/send-command.ts';
 import type { Context } from '../../../model/context.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
-import { waitForAtLeast, waitForLogTail } from '../../../model/read-your-writes.ts';
-import type { AtLeast } from '../../../model/read-your-writes.ts';
-import { fail, toResult } from '../../../model/result.ts';
-import type { IdempotentInput, Result } from '../../../model/result.ts';
+import { waitForAtLeast, waitForLogTail, type AtLeast } from '../../../model/read-your-writes.ts';
+import { fail, toResult, type IdempotentInput, type Result } from '../../../model/result.ts';
 import { requireReviewer } from '../../cases/service/access.ts';
-import { parseAnnouncementId } from '../events.ts';
-import type { AnnouncementId } from '../events.ts';
-import { findAnnouncement, readCurrentAnnouncements, readEndedAnnouncements } from '../queries.ts';
-import type { Announcement } from '../queries.ts';
+import { parseAnnouncementId, type AnnouncementId } from '../events.ts';
+import { findAnnouncement, readCurrentAnnouncements, readEndedAnnouncements, type Announcement } from '../queries.ts';
 
 export async function listAnnouncements(context: Context, { atLeast }: AtLeast = {}): Promise<Announcement[]> {
   const viewerId = viewerOf(context);

@@ -1,7 +1,6 @@
 import type { RecordedCommit } from '../../../../events/event-log.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
-import { isPublicOrUnlisted } from '../../../content/posts/details.ts';
-import type { PostDetails } from '../../../content/posts/details.ts';
+import { isPublicOrUnlisted, type PostDetails } from '../../../content/posts/details.ts';
 import { profileParts } from '../../../identity/accounts/events.ts';
 import type { VersionRange } from '../../reports/events.ts';
 import type { Hold } from './hold.ts';

@@ -1,15 +1,12 @@
 import type { EventLog, RecordedCommit } from '../../../../events/event-log.ts';
-import { streamOwner, userStreamOf } from '../../../../events/ids.ts';
-import type { StreamName } from '../../../../events/ids.ts';
+import { streamOwner, userStreamOf, type StreamName } from '../../../../events/ids.ts';
 import { groupBy } from '../../../../platform/group-by.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import type { ReportId } from '../../../model/report-id.ts';
 import { appealDeadline, isInAppealPeriod } from '../../decisions/appeal-period.ts';
-import { isStrike } from '../../decisions/events.ts';
-import type { DecisionId, ModerationDecided } from '../../decisions/events.ts';
+import { isStrike, type DecisionId, type ModerationDecided } from '../../decisions/events.ts';
 import type { ReportMade } from '../../reports/events.ts';
-import { findHeldEvents } from './held-events.ts';
-import type { Claim, HeldEvent, ReportedVersions } from './held-events.ts';
+import { findHeldEvents, type Claim, type HeldEvent, type ReportedVersions } from './held-events.ts';
 import type { Hold } from './hold.ts';
 
 // Erasure spares the evidence of open reports, and of decisions that are under appeal or can still be appealed. A granted appeal restores

@@ -9,13 +9,11 @@ import { enforceAttemptLimit } from '../../../identity/accounts/check-password.t
 import type { Context } from '../../../model/context.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import { newReportId } from '../../../model/report-id.ts';
-import { toResult } from '../../../model/result.ts';
-import type { IdempotentInput, Result } from '../../../model/result.ts';
+import { toResult, type IdempotentInput, type Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { notifyStaff } from '../../decisions/notify.ts';
 import { readOpenReports } from '../open-reports.ts';
-import { findSubject } from '../subject.ts';
-import type { ReportTarget } from '../subject.ts';
+import { findSubject, type ReportTarget } from '../subject.ts';
 import { isSiteFederating } from '../../../model/fediverse.ts';
 
 /** Needs exactly one of `postId`, `messageId` and `handle`. */

@@ -1,13 +1,9 @@
 import type { CommandLine } from '../../../identity/roles/caller.ts';
-import { parseReportId } from '../../../model/report-id.ts';
-import type { ReportId } from '../../../model/report-id.ts';
-import { toResult } from '../../../model/result.ts';
-import type { Result } from '../../../model/result.ts';
+import { parseReportId, type ReportId } from '../../../model/report-id.ts';
+import { toResult, type Result } from '../../../model/result.ts';
 import { isErasedContent, readEventAt } from '../../evidence/posts.ts';
-import { findReport, readReports } from '../queries.ts';
-import type { ReportRow } from '../queries.ts';
-import { decodeData } from '../../../model/data.ts';
-import type { Data } from '../../../model/data.ts';
+import { findReport, readReports, type ReportRow } from '../queries.ts';
+import { decodeData, type Data } from '../../../model/data.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
 
 // The command line handles reports one by one. Moderators handle them as cases.

@@ -1,11 +1,9 @@
 import { hash } from 'node:crypto';
-import { newCommandId } from '../../../../events/ids.ts';
-import type { CommandId, UserId } from '../../../../events/ids.ts';
+import { newCommandId, type CommandId, type UserId } from '../../../../events/ids.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { parseClientCommandId, sendCommand } from '../../../../gateway/send-command.ts';
 import type { Context } from '../../../model/context.ts';
-import { fail } from '../../../model/result.ts';
-import type { Failure, IdempotentInput, Result } from '../../../model/result.ts';
+import { fail, type Failure, type IdempotentInput, type Result } from '../../../model/result.ts';
 import { migrateKeyNow } from '../../../model/row-migration/migrate-keys.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import type { TrackerDefinition } from '../events.ts';

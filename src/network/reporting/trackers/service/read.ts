@@ -1,20 +1,16 @@
 import type { Position } from '../../../../events/position.ts';
 import type { TrackedMessage, TrackerRow } from '../store.ts';
-import type { AtLeast } from '../../../model/read-your-writes.ts';
 import type { Context } from '../../../model/context.ts';
-import { pageRange, startOfLog } from '../../../../gateway/connections.ts';
-import { formatCursor, parseCursor } from '../../../../gateway/cursors.ts';
-import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
-import type { CursorKind, ResumeArguments } from '../../../../gateway/cursors.ts';
+import { pageRange, startOfLog, type Connection, type PageArguments } from '../../../../gateway/connections.ts';
+import { formatCursor, parseCursor, type CursorKind, type ResumeArguments } from '../../../../gateway/cursors.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
 import { Loaders } from '../../../model/loaders.ts';
-import { waitForAtLeast } from '../../../model/read-your-writes.ts';
+import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { toRowConnection, numberRange, rowEdge, rowPosition } from '../pages.ts';
 import { readVisible, visibleTo } from '../visible.ts';
-import { streamTrackedMessages } from '../stream.ts';
+import { streamTrackedMessages, type TrackedMessageItem } from '../stream.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
-import type { TrackedMessageItem } from '../stream.ts';
 import { isTrackerId } from '../events.ts';
 
 export async function listTrackers(context: Context, args: PageArguments & AtLeast): Promise<Connection<TrackerRow>> {

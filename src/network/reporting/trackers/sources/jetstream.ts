@@ -1,7 +1,6 @@
 import type { Clock } from '../../../../platform/clock.ts';
 import { isRecord, parseRecord } from '../../../../platform/json.ts';
-import { BatchBuilder } from '../message.ts';
-import type { Source } from '../message.ts';
+import { BatchBuilder, type Source } from '../message.ts';
 import { storableTime } from '../storable.ts';
 import { readFrames } from './web-socket.ts';
 

@@ -1,7 +1,6 @@
 import type { Clock } from '../../../../platform/clock.ts';
 import { isRecord, parseRecord } from '../../../../platform/json.ts';
-import { BatchBuilder, StreamRefused } from '../message.ts';
-import type { Message, Source } from '../message.ts';
+import { BatchBuilder, StreamRefused, type Message, type Source } from '../message.ts';
 import { storableTime } from '../storable.ts';
 import { isPermanentFailure, readFrames } from './web-socket.ts';
 import { htmlToText } from '../../../model/html-text.ts';

@@ -1,8 +1,7 @@
 import { open, stat } from 'node:fs/promises';
 import type { Clock } from '../../../../platform/clock.ts';
 import { parseRecord } from '../../../../platform/json.ts';
-import { BatchBuilder } from '../message.ts';
-import type { Batch, Source } from '../message.ts';
+import { BatchBuilder, type Batch, type Source } from '../message.ts';
 import { storableTime } from '../storable.ts';
 
 const pollMs = 300;

@@ -1,9 +1,7 @@
 import type { EventLog, RecordedCommit } from '../../../../events/event-log.ts';
 import { streamOwner } from '../../../../events/ids.ts';
-import { lastPositionOf, packPosition, unpackPosition } from '../../../../events/position.ts';
-import type { Position } from '../../../../events/position.ts';
-import { BatchBuilder } from '../message.ts';
-import type { Batch, Source } from '../message.ts';
+import { lastPositionOf, packPosition, unpackPosition, type Position } from '../../../../events/position.ts';
+import { BatchBuilder, type Batch, type Source } from '../message.ts';
 import { isPublic } from '../../../content/posts/details.ts';
 
 /**

@@ -1,12 +1,10 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { systemClock } from '../../../../../src/platform/clock.ts';
-import { LogCorrupt } from '../../../../../src/events/event-log.ts';
-import type { EventLog } from '../../../../../src/events/event-log.ts';
+import { LogCorrupt, type EventLog } from '../../../../../src/events/event-log.ts';
 import { createMemoryLog } from '../../../../../src/events/memory-log.ts';
 import type { PostStream } from '../../../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
-import { Throughput } from '../../../../../src/gateway/live/throughput.ts';
-import type { ThroughputStream } from '../../../../../src/gateway/live/throughput.ts';
+import { Throughput, type ThroughputStream } from '../../../../../src/gateway/live/throughput.ts';
 import { LiveStream } from '../../../../../src/gateway/live/live-stream.ts';
 import { silentLogger } from '../../../../../src/platform/logger.ts';
 import { createMetrics } from '../../../../../src/platform/metrics.ts';

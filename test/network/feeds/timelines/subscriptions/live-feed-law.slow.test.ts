@@ -1,12 +1,10 @@
 import { afterEach, expect, test } from 'vitest';
 import type { PostId } from '../../../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../../../src/events/ids.ts';
-import { comparePositions } from '../../../../../src/events/position.ts';
-import type { Position } from '../../../../../src/events/position.ts';
+import { comparePositions, type Position } from '../../../../../src/events/position.ts';
 import type { PostStream } from '../../../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import { seededRandom } from '../../../../../src/platform/random.ts';
-import { flushTasks, createWorld, userIdNumber } from './world.ts';
-import type { HistoryEntry, World } from './world.ts';
+import { flushTasks, createWorld, userIdNumber, type HistoryEntry, type World } from './world.ts';
 import type { PostItem } from '../../../../../src/network/feeds/timelines/subscriptions/post-item.ts';
 import { seedsToRun } from '../../../../support/seeds.ts';
 

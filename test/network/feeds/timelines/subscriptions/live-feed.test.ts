@@ -5,8 +5,7 @@ import { catchUpEventsMax, catchUpsMax } from '../../../../../src/network/feeds/
 import type { PostStream } from '../../../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import { limits } from '../../../../../src/config/limits.ts';
 import { eventually } from '../../../../support/wait-for.ts';
-import { flushTasks, createWorld, userIdNumber } from './world.ts';
-import type { World } from './world.ts';
+import { flushTasks, createWorld, userIdNumber, type World } from './world.ts';
 
 const [ann, ben] = [userIdNumber(1), userIdNumber(2)];
 let world: World;

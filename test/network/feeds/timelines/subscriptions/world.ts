@@ -1,15 +1,12 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { systemClock } from '../../../../../src/platform/clock.ts';
-import type { Clock } from '../../../../../src/platform/clock.ts';
+import { systemClock, type Clock } from '../../../../../src/platform/clock.ts';
 import type { EventLog } from '../../../../../src/events/event-log.ts';
 import type { DomainEvent } from '../../../../../src/events/event-types.ts';
-import { userStreamOf } from '../../../../../src/events/ids.ts';
+import { userStreamOf, type UserId } from '../../../../../src/events/ids.ts';
 import type { Handle } from '../../../../../src/platform/handle.ts';
-import type { UserId } from '../../../../../src/events/ids.ts';
 import type { PostId } from '../../../../../src/network/model/post-id.ts';
 import { createMemoryLog } from '../../../../../src/events/memory-log.ts';
-import { comparePositions } from '../../../../../src/events/position.ts';
-import type { Position } from '../../../../../src/events/position.ts';
+import { comparePositions, type Position } from '../../../../../src/events/position.ts';
 import { Throughput } from '../../../../../src/gateway/live/throughput.ts';
 import { silentLogger } from '../../../../../src/platform/logger.ts';
 import { createMetrics } from '../../../../../src/platform/metrics.ts';
@@ -18,8 +15,7 @@ import { DatabaseUnavailable } from '../../../../../src/projections/postgres/dat
 import type { RemovedEntry, CatchUp } from '../../../../../src/network/feeds/timelines/subscriptions/queries.ts';
 import type { PostRow } from '../../../../../src/network/model/post-row.ts';
 import type { TimelineReads } from '../../../../../src/network/feeds/timelines/reads.ts';
-import { seededRandom } from '../../../../../src/platform/random.ts';
-import type { Random } from '../../../../../src/platform/random.ts';
+import { seededRandom, type Random } from '../../../../../src/platform/random.ts';
 import { eventTypes } from '../../../../../src/network/events.ts';
 import { startTimelines } from '../../../../../src/network/feeds/timelines/start.ts';
 

@@ -2,10 +2,8 @@ import type { RefObject } from 'preact';
 import { useEffect, useId, useLayoutEffect, useState } from 'preact/hooks';
 import { t } from '../../../../base/texts.ts';
 import { UserAvatar } from '../../../components/user-avatar.tsx';
-import { completionTokenAt } from './completion-token.ts';
-import type { CompletionToken } from './completion-token.ts';
-import { findCompletions } from './completion-options.ts';
-import type { Completion } from './completion-options.ts';
+import { completionTokenAt, type CompletionToken } from './completion-token.ts';
+import { findCompletions, type Completion } from './completion-options.ts';
 
 const debounceMs = 80;
 

@@ -1,7 +1,6 @@
 import { signal } from '@preact/signals';
 import { draftOf, isDraftEmpty, saveDraft } from '../../../model/drafts.ts';
-import { restoreDraft } from '../../../model/outbox.ts';
-import type { PendingPost } from '../../../model/outbox.ts';
+import { restoreDraft, type PendingPost } from '../../../model/outbox.ts';
 import { cachedPost } from '../../../model/posts.ts';
 import { viewer } from '../../../model/viewer.ts';
 import { navigate } from '../../../navigation/router.ts';

@@ -1,8 +1,7 @@
 import { t } from '../../../../base/texts.ts';
 import { draftOf, isDraftEmpty } from '../../../model/drafts.ts';
-import { markFailed, outbox, discardDraft } from '../../../model/outbox.ts';
+import { markFailed, outbox, discardDraft, type PendingPost } from '../../../model/outbox.ts';
 import { toCreatePostInput } from '../publish.ts';
-import type { PendingPost } from '../../../model/outbox.ts';
 import { uploadOf } from '../../../instance/media/uploads.ts';
 import { Thumbnail } from '../../../instance/media/attachments.tsx';
 import { UserAvatar } from '../../../components/user-avatar.tsx';
