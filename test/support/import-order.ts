@@ -15,6 +15,14 @@ export const areas = [
   'extension',
 ];
 
+const federationFolders = [
+  ['protocol', 'server', 'vocabulary'],
+  ['domains', 'peers', 'media', 'actors', 'objects', 'expiry', 'remote-content'],
+  ['tasks', 'outbox', 'ledger'],
+  ['moves', 'documents', 'messages', 'posts', 'fetches', 'polls', 'quotes', 'reactions', 'relationships', 'reports'],
+  ['list-import', 'lookup', 'inbox', '*'],
+].flat();
+
 /** A folder may import itself and the folders in earlier rows. A name that ends in `/*` means only the files directly in that folder. */
 const order: readonly (readonly string[])[] = [
   // The package's public type declarations.
@@ -26,7 +34,9 @@ const order: readonly (readonly string[])[] = [
   ['src/meters'],
   ['src/actors', 'src/projections'],
   ['src/gateway'],
-  ...areas.map((area) => [`src/network/${area}`]),
+  ...areas
+    .flatMap((area) => (area === 'federation' ? federationFolders.map((folder) => `${area}/${folder}`) : area))
+    .map((folder) => [`src/network/${folder}`]),
   ['src/network/*'],
   ['src/api'],
   ['src/import'],

@@ -3,7 +3,7 @@ import type { UserId } from '../../events/ids.ts';
 import type { Routes } from '../../gateway/http/server.ts';
 import { writeServerActor } from '../../network/federation/documents/actor.ts';
 import { wrap } from '../../network/federation/documents/content.ts';
-import { withContext } from '../../network/federation/documents/context.ts';
+import { withContext } from '../../network/federation/vocabulary/context.ts';
 import {
   collectionNames,
   getActor,
@@ -12,13 +12,13 @@ import {
   getPostByNumber,
   type Served,
 } from '../../network/federation/documents/service.ts';
-import { ActivityRefused } from '../../network/federation/inbox/incoming.ts';
+import { ActivityRefused } from '../../network/federation/actors/incoming.ts';
 import { activityMediaType } from '../../network/federation/protocol/document.ts';
 import { serverActorUri } from '../../network/federation/protocol/local-uris.ts';
 import type { FederatingServices } from '../../network/federation/server/services.ts';
 import type { MaybePromise } from '../../platform/maybe-promise.ts';
 import { sendRefusal, toPeerRequest, toRefusal } from './peer-request.ts';
-import { getQuoteAuthorization } from '../../network/federation/quotes/documents.ts';
+import { getQuoteAuthorization } from '../../network/federation/documents/quote.ts';
 import { getReplies } from '../../network/federation/documents/replies.ts';
 
 type Params = Readonly<Record<string, string>>;

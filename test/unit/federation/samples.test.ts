@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { decider } from '../../../src/network/commands.ts';
 import { isPostDetails } from '../../../src/network/content/posts/details.ts';
 import { documentOf, parseDocument, type Document } from '../../../src/network/federation/protocol/document.ts';
-import { readActor } from '../../../src/network/federation/vocabulary/actor.ts';
+import { readActor } from '../../../src/network/federation/actors/document.ts';
 import { readAuthor, readNote } from '../../../src/network/federation/vocabulary/note.ts';
 import { endlessPollTime } from '../../../src/network/model/poll.ts';
 import { outsideSamples, type SampleSet } from '../../support/federation/outside-samples.ts';

@@ -8,7 +8,7 @@ import type { AccountState } from '../../identity/accounts/commands.ts';
 import { areProfileImages } from '../../identity/accounts/events.ts';
 import { noPassword } from '../../identity/accounts/login-methods.ts';
 import { hasValidDetails } from '../../identity/accounts/profile-details.ts';
-import type { ActorDocument } from '../vocabulary/actor.ts';
+import type { ActorDocument } from './document.ts';
 import { isActorDetails, type RemoteActorChanged } from './events.ts';
 
 interface RemoteActorState {

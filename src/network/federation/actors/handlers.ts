@@ -1,4 +1,4 @@
-import type { ActivityHandler } from '../inbox/incoming.ts';
+import type { ActivityHandler } from './incoming.ts';
 import { uriOf } from '../protocol/document.ts';
 import { deleteActor, refreshActor } from './resolve.ts';
 

@@ -8,7 +8,7 @@ import { hostOf, type Document } from '../protocol/document.ts';
 import { FetchFailed } from '../protocol/fetch-failed.ts';
 import type { MinuteCounter } from '../server/minute-counter.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
-import { readActor, type ActorDocument } from '../vocabulary/actor.ts';
+import { readActor, type ActorDocument } from './document.ts';
 import type { RemoteActor } from './actor.ts';
 import { findActor, findActorById } from './queries.ts';
 import { findPreferredAddress } from './webfinger.ts';

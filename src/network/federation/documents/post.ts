@@ -16,7 +16,7 @@ import { objectUri, repliesUri } from '../protocol/local-uris.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
 import { writeContent } from './content.ts';
 import { quotePolicyOf } from '../../content/quotes/policy.ts';
-import { writeQuote } from '../quotes/documents.ts';
+import { writeQuote } from './quote.ts';
 import { uriOfUser } from '../server/local-users.ts';
 import { writeQuotePolicy, type Audience } from '../vocabulary/audience.ts';
 

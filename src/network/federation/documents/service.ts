@@ -18,7 +18,7 @@ import { writeActor } from './actor.ts';
 import { wrap } from './content.ts';
 import { writePost } from './post.ts';
 import { parseMessageId } from '../../messaging/direct-messages/events.ts';
-import { writeMessage } from '../messages/document.ts';
+import { writeMessage } from './message.ts';
 import { parseNumericId } from '../../../events/position.ts';
 import { findPostIdAt } from '../../content/posts/position-queries.ts';
 

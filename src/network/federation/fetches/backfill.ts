@@ -5,7 +5,7 @@ import type { PostId } from '../../model/post-id.ts';
 import type { RemoteActor } from '../actors/actor.ts';
 import { findActorById } from '../actors/queries.ts';
 import { refreshActor } from '../actors/resolve.ts';
-import type { ActivityHandler } from '../inbox/incoming.ts';
+import type { ActivityHandler } from '../actors/incoming.ts';
 import { findRemoteObjects } from '../objects/queries.ts';
 import { documentOf, documentsOf, hasType, haveSameOrigin, hostOf, isUri, listOf, uriOf, urisOf } from '../protocol/document.ts';
 import { remoteContext, type FederatingServices } from '../server/services.ts';

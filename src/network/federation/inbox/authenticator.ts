@@ -11,7 +11,7 @@ import { importKey, readKeys, type PublicKey } from '../protocol/keys.ts';
 import { InvalidSignature, type Signature, type SignedRequest } from '../protocol/signatures/signature.ts';
 import { isSignedWith, readSignature } from '../protocol/signatures/verify.ts';
 import type { FederatingServices } from '../server/services.ts';
-import { ActivityRefused } from './incoming.ts';
+import { ActivityRefused } from '../actors/incoming.ts';
 import { KeyOwners, type KeyOwner } from './key-owners.ts';
 import { MinuteCounter } from '../server/minute-counter.ts';
 import type { UserId } from '../../../events/ids.ts';

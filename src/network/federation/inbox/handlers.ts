@@ -1,9 +1,9 @@
-import type { ActivityHandler } from './incoming.ts';
+import type { ActivityHandler } from '../actors/incoming.ts';
 import { handleActorDelete, handleActorUpdate } from '../actors/handlers.ts';
 import { undoHandler, reversibleHandler } from '../ledger/reversible.ts';
 import { follow, handleFollow } from '../relationships/followers.ts';
 import { handleVote } from '../polls/votes.ts';
-import { handleDelete, handleNote } from '../posts/handlers.ts';
+import { handleDelete, handleNote } from './post-handlers.ts';
 import { announce, handleAnnounce, like } from '../reactions/incoming.ts';
 import { handleFlag } from '../reports/incoming.ts';
 import { handlePinChange } from '../fetches/backfill.ts';

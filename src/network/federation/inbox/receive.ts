@@ -8,7 +8,7 @@ import { hasType, haveSameOrigin, parseDocument, uriOf } from '../protocol/docum
 import type { FederatingServices } from '../server/services.ts';
 import type { PeerRequest, Sender } from './authenticator.ts';
 import { activityHandlers } from './handlers.ts';
-import { ActivityRefused, type Incoming } from './incoming.ts';
+import { ActivityRefused, type Incoming } from '../actors/incoming.ts';
 import { handleForwarded } from '../fetches/forwarded.ts';
 
 /**

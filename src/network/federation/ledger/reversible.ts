@@ -1,7 +1,7 @@
 import type { Context } from '../../model/context.ts';
 import type { RemoteActor } from '../actors/actor.ts';
 import { findActor } from '../actors/queries.ts';
-import type { ActivityHandler, Incoming } from '../inbox/incoming.ts';
+import type { ActivityHandler, Incoming } from '../actors/incoming.ts';
 import { documentOf, hasType, uriOf } from '../protocol/document.ts';
 import { remoteContext, type FederatingServices } from '../server/services.ts';
 import { readTime } from '../vocabulary/text.ts';

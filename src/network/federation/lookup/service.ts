@@ -21,7 +21,7 @@ import { hostOf, isUri, uriOf } from '../protocol/document.ts';
 import { MinuteCounter } from '../server/minute-counter.ts';
 import { isFederating, type FederatingServices } from '../server/services.ts';
 import { enqueueTasks, ignoreFetchFailure, isTemporary } from '../tasks/task.ts';
-import { isActor } from '../vocabulary/actor.ts';
+import { isActor } from '../actors/document.ts';
 
 /** How long a post or a message waits for an unknown address. The lookup itself continues. */
 const accountWaitMs = 5_000;

@@ -3,10 +3,9 @@ import { viewerOf } from '../../../gateway/context.ts';
 import type { MessageId } from '../../messaging/direct-messages/events.ts';
 import { live } from '../../model/live-schema.ts';
 import { wrap } from '../documents/content.ts';
-import type { Publisher } from '../outbox/publisher.ts';
-import { isWrittenHere } from '../posts/publisher.ts';
+import { isWrittenHere, type Publisher } from '../outbox/publisher.ts';
 import { objectUri } from '../protocol/local-uris.ts';
-import { findRecipients, writeMessage } from './document.ts';
+import { findRecipients, writeMessage } from '../documents/message.ts';
 
 interface MessageJob {
   readonly type: 'Create' | 'Delete';

@@ -8,7 +8,7 @@ import type { Result } from '../../model/result.ts';
 import type { RemoteActor } from '../actors/actor.ts';
 import { resolveActor } from '../actors/resolve.ts';
 import { findObject, findRemoteObjects, remoteObjectId, type KnownObject } from '../objects/queries.ts';
-import { findLocalAddressees } from '../posts/mentions.ts';
+import { findLocalAddressees } from '../actors/mentions.ts';
 import { isLocalUri } from '../protocol/local-uris.ts';
 import { remoteContext, type FederatingServices } from '../server/services.ts';
 import { ignoreFetchFailure } from '../tasks/task.ts';

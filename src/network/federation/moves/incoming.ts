@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { findActorById } from '../actors/queries.ts';
 import { refreshActor } from '../actors/resolve.ts';
-import type { ActivityHandler } from '../inbox/incoming.ts';
+import type { ActivityHandler } from '../actors/incoming.ts';
 import { hostOf, uriOf } from '../protocol/document.ts';
 import { FetchFailed } from '../protocol/fetch-failed.ts';
 import { enqueueTasks, ignoreFetchFailure, type Task } from '../tasks/task.ts';

@@ -2,7 +2,7 @@ import type { DomainEvent } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Context } from '../../model/context.ts';
-import type { PostId } from '../../model/post-id.ts';
+import { clockSkewMsMax, idTimestamp, type PostId } from '../../model/post-id.ts';
 import type { Document } from '../protocol/document.ts';
 import type { FederatingServices } from '../server/services.ts';
 
@@ -58,3 +58,6 @@ export interface Written {
 
 /** Queues tasks for an event. The collector calls it like `Publisher.collect`. */
 export type Reaction = (logged: Logged, services: FederatingServices) => Promise<void> | undefined;
+
+/** The id of an imported or remote post carries an older time than its commit. */
+export const isWrittenHere = (id: string, committedAt: number): boolean => committedAt - idTimestamp(id as PostId) < clockSkewMsMax;

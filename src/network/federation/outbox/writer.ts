@@ -4,7 +4,7 @@ import { live } from '../../model/live-schema.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { shortHash } from '../actors/commands.ts';
-import { withContext } from '../documents/context.ts';
+import { withContext } from '../vocabulary/context.ts';
 import { activityUri, actorUri, serverActorUri } from '../protocol/local-uris.ts';
 import { contextFor, type FederatingServices } from '../server/services.ts';
 import type { Publisher, Written } from './publisher.ts';

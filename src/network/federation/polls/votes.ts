@@ -1,5 +1,5 @@
 import { receiveChoice } from '../../content/polls/service.ts';
-import type { ActivityHandler } from '../inbox/incoming.ts';
+import type { ActivityHandler } from '../actors/incoming.ts';
 import { findObject } from '../objects/queries.ts';
 import { documentOf, hasType, stringOf, uriOf } from '../protocol/document.ts';
 import { isLocalUri } from '../protocol/local-uris.ts';

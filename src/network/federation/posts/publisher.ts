@@ -1,10 +1,10 @@
 import type { UserId } from '../../../events/ids.ts';
 import { newlyMentioned } from '../../content/edits/events.ts';
 import { addresseesOf } from '../../feeds/timelines/subscriptions/delivery-event.ts';
-import { clockSkewMsMax, idTimestamp, type PostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/post-id.ts';
 import { wrap } from '../documents/content.ts';
 import { writePost } from '../documents/post.ts';
-import type { Outgoing, Publisher } from '../outbox/publisher.ts';
+import { isWrittenHere, type Outgoing, type Publisher } from '../outbox/publisher.ts';
 import { publicCollection } from '../protocol/document.ts';
 import { objectUri } from '../protocol/local-uris.ts';
 import { readAudience } from '../vocabulary/audience.ts';
@@ -67,6 +67,3 @@ async function predatesFederation(services: FederatingServices, { id, createdAt,
   const since = Math.max(services.federation.firstCommit, checkpoint?.quietUntil ?? 0, membersOnly.commit);
   return history !== undefined || !isWrittenHere(id, createdAt) || position.commit <= since;
 }
-
-/** The id of an imported or remote post carries an older time than its commit. */
-export const isWrittenHere = (id: string, committedAt: number): boolean => committedAt - idTimestamp(id as PostId) < clockSkewMsMax;

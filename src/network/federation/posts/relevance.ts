@@ -8,7 +8,7 @@ import { isLocalUri } from '../protocol/local-uris.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { sharedLookup } from '../server/shared-lookup.ts';
 import type { Note } from '../vocabulary/note.ts';
-import { findLocalAddressees } from './mentions.ts';
+import { findLocalAddressees } from '../actors/mentions.ts';
 
 const followersIn = (table: string): string =>
   `select from ${live}.${table} where followee = asked.author::uuid and followed_at <= asked.until::bigint`;

@@ -16,11 +16,11 @@ import { haveSameOrigin } from '../protocol/document.ts';
 import { isLocalUri } from '../protocol/local-uris.ts';
 import { remoteContext, type FederatingServices } from '../server/services.ts';
 import type { Note } from '../vocabulary/note.ts';
-import { findLocalAddressees, findMentions } from './mentions.ts';
+import { findLocalAddressees, findMentions } from '../actors/mentions.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { hasExpired } from '../expiry/queries.ts';
-import { updateRemotePoll } from '../polls/incoming.ts';
-import { linkQuote, updateQuotePolicy } from '../quotes/link.ts';
+import { updateRemotePoll } from './poll.ts';
+import { linkQuote, updateQuotePolicy } from './quote.ts';
 
 /** `delivered` posts are new in timelines and notify their addressees. `fetched` ones appear only in threads, profiles and search. */
 export type Arrival = 'delivered' | 'fetched';

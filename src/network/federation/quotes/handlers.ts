@@ -2,7 +2,7 @@ import { revokeQuote } from '../../content/quotes/service.ts';
 import { parsePostId, type PostId } from '../../model/post-id.ts';
 import type { RemoteActor } from '../actors/actor.ts';
 import { createBudget, fetchReferences } from '../fetches/fetch-post.ts';
-import type { ActivityHandler } from '../inbox/incoming.ts';
+import type { ActivityHandler } from '../actors/incoming.ts';
 import { isRetracted } from '../ledger/queries.ts';
 import { identify } from '../ledger/reversible.ts';
 import { findObject } from '../objects/queries.ts';
@@ -14,7 +14,7 @@ import { isLocalUri, parseObjectUri } from '../protocol/local-uris.ts';
 import { remoteContext, type FederatingServices } from '../server/services.ts';
 import { ignoreFetchFailure } from '../tasks/task.ts';
 import { isPost, readNote, type Note } from '../vocabulary/note.ts';
-import { findQuoteRow } from './documents.ts';
+import { findQuoteRow } from '../documents/quote.ts';
 import { quotePublisher, requestSuffix } from './publisher.ts';
 
 /** Stores the quoting post, which applies the quote policy, and answers with the result. */

@@ -2,11 +2,11 @@ import type { PostId } from '../../model/post-id.ts';
 import { findAuthor } from '../../moderation/administration/queries.ts';
 import { audienceOf, writePost } from '../documents/post.ts';
 import { enqueueActivities } from '../outbox/enqueue.ts';
-import type { Publisher, Reaction } from '../outbox/publisher.ts';
-import { isWrittenHere, postPublisher, postRefresh } from '../posts/publisher.ts';
+import { isWrittenHere, type Publisher, type Reaction } from '../outbox/publisher.ts';
+import { postPublisher, postRefresh } from '../posts/publisher.ts';
 import type { Document } from '../protocol/document.ts';
 import { objectUri } from '../protocol/local-uris.ts';
-import { authorizationUri } from './documents.ts';
+import { authorizationUri } from '../documents/quote.ts';
 
 type QuoteJob =
   | { readonly type: 'request' | 'revoke'; readonly postId: PostId }

@@ -3,7 +3,7 @@ import { likePost, repost, undoRepost, unlikePost } from '../../content/reaction
 import { likeMessage, unlikeMessage } from '../../messaging/direct-messages/service/write.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostId } from '../../model/post-id.ts';
-import type { ActivityHandler } from '../inbox/incoming.ts';
+import type { ActivityHandler } from '../actors/incoming.ts';
 import { identify, perform, type Reversible, type Performed } from '../ledger/reversible.ts';
 import { findObject } from '../objects/queries.ts';
 import { recordReach } from '../outbox/enqueue.ts';

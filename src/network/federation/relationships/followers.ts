@@ -3,7 +3,7 @@ import { followUser, unfollowUser } from '../../graph/follows/service.ts';
 import { live } from '../../model/live-schema.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { findActorById } from '../actors/queries.ts';
-import type { ActivityHandler } from '../inbox/incoming.ts';
+import type { ActivityHandler } from '../actors/incoming.ts';
 import { findActivityUri, isRetracted } from '../ledger/queries.ts';
 import { identify, perform, type Reversible } from '../ledger/reversible.ts';
 import { enqueueActivities } from '../outbox/enqueue.ts';

@@ -3,7 +3,7 @@ import { acceptFollower, removeFollower } from '../../graph/follow-requests/serv
 import { live } from '../../model/live-schema.ts';
 import { findActorById } from '../actors/queries.ts';
 import { fetchProfile } from '../fetches/backfill.ts';
-import type { ActivityHandler } from '../inbox/incoming.ts';
+import type { ActivityHandler } from '../actors/incoming.ts';
 import { relationChange, relationPublisher } from '../ledger/publisher.ts';
 import { isAbout, isRetracted, retractAll } from '../ledger/queries.ts';
 import { enqueueActivities } from '../outbox/enqueue.ts';

@@ -1,6 +1,6 @@
 import { limits } from '../../../config/limits.ts';
 import { reportItems } from '../../moderation/reports/service/file.ts';
-import type { ActivityHandler } from '../inbox/incoming.ts';
+import type { ActivityHandler } from '../actors/incoming.ts';
 import { markApplied, recordActivity } from '../ledger/queries.ts';
 import { identify } from '../ledger/reversible.ts';
 import { findObject } from '../objects/queries.ts';

@@ -3,11 +3,11 @@ import type { Handle } from '../../../platform/handle.ts';
 import { normalizeAddress } from '../../../text/addresses.ts';
 import type { ProfileChanged } from '../../identity/accounts/events.ts';
 import type { ProfileField } from '../../model/user-row.ts';
-import type { ActorDetails } from '../actors/events.ts';
+import type { ActorDetails } from './events.ts';
 import { documentOf, documentsOf, hasType, haveSameOrigin, hostOf, uriOf, urisOf, type Document } from '../protocol/document.ts';
 import { readKeys } from '../protocol/keys.ts';
-import { readEmojis, readImage } from './images.ts';
-import { cleanLine, readHtml, readPageUrl, readTime } from './text.ts';
+import { readEmojis, readImage } from '../vocabulary/images.ts';
+import { cleanLine, readHtml, readPageUrl, readTime } from '../vocabulary/text.ts';
 
 export interface ActorDocument {
   /** `name@host` on the actor's own host. */

@@ -1,10 +1,10 @@
 import { findActor } from '../actors/queries.ts';
-import { ActivityRefused, type ActivityHandler, type Incoming } from '../inbox/incoming.ts';
+import { ActivityRefused, type ActivityHandler, type Incoming } from '../actors/incoming.ts';
 import { recordRetraction } from '../ledger/queries.ts';
 import { documentOf, hasType, uriOf, haveSameOrigin, hostOf, urisOf } from '../protocol/document.ts';
 import { isPost, readNote } from '../vocabulary/note.ts';
-import { concernsUs, isUpdateWanted } from './relevance.ts';
-import { deleteObject, storeNote } from './store.ts';
+import { concernsUs, isUpdateWanted } from '../posts/relevance.ts';
+import { deleteObject, storeNote } from '../posts/store.ts';
 import { findMissingReferences } from '../fetches/fetch-post.ts';
 import { completeNoteTask, syncPosts } from '../fetches/tasks.ts';
 import { enqueueTasks } from '../tasks/task.ts';

@@ -1,5 +1,5 @@
 import type { UserRow } from '../../model/user-row.ts';
-import { findActor } from '../actors/queries.ts';
+import { findActor } from './queries.ts';
 import { isLocalUri } from '../protocol/local-uris.ts';
 import { findFederatedUserByUri } from '../server/local-users.ts';
 import type { FederatingServices } from '../server/services.ts';

@@ -7,7 +7,7 @@ import { hasChosen } from '../../identity/privacy/table.ts';
 import type { MessageId } from '../../messaging/direct-messages/events.ts';
 import { findMessage, type MessageRow } from '../../messaging/direct-messages/queries/messages.ts';
 import { live } from '../../model/live-schema.ts';
-import { writeContent } from '../documents/content.ts';
+import { writeContent } from './content.ts';
 import { findObjectUri } from '../objects/queries.ts';
 import type { Document } from '../protocol/document.ts';
 import { objectUri } from '../protocol/local-uris.ts';

@@ -1,5 +1,5 @@
 import type { CommandId } from '../../../events/ids.ts';
-import type { RemoteActor } from '../actors/actor.ts';
+import type { RemoteActor } from './actor.ts';
 import type { Document } from '../protocol/document.ts';
 import type { FederatingServices } from '../server/services.ts';
 
