@@ -2,6 +2,9 @@ import { hash } from 'node:crypto';
 import type { DomainEvent, UserEvent } from '../events/event-types.ts';
 import type { RegisteredAs } from '../platform/registered.ts';
 import type { UserId } from '../events/ids.ts';
+import { createParser, type Fields, type Typed } from '../events/fields.ts';
+
+export { isStorable, parseString, storableText } from '../events/fields.ts';
 
 // The decider holds the business rules of the write side. It consists of two deterministic functions that do no I/O:
 //
@@ -9,7 +12,7 @@ import type { UserId } from '../events/ids.ts';
 //   evolve(state, event)    applies an event to the state that later decisions depend on
 //
 // The engine has no rules of its own. An application supplies them as a list of concerns, each with its own commands, state fields and
-// event handlers, and `createDecider` combines them. To add a command, add a `CommandDefinition` to a concern.
+// event handlers, and `createDecider` combines them. To add a command, list the result of `defineCommand` in a concern.
 
 /**
  * A request to change the state of a user. `RegisteredAs` yields the type that the application has registered under this key, so the engine
@@ -142,6 +145,48 @@ export interface CommandDefinition<Handled extends { readonly type: string }, St
   ownerOf?(command: Handled, namespace: string): UserId;
 }
 
+/** What `defineCommand` needs to know besides the type and the fields. */
+interface CommandDeclaration<Handled extends { readonly type: string }> extends Omit<
+  CommandDefinition<Handled, never, never>,
+  'type' | 'parse' | 'fingerprintFields' | 'conflictKey' | 'decide'
+> {
+  /** A condition that involves several fields. A command that fails it is malformed. */
+  isValid?(command: Handled): boolean;
+  /** The names of the fields that express the user's intent, or a function that returns their values. See `fingerprintFields`. */
+  readonly fingerprint: readonly Exclude<keyof Handled, 'type'>[] | ((command: Handled) => readonly unknown[]);
+  /** See `CommandDefinition.conflictKey`. Without it, the command conflicts with every other one, which is always safe. */
+  readonly conflictKey?: (command: Handled) => string | undefined;
+}
+
+/**
+ * Defines a command whose type and parser follow from its fields. Annotate the second parameter of `decide` with the state that it needs.
+ * A command whose fields cannot be parsed one by one is written as a `CommandDefinition` instead.
+ */
+export function defineCommand<const Type extends string, Declared extends Fields, State, Reason extends string = never>(
+  type: Type,
+  declaration: NoInfer<CommandDeclaration<Typed<Type, Declared>>> & {
+    readonly fields: Declared;
+    readonly decide: (command: NoInfer<Typed<Type, Declared>>, state: State) => Decision<Reason>;
+  },
+): NoInfer<CommandDefinition<Typed<Type, Declared>, State, Reason>> {
+  type Handled = Typed<Type, Declared>;
+  const { fields, isValid, fingerprint, conflictKey = () => undefined, ...rest } = declaration;
+  const parseFields = createParser(type, fields);
+  return {
+    ...rest,
+    type,
+    parse(body) {
+      const command = parseFields(body);
+      return command && (isValid?.(command) ?? true) ? command : undefined;
+    },
+    fingerprintFields: typeof fingerprint === 'function' ? fingerprint : (command) => fingerprint.map((name) => command[name]),
+    conflictKey,
+  } as CommandDefinition<Handled, State, Reason>;
+}
+
+/** The command that a definition handles. */
+export type CommandOf<Definition extends { parse(body: never): unknown }> = NonNullable<ReturnType<Definition['parse']>>;
+
 /** Handlers that apply events to the state, by event type. An event that no decision depends on needs no handler. */
 export type EventHandlers<State> = {
   readonly [Type in UserEvent['type']]?: (state: State, event: Extract<UserEvent, { readonly type: Type }>) => void;
@@ -161,22 +206,4 @@ export function reject<Reason extends string>(rejection: Reason): Decision<Reaso
 export function fingerprintOf(command: Command, decider: Decider): string {
   const fingerprintFields = [command.type, ...definitionOf(command, decider).fingerprintFields(command)];
   return hash('sha256', JSON.stringify(fingerprintFields), 'base64url').slice(0, 11);
-}
-
-// Helpers for validating command fields that come from another node or from a user.
-
-/** PostgreSQL cannot store NUL, and UTF-8 cannot encode lone surrogates. An event that contained either would stop every projection. */
-const unstorable = /[\0\p{Surrogate}]/u;
-
-/** Returns whether user input can be stored. Check this before sending a command, because actors treat unstorable text as malformed. */
-export function isStorable(text: string): boolean {
-  return !unstorable.test(text);
-}
-
-export function storableText(text: string): string | undefined {
-  return isStorable(text) ? text : undefined;
-}
-
-export function parseString<T>(value: unknown, parse: (text: string) => T | undefined): T | undefined {
-  return typeof value === 'string' ? parse(value) : undefined;
 }

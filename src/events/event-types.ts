@@ -1,6 +1,9 @@
-import type { RunId } from './ids.ts';
+import { createCodec, field, isId, type Fields, type Typed } from './fields.ts';
+import { parseRunId } from './ids.ts';
 import type { RegisteredAs } from '../platform/registered.ts';
-import type { Redaction } from './redaction-rules.ts';
+import type { FieldOf, Redaction } from './redaction-rules.ts';
+
+export { isId, isText } from './fields.ts';
 
 /** An event in a user's stream. Its subject is the user who owns the stream. */
 export type UserEvent = RegisteredAs<'event', never> | CommandNoted | EventErased;
@@ -12,14 +15,19 @@ export type EventType = DomainEvent['type'];
 /** The definitions of all events that a log can contain: the application's events plus `engineEvents`. */
 export type EventTypes = { readonly [Type in EventType]: EventDefinition<Extract<DomainEvent, { type: Type }>, readonly unknown[]> };
 
-/** The union of the event types in a table of definitions. */
-export type EventOf<Table> = Table[keyof Table] extends { fromFields(...fields: never[]): infer Event } ? Event : never;
+/** The event with this name in a table of definitions. Without a name, it is the union of all of them. */
+export type EventOf<Table, Name extends keyof Table = keyof Table> = Table[Name] extends { fromFields(...fields: never[]): infer Event }
+  ? Event
+  : never;
+
+/** What the application requires each of its events to declare, in addition to how it is stored. */
+type EventTraits = RegisteredAs<'eventTraits', unknown>;
 
 /**
  * Defines how an event type is stored. In the log, an event is an array of its fields in a fixed order.
  * Events are stored forever. To change an event's shape, increment `version` and add an upcaster from the previous version.
  */
-export interface EventDefinition<Event extends { readonly type: string }, Fields extends readonly unknown[]> {
+export interface EventDefinition<Event extends { readonly type: string }, Stored extends readonly unknown[]> {
   readonly version: number;
   /**
    * The event generation that a node must support to read this version. For a new event or version, use the latest released generation
@@ -37,10 +45,10 @@ export interface EventDefinition<Event extends { readonly type: string }, Fields
    * If this is omitted, every event is written as the latest version.
    */
   oldest?(event: Event): { readonly version: number; readonly generation: number };
-  toFields(event: Event): Fields;
+  toFields(event: Event): Stored;
   /** A cheap check that the fields have the shape that `toFields` produces. Ids and handles were fully validated when they were created. */
   fits(fields: readonly unknown[]): boolean;
-  fromFields(fields: Fields): Event;
+  fromFields(fields: Stored): Event;
   /**
    * Functions that convert the fields of an older version to the next version, keyed by the older version. Document when and why each
    * version was superseded. Never remove an upcaster, because old logs and backups still need it.
@@ -48,25 +56,60 @@ export interface EventDefinition<Event extends { readonly type: string }, Fields
   readonly upcasters?: { readonly [version: number]: (fields: readonly unknown[]) => readonly unknown[] };
 }
 
-/** Returns the definition unchanged. It exists only for type checking. */
-export function defineEvent<Event extends { readonly type: string }, Fields extends readonly unknown[]>(
-  definition: EventDefinition<Event, Fields>,
-): EventDefinition<Event, Fields> {
-  return definition;
+/** An event type whose codec follows from its fields. */
+type EventDeclaration<Type extends string, Declared extends Fields> = {
+  /** The fields are stored in this order, so never reorder them. */
+  readonly fields: Declared;
+  /** Defaults to 1. */
+  readonly version?: number;
+} & NoInfer<Pick<EventDefinition<Typed<Type, Declared>, never>, 'generation' | 'redaction' | 'oldest' | 'upcasters'>>;
+
+type DeclaredEvent<Type extends string, Declared extends Fields> = EventDefinition<Typed<Type, Declared>, readonly unknown[]> & {
+  readonly fields: Declared;
+};
+
+/** Defines an event by its fields, from which its TypeScript type, its codec and the list of its personal fields follow. */
+export function defineEvent<const Type extends string, Declared extends Fields>(
+  type: Type,
+  declaration: EventDeclaration<Type, Declared> & EventTraits,
+): NoInfer<DeclaredEvent<Type, Declared>> & EventTraits;
+/** Defines an event with a handwritten codec, for a stored form that is not a plain list of its fields. */
+export function defineEvent<Event extends { readonly type: string }, Stored extends readonly unknown[]>(
+  definition: EventDefinition<Event, Stored>,
+): EventDefinition<Event, Stored>;
+export function defineEvent(typeOrDefinition: string | object, declaration?: EventDeclaration<string, Fields>): object {
+  return typeof typeOrDefinition === 'string' ? withCodec(typeOrDefinition, declaration!) : typeOrDefinition;
 }
 
-export function isText(value: unknown): boolean {
-  return typeof value === 'string';
+function withCodec<const Type extends string, Declared extends Fields>(
+  type: Type,
+  declaration: EventDeclaration<Type, Declared>,
+): NoInfer<DeclaredEvent<Type, Declared>> {
+  const { fields, version = 1 } = declaration;
+  const personal = Object.keys(fields).filter((name) => fields[name]!.rules.isPersonal) as FieldOf<Typed<Type, Declared>>[];
+  return { ...declaration, version, personal, ...createCodec(type, fields) };
 }
 
-export function isId(value: unknown): boolean {
-  return typeof value === 'string' && value !== '';
-}
+/** The events that the engine itself writes. */
+export const engineEvents = {
+  /** Records a command that was accepted but changed nothing, so that a retry with the same id is still recognized. */
+  CommandNoted: withCodec('CommandNoted', { generation: 1, fields: {} }),
+  /** Takes the place of an erased event. Statistics count it as its former type, and other readers ignore it. */
+  EventErased: withCodec('EventErased', { generation: 5, fields: { erasedType: field.nonEmptyText } }),
+  RunStarted: withCodec('RunStarted', { generation: 1, fields: { runId: field.id(parseRunId), label: field.text } }),
+  /** `endedAt` is in milliseconds since the epoch. It is earlier than the commit time if an abandoned run was closed by a later start. */
+  RunEnded: withCodec('RunEnded', { generation: 1, fields: { runId: field.id(parseRunId), endedAt: field.finiteNumber } }),
+};
+
+export type CommandNoted = EventOf<typeof engineEvents, 'CommandNoted'>;
+export type EventErased = EventOf<typeof engineEvents, 'EventErased'>;
+export type RunStarted = EventOf<typeof engineEvents, 'RunStarted'>;
+export type RunEnded = EventOf<typeof engineEvents, 'RunEnded'>;
 
 /** Defines an event whose only field is an id. */
 export function defineIdEvent<Event extends { readonly type: string }>(
   type: Event['type'],
-  field: Exclude<keyof Event, 'type'> & string,
+  name: FieldOf<Event> & string,
   generation: number,
   redaction?: Redaction<Event>,
 ): EventDefinition<Event, [string]> {
@@ -75,49 +118,15 @@ export function defineIdEvent<Event extends { readonly type: string }>(
     generation,
     personal: [],
     redaction,
-    toFields: (event) => [event[field] as string],
+    toFields: (event) => [event[name] as string],
     fits: isOneId,
-    fromFields: ([id]) => ({ type, [field]: id }) as unknown as Event,
+    fromFields: ([id]) => ({ type, [name]: id }) as unknown as Event,
   };
 }
 
 export function isOneId(fields: readonly unknown[]): boolean {
   return fields.length === 1 && isId(fields[0]);
 }
-
-export type RunStarted = { readonly type: 'RunStarted'; readonly runId: RunId; readonly label: string };
-/** `endedAt` is in milliseconds since the epoch. It is earlier than the commit time if an abandoned run was closed by a later start. */
-export type RunEnded = { readonly type: 'RunEnded'; readonly runId: RunId; readonly endedAt: number };
-
-/** The events that the engine itself writes. */
-export const engineEvents = {
-  CommandNoted: defineEmptyEvent<CommandNoted>('CommandNoted', 1),
-  EventErased: defineIdEvent<EventErased>('EventErased', 'erasedType', 5),
-
-  RunStarted: defineEvent<RunStarted, [RunId, string]>({
-    version: 1,
-    generation: 1,
-    personal: [],
-    toFields: (event) => [event.runId, event.label],
-    fits: ([runId, label, ...rest]) => isId(runId) && isText(label) && rest.length === 0,
-    fromFields: ([runId, label]) => ({ type: 'RunStarted', runId, label }),
-  }),
-
-  RunEnded: defineEvent<RunEnded, [RunId, number]>({
-    version: 1,
-    generation: 1,
-    personal: [],
-    toFields: (event) => [event.runId, event.endedAt],
-    fits: ([runId, endedAt, ...rest]) => isId(runId) && Number.isFinite(endedAt) && rest.length === 0,
-    fromFields: ([runId, endedAt]) => ({ type: 'RunEnded', runId, endedAt }),
-  }),
-};
-
-/** Records a command that was accepted but changed nothing, so that a retry with the same id is still recognized. */
-export type CommandNoted = { readonly type: 'CommandNoted' };
-
-/** Takes the place of an erased event. Statistics count it as its former type, and other readers ignore it. */
-export type EventErased = { readonly type: 'EventErased'; readonly erasedType: string };
 
 /** Defines an event without fields. */
 export function defineEmptyEvent<Event extends { readonly type: string }>(

@@ -3,6 +3,7 @@ import type { Api, Resolvers } from '../../gateway/graphql/schema.ts';
 import type { StateTableSql } from '../../projections/migrate.ts';
 import type { AfterBatchHook } from '../../projections/tables/create-projection.ts';
 import type { NetworkServices } from './context.ts';
+import type { EventEffects } from './event-effects.ts';
 import type { Exporter } from './export/exporter.ts';
 import type { PublicEvent } from './public-event.ts';
 import type { RowMigration } from './row-migration/row-migration.ts';
@@ -49,6 +50,7 @@ export interface CreatedIds {}
 declare module '../../platform/registered.ts' {
   interface Registered {
     event: EventsOf<Declared<'events'>>;
+    eventTraits: EventEffects;
     command: NonNullable<ReturnType<DeclaredConcern['commands'][number]['parse']>>;
     rejection: DeclaredConcern['rejections'][number];
     replyFields: CreatedIds;

@@ -33,7 +33,10 @@ export async function describeFormats(): Promise<Formats> {
   const sampleExtension = layOutTables({ sample: { from: 'posts', columns: { value: 'text' }, map: () => ({}) } });
   return {
     events: byName(
-      Object.entries(eventTypes).map(([name, { version, generation }]) => [name, { version, generation, fields: fields.events[name]! }]),
+      Object.entries(eventTypes).map(([name, definition]) => [
+        name,
+        { version: definition.version, generation: definition.generation, fields: byIndex(fields.events[name]!, definition) },
+      ]),
     ),
     commands: byName(Object.entries(decider.formats).map(([name, format]) => [name, { format, fields: fields.commands[name]! }])),
     readModels: byName([
@@ -45,6 +48,13 @@ export async function describeFormats(): Promise<Formats> {
     ]),
     ...(await describeMigrations()),
   };
+}
+
+/** Replaces the name of each declared field with its index in the stored array. A handwritten codec already has indexes. */
+function byIndex(paths: string[], definition: object): string[] {
+  if (!('fields' in definition)) return paths;
+  const names = Object.keys(definition.fields as object);
+  return paths.map((path) => path.replace(/^\w+/, (name) => `[${names.indexOf(name)}]`)).toSorted();
 }
 
 function describeTables(tables: readonly TableSql[]): Record<string, string> {

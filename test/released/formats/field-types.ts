@@ -3,7 +3,7 @@ import { API, SymbolFlags, TypeFlags, type Checker, type Type, type TypeReferenc
 
 /**
  * Lists the fields of each event and command, by name. A field is a path and the values that it can have, such as
- * `details?.poll?.options[]: string`. The paths of an event begin with an index, because events are stored as arrays.
+ * `details?.poll?.options[]: string`. The paths of an event with a handwritten codec begin with an index in its stored array.
  *
  * Only the types know these fields, so this asks the compiler. Names of types, the order of properties and `readonly` do not matter.
  */

@@ -1,10 +1,8 @@
-import type { PostId } from '../../model/post-id.ts';
-import { defineIdEvent } from '../../../events/event-types.ts';
-
-export type PostPinned = { readonly type: 'PostPinned'; readonly postId: PostId };
-export type PostUnpinned = { readonly type: 'PostUnpinned'; readonly postId: PostId };
+import { defineEvent } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
+import { parsePostId } from '../../model/post-id.ts';
 
 export const pinEvents = {
-  PostPinned: defineIdEvent<PostPinned>('PostPinned', 'postId', 4),
-  PostUnpinned: defineIdEvent<PostUnpinned>('PostUnpinned', 'postId', 4),
+  PostPinned: defineEvent('PostPinned', { generation: 4, fields: { postId: field.id(parsePostId) }, affects: [] }),
+  PostUnpinned: defineEvent('PostUnpinned', { generation: 4, fields: { postId: field.id(parsePostId) }, affects: [] }),
 };

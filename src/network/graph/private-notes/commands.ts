@@ -1,45 +1,28 @@
-import {
-  accept,
-  parseString,
-  reject,
-  storableText,
-  type ActorState,
-  type EventHandlers,
-  type CommandDefinition,
-} from '../../../actors/decider.ts';
+import { accept, defineCommand, reject, type ActorState, type EventHandlers } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
-import { parseUserId, type UserId } from '../../../events/ids.ts';
+import { field } from '../../../events/fields.ts';
 
 interface PrivateNotesState {
   /** The users that have a note. This includes deleted ones, because an actor sees only its own user's events. */
   notedUsers: IdSet | undefined;
 }
 
-/** An empty `text` clears the note. */
-type SetPrivateNote = { readonly type: 'SetPrivateNote'; readonly otherId: UserId; readonly text: string };
-
 const rejections = ['cannot-note-self', 'too-many-private-notes'] as const;
 
-const setPrivateNote: CommandDefinition<SetPrivateNote, PrivateNotesState & ActorState, (typeof rejections)[number]> = {
-  type: 'SetPrivateNote',
+/** An empty `text` clears the note. */
+const setPrivateNote = defineCommand('SetPrivateNote', {
   format: 7,
-  parse(body) {
-    const otherId = parseString(body['otherId'], parseUserId);
-    const text = parseString(body['text'], storableText);
-    return otherId && text !== undefined ? { type: 'SetPrivateNote', otherId, text } : undefined;
-  },
-  fingerprintFields: ({ otherId, text }) => [otherId, text],
-  // All of a user's notes share one limit.
-  conflictKey: () => undefined,
-  decide({ otherId, text }, { userId, notedUsers }) {
+  fields: { otherId: field.userId, text: field.text },
+  fingerprint: ['otherId', 'text'],
+  decide({ otherId, text }, { userId, notedUsers }: PrivateNotesState & ActorState) {
     if (otherId === userId) return reject('cannot-note-self');
     const exists = notedUsers?.has(otherId);
     if (text === '') return exists ? accept({ type: 'PrivateNoteCleared', otherId }) : accept();
     if (!exists && (notedUsers?.size ?? 0) >= limits.privateNotesMax) return reject('too-many-private-notes');
     return accept({ type: 'PrivateNoteSaved', otherId, text });
   },
-};
+});
 
 const initial: PrivateNotesState = { notedUsers: undefined };
 

@@ -1,25 +1,25 @@
-import { defineEvent, defineIdEvent, isId, isText } from '../../../events/event-types.ts';
+import { defineEvent } from '../../../events/event-types.ts';
+import { field } from '../../../events/fields.ts';
 import { type UserId, userStreamOf } from '../../../events/ids.ts';
-
-/** Replaces any earlier note about the same user. */
-export type PrivateNoteSaved = { readonly type: 'PrivateNoteSaved'; readonly otherId: UserId; readonly text: string };
-export type PrivateNoteCleared = { readonly type: 'PrivateNoteCleared'; readonly otherId: UserId };
 
 const noteKey = ({ otherId }: { readonly otherId: UserId }) => `note ${otherId}`;
 
 export const privateNoteEvents = {
-  PrivateNoteSaved: defineEvent<PrivateNoteSaved, [UserId, string]>({
-    version: 1,
+  /** Replaces any earlier note about the same user. */
+  PrivateNoteSaved: defineEvent('PrivateNoteSaved', {
     generation: 5,
-    personal: ['text'],
+    fields: { otherId: field.userId, text: field.text.personal() },
+    affects: ['cache'],
     redaction: {
       ends: noteKey,
       rules: [{ fields: ['text'], until: (note) => [noteKey(note), { stream: userStreamOf(note.otherId) }] }],
       placeholder: true,
     },
-    toFields: ({ otherId, text }) => [otherId, text],
-    fits: (fields) => fields.length === 2 && isId(fields[0]) && isText(fields[1]),
-    fromFields: ([otherId, text]) => ({ type: 'PrivateNoteSaved', otherId, text }),
   }),
-  PrivateNoteCleared: defineIdEvent<PrivateNoteCleared>('PrivateNoteCleared', 'otherId', 5, { ends: noteKey, placeholder: true }),
+  PrivateNoteCleared: defineEvent('PrivateNoteCleared', {
+    generation: 5,
+    fields: { otherId: field.userId },
+    affects: ['cache'],
+    redaction: { ends: noteKey, placeholder: true },
+  }),
 };
