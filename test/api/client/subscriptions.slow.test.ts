@@ -3,6 +3,7 @@ import { bufferedEventsMax, pingIntervalMs } from '../../../client/src/limits.ts
 import type { Subscription } from '../../../client/src/types.ts';
 import { parseLogId } from '../../../src/events/ids.ts';
 import { formatPosition, parsePosition } from '../../../src/events/position.ts';
+import { eventually } from '../../support/wait-for.ts';
 import { openClient, post, useSystem } from './fixture.ts';
 
 const setUp = useSystem({ rates: 'off' });
@@ -40,6 +41,30 @@ test('resumes a tracker before and after its first match', async () => {
     await proxy.withoutSockets(() => post(client, text));
     expect(await take(matches, 1)).toEqual([text]);
   }
+});
+
+test("continues a tracker from a page's position or cursor, and from its first match for a position of the log", async () => {
+  const { client } = await setUp();
+  const { launchTracker } = await client.request('mutation { launchTracker(input: { track: "wren" }) { tracker { id } } }');
+  const page = 'query ($id: ID!) { tracker(id: $id) { amount messages(first: 1) { pageInfo { position startCursor } } } }';
+  const read = async () => (await client.request(page, launchTracker.tracker)).tracker;
+  async function pageInfoWith(amount: number) {
+    await eventually(async () => (await read()).amount === amount, `${amount} matches are stored`);
+    return (await read()).messages.pageInfo;
+  }
+  const empty = await pageInfoWith(0);
+  await post(client, 'first wren');
+  const { position, startCursor } = await pageInfoWith(1);
+  await post(client, 'second wren');
+  await pageInfoWith(2);
+
+  const matches = `subscription ($id: ID!, $after: String, $since: Position) {
+    trackedMessages(trackerId: $id, after: $after, since: $since) { node { text } } }`;
+  const from = (start: object) => client.subscribe(matches, { ...launchTracker.tracker, ...start });
+  expect(await take(from({ since: position }), 1)).toEqual(['second wren']);
+  expect(await take(from({ after: startCursor }), 1)).toEqual(['second wren']);
+  expect(await take(from({ since: empty.position }), 2)).toEqual(['first wren', 'second wren']);
+  expect(await take(from({ since: client.position }), 2)).toEqual(['first wren', 'second wren']);
 });
 
 test('calls onReset for a position of a restored log, and throws without it', async () => {

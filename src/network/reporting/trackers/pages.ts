@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import type { LogId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import type { PageRange } from '../../../projections/pages.ts';
@@ -9,6 +10,14 @@ import { Edge, type Connection } from '../../../gateway/connections.ts';
 
 export function rowPosition(number: string, logId: LogId): Position {
   return { logId, commit: Number(number), index: 0 };
+}
+
+/**
+ * A log position cannot say which messages a tracker had stored, because the tracker lags behind the log or reads another source. A page of
+ * messages therefore reports a position in the tracker's own sequence, which has this id in place of the log's. A restore changes both.
+ */
+export function sequenceIdOf(tracker: string, logId: LogId): LogId {
+  return hash('sha256', `${logId} ${tracker}`).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5') as LogId;
 }
 
 export function numberRange({ take, count, after, before }: PageRange, more = 1): NumberRange {
@@ -29,12 +38,13 @@ export function toRowConnection<Row extends TrackerRow | TrackedMessage>(
   rows: readonly Row[],
   range: PageRange,
   kind: CursorKind,
+  logId: LogId,
   position: Position,
 ): Connection<Row> {
   const { take, count, after, before } = range;
   const hasMore = rows.length > count;
   const page = take === 'first' ? rows.slice(0, count) : rows.slice(-count || rows.length);
-  const edges = page.map((row) => rowEdge(kind, row, position.logId));
+  const edges = page.map((row) => rowEdge(kind, row, logId));
   const pageInfo = {
     hasNextPage: take === 'first' ? hasMore : before !== undefined,
     hasPreviousPage: take === 'last' ? hasMore : after !== undefined,

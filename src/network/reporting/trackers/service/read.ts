@@ -1,3 +1,4 @@
+import type { LogId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { TrackedMessage, TrackerRow } from '../store.ts';
 import type { Context } from '../../../model/context.ts';
@@ -7,7 +8,7 @@ import { badUserInput } from '../../../../gateway/errors.ts';
 import { Loaders } from '../../../model/loaders.ts';
 import { waitForAtLeast, type AtLeast } from '../../../model/read-your-writes.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
-import { toRowConnection, numberRange, rowEdge, rowPosition } from '../pages.ts';
+import { toRowConnection, numberRange, rowEdge, rowPosition, sequenceIdOf } from '../pages.ts';
 import { readVisible, visibleTo } from '../visible.ts';
 import { streamTrackedMessages, type TrackedMessageItem } from '../stream.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
@@ -18,7 +19,7 @@ export async function listTrackers(context: Context, args: PageArguments & AtLea
   const range = pageRange(args, 'trackers', services.logId);
   await waitForAtLeast(context, ['network'], args.atLeast);
   const rows = await services.trackers.list(viewerOf(context), numberRange(range));
-  return toRowConnection(rows, range, 'trackers', await positionNow(context));
+  return toRowConnection(rows, range, 'trackers', services.logId, await positionNow(context));
 }
 
 /** Users can only see their own trackers. */
@@ -38,10 +39,13 @@ export async function findTracked(context: Context, id: string): Promise<Tracker
 }
 
 export async function listTrackedMessages(context: Context, { id }: TrackerRow, args: PageArguments): Promise<Connection<TrackedMessage>> {
+  const { logId } = context.services;
   const kind = trackerCursorKind(id);
-  const range = pageRange(args, kind, context.services.logId);
-  const rows = await readVisible(context, id, numberRange(range));
-  return toRowConnection(rows, range, kind, await positionNow(context));
+  const range = pageRange(args, kind, logId);
+  const newest = await findNewestNumber(context, id);
+  // A message that is stored from here on belongs to a subscription that continues from this page.
+  const rows = await readVisible(context, id, { after: String(Number(newest) + 1), ...numberRange(range) });
+  return toRowConnection(rows, range, kind, logId, rowPosition(newest, sequenceIdOf(id, logId)));
 }
 
 export async function watchTracker(
@@ -54,9 +58,7 @@ export async function watchTracker(
   if (tracker === null) throw badUserInput('Tracker not found.');
   const kind = trackerCursorKind(tracker.id);
   const after = typeof args.after === 'string' ? String(parseCursor(kind, args.after, logId).commit) : undefined;
-  const newest = await store.messages(tracker.id, { take: 'first', count: 1 });
-  // A log position says nothing about messages from other networks, so resuming from one delivers them all.
-  const from = after ?? (args.since ? '0' : (newest[0]?.number ?? '0'));
+  const from = after ?? (args.since ? numberAt(args.since, sequenceIdOf(tracker.id, logId)) : await findNewestNumber(context, tracker.id));
   return streamTrackedMessages({
     store,
     tracker: tracker.id,
@@ -69,11 +71,21 @@ export async function watchTracker(
   });
 }
 
+async function findNewestNumber({ services }: Context, tracker: string): Promise<string> {
+  const [newest] = await services.trackers.messages(tracker, { take: 'first', count: 1 });
+  return newest?.number ?? '0';
+}
+
+/** Clients pass a position of the log to receive all stored messages, as the schema of 0.3.0 told them to. */
+function numberAt(since: Position, sequenceId: LogId): string {
+  return since.logId === sequenceId ? String(since.commit) : '0';
+}
+
 const trackerCursorKind = (tracker: string): CursorKind => `tracked/${tracker}`;
 
 const isUuid = (text: string): boolean => isTrackerId(text.toLowerCase());
 
-/** Tracked messages are not in the log, so results report its current end. */
+/** Trackers are read from state tables, which have no checkpoint, so results report the current end of the log. */
 export async function positionNow({ services }: Context): Promise<Position> {
   return (await services.logTail()) ?? startOfLog(services.logId);
 }
