@@ -72,7 +72,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     eventFeed: {} as EventFeed,
     imports: {} as NetworkServices['imports'],
     evidenceLog: log,
-    appointments: { load: async () => undefined },
+    settings: {} as NetworkServices['settings'],
     operators: new Operators([], log.namespace),
     sessions,
     images: {} as NetworkServices['images'],
@@ -84,10 +84,10 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     webPush: {} as NetworkServices['webPush'],
     readMarkers: createReadMarkers(database),
     trackers: {} as TrackerStore,
-    systemStreams: { ...node, ...readSide },
+    systemStreams: {} as NetworkServices['systemStreams'],
     trackerSources: () => undefined,
     passwords: createPasswords(),
-    cluster: { nodes: () => [], transport: 'local', eventLog: 'lmdb', projections: async () => [] },
+    cluster: { nodes: () => [], understands: () => true, transport: 'local', eventLog: 'lmdb', projections: async () => [] },
     attempts: createPostgresAttemptLimits({ database, clock, namespace: log.namespace }),
   };
   let connection: object | undefined;

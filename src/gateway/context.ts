@@ -69,11 +69,8 @@ export interface OperationHooks {
 /** This gateway's view of the cluster. */
 export interface ClusterView {
   nodes(): readonly Member[];
-  /**
-   * Whether every node can read events of this generation. Check it before you append, outside an actor, an event that is newer than
-   * `oldestSupported`, and otherwise fail with `error.upgradeRequired`.
-   */
-  understands?(generation: number): boolean;
+  /** Whether every node can read events of this generation. */
+  understands(generation: number): boolean;
   readonly transport: string;
   readonly eventLog: string;
   projections(): Promise<readonly ProjectionStatus[]>;

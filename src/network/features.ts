@@ -67,6 +67,7 @@ export { timelinesFeature } from './feeds/timelines/feature.ts';
 export { trendsFeature } from './feeds/trends/feature.ts';
 export { webPushFeature } from './feeds/web-push/feature.ts';
 
+export { federationFeature } from './federation/feature.ts';
 export { remoteActorsFeature } from './federation/actors/feature.ts';
 export { domainsFeature } from './federation/domains/feature.ts';
 export { remoteExpiryFeature } from './federation/expiry/feature.ts';

@@ -1,5 +1,6 @@
 import * as registered from './features.ts';
 import type { Declared, DeclaredConcern, FeatureParts } from './model/feature.ts';
+import type { LogConsumer } from './model/jobs/log-consumer.ts';
 
 export interface RegisteredFeature extends FeatureParts {
   readonly events?: Declared<'events'>;
@@ -11,3 +12,5 @@ export interface RegisteredFeature extends FeatureParts {
 export const features: readonly RegisteredFeature[] = Object.entries(registered)
   .toSorted(([a], [b]) => (a < b ? -1 : 1))
   .map(([, feature]) => feature);
+
+export const consumers: readonly LogConsumer[] = features.flatMap((feature) => feature.consumers ?? []);

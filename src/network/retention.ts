@@ -1,5 +1,4 @@
 import type { GatewayServices } from '../gateway/context.ts';
-import { repeat } from '../platform/repeat.ts';
 import { live } from './model/live-schema.ts';
 import { deleteIdleApps } from './identity/oauth/idle-apps.ts';
 import { deleteRecordedAddresses } from './identity/email/outbox.ts';
@@ -7,6 +6,7 @@ import { deleteRecordedInvitations } from './identity/registration/invitations/o
 import { mailsState } from './instance/mail/feature.ts';
 import { stateTables } from './state-tables.ts';
 import type { StateTable } from './model/state-table.ts';
+import type { PeriodicJob } from './model/jobs/job.ts';
 
 // Events do not update state tables, so this job deletes their expired rows and the rows of deleted accounts.
 
@@ -14,10 +14,9 @@ const selectDeletedUserIds = `select user_id from ${live}.absences where state <
 
 type Ports = Pick<GatewayServices, 'database' | 'clock' | 'logger' | 'metrics'>;
 
-/** Returns a function that stops the job. */
-export function startRetention(ports: Ports): () => Promise<void> {
+export function retentionJob(ports: Ports): PeriodicJob {
   const failure = 'could not delete expired data and data of deleted accounts; retrying every minute';
-  return repeat(ports, { firstMs: 1_000, intervalMs: 60_000, failure }, () => applyRetention(ports));
+  return { name: 'retention', sends: false, firstMs: 1_000, intervalMs: 60_000, failure, run: () => applyRetention(ports) };
 }
 
 export async function applyRetention(ports: Ports): Promise<void> {

@@ -1,10 +1,10 @@
-import { repeat } from '../platform/repeat.ts';
 import type { Queryable } from '../projections/postgres/database.ts';
 import type { NetworkServices } from './model/context.ts';
 import { freezeRows } from './model/row-migration/table.ts';
 import { migrateKeys } from './model/row-migration/migrate-keys.ts';
 import type { RowMigration } from './model/row-migration/row-migration.ts';
 import { features } from './registry.ts';
+import type { PeriodicJob } from './model/jobs/job.ts';
 
 // Runs the migrations of all features. `model/row-migration/row-migration.ts` describes how they work.
 
@@ -39,22 +39,31 @@ export async function rowMigrationWarnings(db: Queryable): Promise<string[]> {
   ];
 }
 
-/** Migrates in the background. Returns a function that stops it. */
-export function startRowMigrations(services: NetworkServices): () => Promise<void> {
+export function rowMigrationJob(services: NetworkServices): PeriodicJob {
   const failure = 'could not migrate settings from the database to the event log; retrying every few seconds';
-  return repeat(services, { firstMs: 0, intervalMs: retryMs, failure }, async (signal) => {
-    await freezeRows(services.database);
-    const pending = await pendingRowMigrations(services.database);
-    if (pending.length === 0) return services.clock.sleep(idleMs, signal).then(() => 0);
-    // After an upgrade, the read models are rebuilt first.
-    const tail = await services.logTail();
-    if (tail && !(await services.caughtUp.waitFor(['network'], tail, pollMs, true))) return pollMs;
-    const failures: unknown[] = [];
-    for (const migration of migrations) failures.push(...(await migrateAll(services, migration, signal)));
-    if (failures.length > 0) throw failures[0];
-    if (!signal.aborted) services.logger.info({ settings: pending }, 'migrated settings from the database to the event log');
-    return pollMs;
-  });
+  return {
+    name: 'migration of legacy rows',
+    sends: false,
+    firstMs: 0,
+    intervalMs: retryMs,
+    failure,
+    run: (signal) => migrate(services, signal),
+  };
+}
+
+/** Returns the milliseconds until the next round. */
+async function migrate(services: NetworkServices, signal: AbortSignal): Promise<number> {
+  await freezeRows(services.database);
+  const pending = await pendingRowMigrations(services.database);
+  if (pending.length === 0) return services.clock.sleep(idleMs, signal).then(() => 0);
+  // After an upgrade, the read models are rebuilt first.
+  const tail = await services.logTail();
+  if (tail && !(await services.caughtUp.waitFor(['network'], tail, pollMs, true))) return pollMs;
+  const failures: unknown[] = [];
+  for (const migration of migrations) failures.push(...(await migrateAll(services, migration, signal)));
+  if (failures.length > 0) throw failures[0];
+  if (!signal.aborted) services.logger.info({ settings: pending }, 'migrated settings from the database to the event log');
+  return pollMs;
 }
 
 /** Returns the failures instead of throwing them, so that one bad row cannot hold up the others. */

@@ -1,13 +1,18 @@
 import { isRevoked } from './identity/accounts/ended-sessions.ts';
-import { features } from './registry.ts';
+import { consumers, features } from './registry.ts';
 
 import type { StateTable } from './model/state-table.ts';
+import { checkpointTableOf } from './model/jobs/log-consumer.ts';
+import { isBy } from './model/recovery.ts';
+import { userStreamOf, type UserId } from '../events/ids.ts';
 
 export const sessionsState: StateTable = {
   name: 'starling.sessions',
   description: 'sessions and app authorizations',
   notInLogBecause: 'they are credentials that users renew by logging in',
   backup: 'all',
+  onRecovery: (row, { time, place, omitted }) =>
+    isBy(row['created_at'], time) && Number(row['place'] ?? 0) <= place && !omitted.loggedOut.has(userStreamOf(row['user_id'] as UserId)),
   onAccountDeletion: 'by-feature',
   owner: 'user_id',
   expiry: 'by-feature',
@@ -26,11 +31,14 @@ export const stateTables: readonly StateTable[] = [
       where: `window_start = ${Number.MAX_SAFE_INTEGER}`,
       description: 'only the row from which earlier versions read the registration mode',
     },
+    // The registration mode of earlier versions. An event in the log overrides it.
+    onRecovery: (row) => row['window_start'] === Number.MAX_SAFE_INTEGER,
     onAccountDeletion: 'keep',
     expiry: 'by-feature',
     onErasure: 'rewrite',
   },
   ...features.flatMap(({ state }) => state?.tables ?? []),
+  ...consumers.map(checkpointTableOf),
 ];
 
 /** The engine's bookkeeping. It describes one database, so it is never copied, and a new database recreates it. */

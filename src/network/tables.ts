@@ -5,11 +5,12 @@ import type { Projection } from '../projections/projection.ts';
 import { live, tablesVersion } from './model/live-schema.ts';
 import type { NonEmpty } from '../events/event-log.ts';
 import { statisticsProjection } from '../projections/statistics/projection.ts';
-import { features } from './registry.ts';
+import { consumers, features } from './registry.ts';
 import { inWriteOrder } from '../projections/tables/write-order.ts';
 import type { StateTableSql } from '../projections/migrate.ts';
 import { rowMigrationTable } from './model/row-migration/table.ts';
 import { searchProjection } from './feeds/search/projection.ts';
+import { checkpointMigrationOf } from './model/jobs/log-consumer.ts';
 
 const tables = inWriteOrder(features.flatMap((feature) => feature.tables ?? []));
 
@@ -33,4 +34,5 @@ export const stateMigrations: readonly StateTableSql[] = [
   stateOriginTable,
   rowMigrationTable,
   ...features.flatMap(({ state }) => state?.migrations ?? []),
+  ...consumers.map(checkpointMigrationOf),
 ];

@@ -8,22 +8,16 @@ import type { GatewayServices } from '../gateway/context.ts';
 import { noSiblings } from '../gateway/siblings.ts';
 import { subscribeActivity } from '../meters/activity-reports.ts';
 import { decider } from '../network/commands.ts';
-import { startPollExpiry } from '../network/content/polls/expiry.ts';
-import { Publisher } from '../network/content/scheduled-posts/publisher.ts';
 import { ThreadWatchers } from '../network/content/threads/watchers.ts';
 import type { LoadedExtension } from '../network/extension/module/load.ts';
 import { createPostRule } from '../network/extension/rule/post-rule.ts';
-import { registerRule } from '../network/extension/rule/register.ts';
-import { RequirementWatcher } from '../network/extension/rule/watcher.ts';
 import { openEventFeed } from '../network/event-feed.ts';
-import { startDigestSender } from '../network/feeds/email-digests/sender.ts';
 import { createReadMarkers } from '../network/feeds/notifications/read-markers.ts';
 import { SearchIndexReader } from '../network/feeds/search/index-reader.ts';
 import { PopularityCache } from '../network/feeds/search/popular.ts';
 import { createTimelineReads } from '../network/feeds/timelines/reads.ts';
 import { startTimelines } from '../network/feeds/timelines/start.ts';
 import { startWebPush } from '../network/feeds/web-push/web-push.ts';
-import { startMuteExpiry } from '../network/graph/filters/expiry.ts';
 import { MutedWords } from '../network/graph/filters/muted-words.ts';
 import { isRevoked } from '../network/identity/accounts/ended-sessions.ts';
 import { applyOperatorChanges } from '../network/identity/accounts/issuers.ts';
@@ -32,32 +26,24 @@ import { createProvider } from '../network/identity/oidc/provider.ts';
 import { noInternet, systemInternet } from '../platform/http/internet.ts';
 import { startLinkPreviews } from '../network/content/link-previews/worker.ts';
 import type { InternetFeature } from '../config/internet-access.ts';
-import { createRegistrationModeStore, startRegistrationSync } from '../network/identity/registration/mode-store.ts';
-import { startInvitationExpiry } from '../network/identity/registration/invitations/expiry.ts';
-import { AppointmentWatcher } from '../network/identity/roles/appointments.ts';
+import { createRegistrationModeStore } from '../network/identity/registration/mode-store.ts';
+import { appointments } from '../network/identity/roles/appointments.ts';
 import { createAbout } from '../network/instance/about/about.ts';
 import { startDependencyHealth } from '../network/instance/health/health.ts';
 import { startMail } from '../network/instance/mail/mail.ts';
 import { startImages } from '../network/instance/media/images.ts';
-import { startRebuildingUploads } from '../network/instance/media/rebuild-uploads.ts';
-import { startSweeper } from '../network/instance/media/sweeper.ts';
-import { MembersOnlyWatcher } from '../network/instance/members-only/watcher.ts';
 import { createOutboundGate } from '../network/instance/outbound/gate.ts';
 import { startRateLimiter } from '../network/instance/rate-limits/limiter.ts';
 import { MessageWatchers } from '../network/messaging/direct-messages/watchers.ts';
-import type { NetworkServices } from '../network/model/context.ts';
 import { Loaders } from '../network/model/loaders.ts';
 import { createOutboxRelay } from '../network/model/outbox-relay.ts';
 import { AnnouncementWatchers } from '../network/moderation/announcements/watchers.ts';
 import { AccountStatusWatchers } from '../network/moderation/account-status/watchers.ts';
-import { startMeasureExpiry } from '../network/moderation/decisions/expiry.ts';
 import { shareReads, createReadModel } from '../network/read-model.ts';
 import { Dashboard } from '../network/reporting/dashboard/dashboard.ts';
 import { startImportRunner } from '../network/reporting/import/runner.ts';
 import { createSources } from '../network/reporting/trackers/sources/sources.ts';
 import { createTrackerStore } from '../network/reporting/trackers/store.ts';
-import { startRowMigrations } from '../network/row-migrations.ts';
-import { projections } from '../network/tables.ts';
 import { readSiteKey } from '../platform/disk/site-key-file.ts';
 import { createSiteKey } from '../platform/site-key.ts';
 import type { ApiModule, GatewayPorts, StartedApi } from './application.ts';
@@ -66,6 +52,14 @@ import { actAs } from '../network/identity/external-users/service/sessions.ts';
 import { guardFields } from '../api/access/fields.ts';
 import { noteFederationOff } from '../network/federation/outbox/checkpoint.ts';
 import { startMediaProxy } from './start-media-proxy.ts';
+import { CurrentSettings } from '../network/model/current-settings.ts';
+import type { SystemCommit } from '../network/model/system-stream.ts';
+import { followedSettings, openSystemStreams } from '../network/system-streams.ts';
+import { describeMissingExtension, requirement } from '../network/extension/rule/requirement.ts';
+import { membersOnlyOf } from '../network/instance/members-only/setting.ts';
+import type { JobServices } from '../network/model/jobs/job.ts';
+import { startJobs } from './start-jobs.ts';
+import { loadGatewayJobs } from '../network/jobs.ts';
 
 /** The build output of the web client. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
@@ -91,7 +85,9 @@ async function start(
 ): Promise<StartedApi> {
   const { database, logId, metrics, sessions, throughput, siblings = noSiblings } = engineServices;
   const readModel = createReadModel(database, logId);
-  const about = createAbout(ports);
+  const settings = await followSettings(engineServices, ports, stack, extension);
+  const systemStreams = { ...openSystemStreams(ports, ports.cluster), onAppended: (commit: SystemCommit) => settings.publish(commit) };
+  const about = createAbout({ ...ports, settings });
   const siteKeyHex = await readSiteKey(config.siteKey);
   const siteKey = siteKeyHex === undefined ? undefined : createSiteKey(siteKeyHex, ports.random);
   const health = startDependencyHealth(ports);
@@ -102,11 +98,6 @@ async function start(
   stack.push('rates', () => rateLimiter.stop());
   const messageWatchers = new MessageWatchers(ports);
   stack.push('watchers of messages', () => messageWatchers.close());
-  const appointments = new AppointmentWatcher(ports.log, engineServices.operators);
-  // A failure must not keep the gateway from starting. The log subscriber tries again.
-  await appointments.load().catch(() => undefined);
-  const requirement = new RequirementWatcher(ports, extension?.name);
-  const membersOnly = await watchMembersOnly(ports, stack);
   const bytesPerGateway = (megabytes: number) => Math.floor((megabytes * 1024 ** 2) / siblings.count);
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
@@ -117,7 +108,7 @@ async function start(
     throughput,
     sessions,
     posts: dashboard.posts,
-    followers: [requirement, membersOnly, appointments],
+    followers: [settings],
   });
   stack.push('timelines', close);
   const outbound = createOutboundGate(ports.log);
@@ -126,10 +117,6 @@ async function start(
   const mail = startMail(mailPorts, config);
   stack.push('mail', () => mail.close());
   const readMarkers = createReadMarkers(database);
-  if (config.mail && config.publicUrl && siblings.isFirst) {
-    const digests = startDigestSender({ ...mailPorts, readMarkers }, config.mail, config.publicUrl);
-    stack.push('email digests', () => digests.stop());
-  }
   const webPush = startWebPush(
     { ...ports, outbound, about, health, siteKey, readMarkers },
     { internet: internetFor('push'), privateOrigins: config.pushServices },
@@ -148,16 +135,19 @@ async function start(
     (await import('../import/member/importer.ts')).importAsMember(task, ports, config),
   );
   stack.push("members' imports", () => imports.close());
-  const services: NetworkServices = {
+  const services: JobServices = {
     ...engineServices,
+    log: ports.log,
+    outbound,
+    health,
     about,
-    appointments,
     actAs: (externalId) => actAs(services, externalId),
     backendOnly: config.backendOnly,
-    membersOnly,
-    registrationMode: createRegistrationModeStore({ ...ports, projections }),
-    systemStreams: { ...ports, projections },
-    outboxRelay: createOutboxRelay({ ...ports, ...engineServices, projections }),
+    settings,
+    membersOnly: membersOnlyOf(settings),
+    registrationMode: createRegistrationModeStore(systemStreams, database),
+    systemStreams,
+    outboxRelay: createOutboxRelay({ ...engineServices, systemStreams }),
     Loaders,
     operationHooks,
     readModel: shareReads(readModel),
@@ -177,7 +167,7 @@ async function start(
     gate: rateLimiter.gate,
     extension,
     extensionTables: extension && (await import('../network/extension/tables/reader.ts')).openTables(extension, ports),
-    postRule: await createPostRule(extension, requirement),
+    postRule: await createPostRule(extension, settings),
     limitUpload: rateLimiter.limitUpload,
     suggested: config.suggested,
     searchIndex: new SearchIndexReader(engineServices),
@@ -196,29 +186,13 @@ async function start(
   };
   const preloading = services.popular.preload();
   stack.push('popular users and hashtags', () => preloading);
-  if (config.webhook) {
-    const { startWebhook } = await import('../network/reporting/webhooks/worker.ts');
-    stack.push('webhook', await startWebhook({ ...ports, outbound, eventFeed, health, projections }, config.webhook));
-  }
   if (config.federation) {
     const { startFederation } = await import('./start-federation.ts');
     await startFederation(services, { ...ports, outbound, internet: internetFor('federation') }, config, stack);
   } else await noteFederationOff(database);
   await startMediaProxy(services, ports.log, config, stack);
-  if (siblings.isFirst) {
-    await applyOperatorChanges(services);
-    stack.push('expiry of invitations', startInvitationExpiry(services));
-    const sweeper = startSweeper({ ...ports, images }, config);
-    stack.push('sweeper of pictures', () => sweeper.stop());
-    if (images.storage) stack.push('rebuild of uploads', startRebuildingUploads(ports, images.storage.store));
-    stack.push('registration mode', await startRegistrationSync(services.registrationMode, ports));
-    if (extension) stack.push('required extension', await registerRule(extension, { ...ports, projections }));
-    stack.push('migration of legacy rows', startRowMigrations(services));
-    stack.push('ends of mutes', startMuteExpiry(services));
-    stack.push('scheduled posts', new Publisher(services, outbound).start());
-    stack.push('ends of polls', startPollExpiry(services));
-    stack.push('ends of measures', startMeasureExpiry(services));
-  }
+  if (siblings.isFirst) await applyOperatorChanges(services);
+  await startJobs(await loadGatewayJobs(services, config), ports, stack);
   // Initialize the series to 0, because a Prometheus rate would otherwise miss the first increment.
   for (const field of ['homeTimeline', 'userTimeline', 'publicTimeline', 'hashtagTimeline', 'throughput']) {
     metrics.pushes.inc({ field }, 0);
@@ -237,14 +211,23 @@ async function start(
   };
 }
 
-async function watchMembersOnly(ports: GatewayPorts, stack: ShutdownStack): Promise<MembersOnlyWatcher> {
-  const watcher = new MembersOnlyWatcher(ports);
-  // If the log is unavailable, the gateway starts as members-only, and keeps trying.
-  await watcher.load().catch(() => undefined);
+async function followSettings(
+  { operators }: GatewayServices,
+  ports: GatewayPorts,
+  stack: ShutdownStack,
+  extension: LoadedExtension | undefined,
+): Promise<CurrentSettings> {
+  const settings = new CurrentSettings(ports, followedSettings);
+  settings.onChange(appointments, (ids) => operators.setAppointed(ids));
+  settings.onChange(requirement, (name) => {
+    if (name && name !== extension?.name) ports.logger.warn({}, describeMissingExtension('this gateway', name));
+  });
+  // If the log is unavailable, the gateway starts as members-only and without operators, and keeps trying.
+  await settings.load().catch(() => undefined);
   const stopping = new AbortController();
-  void watcher.poll(stopping.signal);
-  stack.push('members-only setting', async () => stopping.abort());
-  return watcher;
+  void settings.poll(stopping.signal);
+  stack.push('site settings', async () => stopping.abort());
+  return settings;
 }
 
 function startDashboard(ports: GatewayPorts, stack: ShutdownStack): Dashboard {

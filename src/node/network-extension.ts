@@ -1,8 +1,9 @@
 import { readSchemaText } from '../api/graphql/schema-text.ts';
 import { loadExtension } from '../network/extension/module/load.ts';
 import { createExtensionProjection } from '../network/extension/tables/projection.ts';
-import { startVersionSweep } from '../network/extension/tables/unused-versions.ts';
+import { versionSweepJob } from '../network/extension/tables/unused-versions.ts';
 import type { Application } from './application.ts';
+import { startJobs } from './start-jobs.ts';
 
 /** Adds the extension module at `path` to the social network. */
 export async function withExtension(network: Application, path: string): Promise<Application> {
@@ -16,7 +17,7 @@ export async function withExtension(network: Application, path: string): Promise
     projections: projection ? [...network.projections, projection] : network.projections,
     async startBackgroundTasks(ports, config, stack) {
       await network.startBackgroundTasks?.(ports, config, stack);
-      stack.push('sweep of extension tables', startVersionSweep(projection?.schema, config.natsUrl !== undefined, ports));
+      await startJobs([versionSweepJob(projection?.schema, config.natsUrl !== undefined, ports)], ports, stack);
     },
     loadApi: async () => (await import('./network-api.ts')).loadNetworkApiModule(extension),
   };

@@ -1,12 +1,11 @@
 import type { Config } from '../config/config.ts';
-import { createSources } from '../network/reporting/trackers/sources/sources.ts';
-import { startRetention } from '../network/retention.ts';
 import { eventTypes } from '../network/events.ts';
 import { decider } from '../network/commands.ts';
-import { startTrackerWorker } from '../network/reporting/trackers/worker.ts';
 import type { Application } from './application.ts';
 import { stateMigrations, projections } from '../network/tables.ts';
 import { scheduleNewLog } from '../network/instance/erasure/schedule.ts';
+import { startJobs } from './start-jobs.ts';
+import { loadProjectionNodeJobs } from '../network/jobs.ts';
 
 /** The social network, packaged as an application for the engine. */
 const network: Application = {
@@ -16,10 +15,7 @@ const network: Application = {
   stateMigrations,
   initializeLog: scheduleNewLog,
   async startBackgroundTasks(ports, config, stack) {
-    stack.push('retention', startRetention(ports));
-    const findSource = createSources(config.sources, ports);
-    const trackers = startTrackerWorker({ ...ports, node: ports.nodeId, findSource, retentionDays: config.keepDays });
-    stack.push('trackers', () => trackers.stop());
+    await startJobs(await loadProjectionNodeJobs(ports, config), ports, stack);
   },
   loadApi: async () => (await import('./network-api.ts')).loadNetworkApiModule(),
 };

@@ -2,7 +2,7 @@ import { createPublicKey } from 'node:crypto';
 import type { Config } from '../config/config.ts';
 import { FederationClient } from '../network/federation/protocol/client.ts';
 import { loadServerKey } from '../network/federation/server/identity.ts';
-import { isFederating, type Federation, type FederatingServices } from '../network/federation/server/services.ts';
+import { isFederating, type Federation } from '../network/federation/server/services.ts';
 import type { OutboundGate } from '../network/instance/outbound/gate.ts';
 import type { NetworkServices } from '../network/model/context.ts';
 import type { Internet } from '../platform/http/internet.ts';
@@ -11,25 +11,18 @@ import type { ShutdownStack } from './shutdown-stack.ts';
 import { limits } from '../config/limits.ts';
 import { Authenticator } from '../network/federation/inbox/authenticator.ts';
 import { MinuteCounter } from '../network/federation/server/minute-counter.ts';
-import { publishers, reactions, tasks } from '../network/federation/registry.ts';
-import { startEnforcingRules, startRefreshingRules } from '../network/federation/domains/enforce.ts';
-import { DomainRules } from '../network/federation/domains/rules.ts';
-import { beginDelivering } from '../network/federation/outbox/checkpoint.ts';
-import { startCollector } from '../network/federation/outbox/collector.ts';
-import { OutboxSender } from '../network/federation/outbox/sender.ts';
-import { startTaskWorker } from '../network/federation/tasks/worker.ts';
+import { domainRulesSetting } from '../network/federation/domains/rules.ts';
 import { createLookups } from '../network/federation/lookup/service.ts';
 import type { Fediverse } from '../network/model/fediverse.ts';
-import { startExpiry } from '../network/federation/expiry/expire.ts';
-import { measureBacklog } from '../network/federation/peers/monitoring.ts';
 
 type Ports = GatewayPorts & { readonly outbound: OutboundGate; readonly internet: Internet };
 
-/** Adds federation to a gateway's services. Its workers call use cases, so it starts after everything else. */
+/** Adds federation to a gateway's services. Its client and lookups call use cases, so it starts after the other services. */
 export async function startFederation(local: NetworkServices, ports: Ports, config: Config, stack: ShutdownStack): Promise<void> {
   const origin = config.publicUrl!;
   const { privateKey, commit } = await loadServerKey(local, origin);
-  const domains = await new DomainRules(ports.log).refresh();
+  // Until the rules are loaded they allow nobody, and enforcing that would suspend every remote account.
+  await local.settings.refresh(domainRulesSetting);
   const client = new FederationClient({
     clock: ports.clock,
     internet: ports.internet,
@@ -37,7 +30,7 @@ export async function startFederation(local: NetworkServices, ports: Ports, conf
     origin,
     privateKey,
     isOpen: async () => isFederating(local) && (await ports.outbound.isOpen()),
-    allowsHost: (host) => domains.allows(host),
+    allowsHost: (host) => federation.domains.allows(host),
   });
   stack.push('federation client', async () => client.close());
 
@@ -46,7 +39,9 @@ export async function startFederation(local: NetworkServices, ports: Ports, conf
     publicKeyPem: createPublicKey(privateKey).export({ type: 'spki', format: 'pem' }).toString(),
     firstCommit: commit,
     client,
-    domains,
+    get domains() {
+      return local.settings.current(domainRulesSetting);
+    },
     wakeUps: new EventTarget(),
     authenticator: new Authenticator(client, ports.clock),
     newAccounts: new MinuteCounter(ports.clock, limits.remoteAccountsPerMinuteMax),
@@ -55,23 +50,4 @@ export async function startFederation(local: NetworkServices, ports: Ports, conf
   const fediverse: Fediverse = { isActive: () => isFederating(services), ...createLookups(services) };
   Object.assign(services, { fediverse });
   if (services.membersOnly.isOn) ports.logger.warn({}, 'federation is paused while the site is members-only');
-
-  await beginDelivering(services);
-  stack.push('domain rules', startRefreshingRules(services));
-  if (services.siblings?.isFirst ?? true) startWorkers(services, ports.outbound, config, stack);
-}
-
-function startWorkers(services: FederatingServices, outbound: OutboundGate, config: Config, stack: ShutdownStack): void {
-  const stopMeasuring = measureBacklog(services);
-  stack.push('federation metrics', async () => stopMeasuring());
-  stack.push('enforcement of domain rules', startEnforcingRules(services));
-  stack.push('expiry of remote content', startExpiry(services, config.remoteContentDays));
-  stack.push('collection of activities', startCollector(services, publishers, reactions));
-  stack.push('delivery of activities', new OutboxSender(services, outbound, publishers).start());
-  const worker = startTaskWorker(services, outbound, tasks);
-  stack.push('federation tasks', () => {
-    // Interrupts their fetches.
-    services.federation.client.close();
-    return worker.stop();
-  });
 }

@@ -1,7 +1,7 @@
 import type { Clock } from './clock.ts';
 import type { Logger } from './logger.ts';
 
-interface Schedule {
+export interface Schedule {
   readonly intervalMs: number;
   /** The delay before the first round. Defaults to `intervalMs`. */
   readonly firstMs?: number;

@@ -14,6 +14,8 @@ import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
 import { extractZip } from '../support/zip.ts';
 import { commandLineIssuer } from '../../src/network/identity/accounts/issuers.ts';
 import { createInvitation } from '../../src/network/identity/registration/invitations/store.ts';
+import { packEventPosition } from '../../src/events/position.ts';
+import { aboutSetting } from '../../src/network/instance/about/settings.ts';
 
 const password = 'correct horse battery';
 const hostile = `"><script>alert(1)</script> $& &amp;`;
@@ -90,6 +92,17 @@ describe('the site description', () => {
     });
     const both = await Promise.all(system.urls.map((at) => save({ version: 1, contact: at }, ada, at)));
     expect(both.toSorted()).toEqual(['ok', 'site-changed']);
+  });
+
+  test('is not appended to a log that has lost commits', async () => {
+    await system.caughtUp();
+    const { database } = system.services;
+    const text = `update starling.checkpoints set place = place + $1 where projection like 'statistics%'`;
+    const move = (by: number) => database.query({ text, values: [by] });
+    await move(packEventPosition(1_000, 0));
+    onTestFinished(async () => void (await move(-packEventPosition(1_000, 0))));
+    expect(await save({ version: 2, name: 'Lost' })).toBe('OVERLOADED');
+    expect((await aboutSetting.read(system.node.log)).revision).toBe(2);
   });
 });
 

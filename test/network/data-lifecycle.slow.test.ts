@@ -9,7 +9,7 @@ import { createTown } from '../../src/operations/demo/town.ts';
 import { verifySystem } from '../../src/operations/verify/verify-system.ts';
 import { logFolder, postgresFolder } from '../../src/platform/disk/data-directory.ts';
 import { hashPassword } from '../../src/gateway/sessions/passwords.ts';
-import { createAbout, defaultAbout } from '../../src/network/instance/about/about.ts';
+import { aboutSetting, defaultAbout } from '../../src/network/instance/about/settings.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { linkPreviewsStream } from '../../src/network/content/link-previews/events.ts';
@@ -30,6 +30,7 @@ import { storeRemoteActor } from '../support/federation/remote-account.ts';
 import { userIdOf } from '../../src/events/ids.ts';
 import { domainRulesStream } from '../../src/network/federation/domains/events.ts';
 import { serverIdentityStream } from '../../src/network/federation/server/events.ts';
+import { systemStreamsOf } from '../../src/operations/jobs/system-streams.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const digestOf = (text: string) => hash('sha256', text, 'base64url');
@@ -171,8 +172,10 @@ async function doEverything({ node }: WholeSystem, handle: (typeof handles)[numb
     expect([type, await send(sender, { type, ...fields } as Command).catch(String)]).toEqual([type, true]);
   const [me, other, publicText, secret, digest] = [idOf(handle), idOf(friend), `said_${handle}`, `private_${handle}`, digestOf(handle)];
   const later = clock.now() + 3_600_000;
-  const { version, ...description } = defaultAbout;
-  await createAbout(node).describe({ ...description, name: 'Harbour' }, version, me);
+  const { version: _, ...description } = defaultAbout;
+  await aboutSetting.change(systemStreamsOf(node), ({ version }) =>
+    version > 0 ? [] : [{ type: 'SiteDescribed', by: me, ...description, name: 'Harbour' }],
+  );
 
   for (const [index, address] of ['private_former@example.org', '', `${secret}@example.org`].entries())
     await execute('RecordEmailAddress', { revision: index + 1, address, language: 'en', trustedSince: null, byOperator: true });

@@ -7,6 +7,8 @@ import { commonErrors } from '../../src/network/model/user-errors.ts';
 import { features } from '../../src/network/registry.ts';
 import type { Table } from '../../src/projections/tables/table.ts';
 import { inWriteOrder } from '../../src/projections/tables/write-order.ts';
+import { stateTables } from '../../src/network/state-tables.ts';
+import { followedSettings } from '../../src/network/system-streams.ts';
 
 const network = new URL('../../src/network/', import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, network), 'utf8');
@@ -26,10 +28,10 @@ describe('features', () => {
     readdirSync(new URL(folder, network)).some((file) => /^(?:feature|events|commands|tables?|resolvers|export)\.ts$/.test(file));
 
   it.for(folders.filter((folder) => !isFederation(folder) || declaresSomething(folder)))(
-    '%s is registered, with its resolvers and its export',
+    '%s is registered, with its resolvers, export and jobs',
     (folder) => {
       expect(read('features.ts')).toContain(`./${folder}/feature.ts`);
-      for (const file of ['resolvers.ts', 'export.ts'].filter((name) => existsSync(new URL(`${folder}/${name}`, network))))
+      for (const file of ['resolvers.ts', 'export.ts', 'jobs.ts'].filter((name) => existsSync(new URL(`${folder}/${name}`, network))))
         expect(read(`${folder}/feature.ts`)).toContain(`import('./${file}')`);
     },
   );
@@ -48,6 +50,8 @@ describe('features', () => {
       'state fields': concerns.flatMap(({ initial }) => Object.keys(initial)),
       errors: [commonErrors, ...features.map(({ errors = {} }) => errors)].flatMap((errors) => Object.keys(errors)),
       tables: tables.map(({ name }) => name),
+      'state tables': stateTables.map(({ name }) => name),
+      settings: followedSettings.map(({ stream }): string => stream),
       migrations: features.flatMap(({ state }) => state?.migrations ?? []).map(({ name }) => name),
     }),
   )('give their %s unique names', ([, names]) => {
@@ -91,7 +95,7 @@ describe('the order in which tables are written', () => {
 });
 
 /** The type checker runs these cases: it fails if leaving out one of the policies stops being an error. */
-export function withoutPolicies(): [Feature, StateTable, StateTable, Table] {
+export function withoutPolicies(): [Feature, StateTable, StateTable, StateTable, Table] {
   return [
     // @ts-expect-error: no `export`
     {},
@@ -99,6 +103,8 @@ export function withoutPolicies(): [Feature, StateTable, StateTable, Table] {
     { name: 'a', description: '', onAccountDeletion: 'keep', expiry: 'never' },
     // @ts-expect-error: no `onAccountDeletion`
     { name: 'a', description: '', backup: 'all', expiry: 'never' },
+    // @ts-expect-error: no `onRecovery`
+    { name: 'a', description: '', notInLogBecause: '', backup: 'all', onAccountDeletion: 'keep', expiry: 'never', onErasure: 'rewrite' },
     // @ts-expect-error: no `onAccountDeletion`
     readModelTable({ name: 'a', columns: { id: 'uuid' }, key: ['id'], addedBy: {} }),
   ];

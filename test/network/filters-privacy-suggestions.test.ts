@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { systemClock } from '../../src/platform/clock.ts';
-import { startMuteExpiry } from '../../src/network/graph/filters/expiry.ts';
+import { muteExpiry } from '../../src/network/graph/filters/jobs.ts';
 import { MutedWords } from '../../src/network/graph/filters/muted-words.ts';
 import { live } from '../../src/network/model/live-schema.ts';
 import type { UserId } from '../../src/events/ids.ts';
@@ -10,6 +10,7 @@ import { tokenOf } from '../support/lived-in/log-in.ts';
 import { password } from '../support/lived-in/people.ts';
 import { eventually } from '../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
+import { startJob } from '../support/run-job.ts';
 
 let system: WholeSystem;
 const quiet = { signal: new AbortController().signal, report: () => undefined };
@@ -140,7 +141,7 @@ test('temporary mutes expire unless they were renewed', async () => {
     now: () => Date.now() + 60_000,
     sleep: (ms: number, signal?: AbortSignal) => systemClock.sleep(ms / 100, signal),
   };
-  onTestFinished(startMuteExpiry({ ...system.services, clock }));
+  onTestFinished(startJob(muteExpiry({ ...system.services, clock }), clock));
   await eventually(async () => (await tired.read('mutedWords { word }')).length === 1, 'the mute has expired');
   expect(await tired.notifications()).toEqual(['MENTION loud']);
   expect((await rest(tired, 'GET', '/muted_words')).body).toEqual({ words: [{ word: 'louder' }] });

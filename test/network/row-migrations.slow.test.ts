@@ -4,7 +4,7 @@ import { limits } from '../../src/config/limits.ts';
 import { userStreamOf, type UserId } from '../../src/events/ids.ts';
 import { migrateKeys } from '../../src/network/model/row-migration/migrate-keys.ts';
 import { features } from '../../src/network/registry.ts';
-import { pendingRowMigrations, startRowMigrations } from '../../src/network/row-migrations.ts';
+import { pendingRowMigrations, rowMigrationJob } from '../../src/network/row-migrations.ts';
 import type { StatusReport } from '../../src/operations/status/node-status.ts';
 import { createFreshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
@@ -18,6 +18,7 @@ import { userClient } from '../support/user-client.ts';
 import { chooseSettings, loseDatabase, readSettings } from '../support/user-settings.ts';
 import { readAll } from '../support/whole-log.ts';
 import { startWholeSystem, type WholeSystem } from '../support/whole-system.ts';
+import { startJob } from '../support/run-job.ts';
 
 let folder: TempDir;
 let data: string;
@@ -47,7 +48,9 @@ const legacyUser = (handle: string) => withMigrationPaused(system, () => newUser
 async function migrate(): Promise<void> {
   const { commands, database } = system.services;
   const send: typeof commands.send = (userId, command) => commands.send(userId, command);
-  const stops = [1, 2, 3].map(() => startRowMigrations({ ...system.services, commands: { ...commands, send } }));
+  const stops = [1, 2, 3].map(() =>
+    startJob(rowMigrationJob({ ...system.services, commands: { ...commands, send } }), system.services.clock),
+  );
   onTestFinished(async () => void (await Promise.all(stops.map((stop) => stop()))));
   await expect.poll(() => pendingRowMigrations(database), patient).toEqual([]);
   await Promise.all(stops.map((stop) => stop()));

@@ -3,7 +3,6 @@ import { runNode } from '../../src/operations/run-node.ts';
 import { readConfig } from '../../src/config/config.ts';
 import { silentLogger, type Logger } from '../../src/platform/logger.ts';
 import type { RegistrationMode } from '../../src/network/identity/registration/mode-cache.ts';
-import type { NetworkServices } from '../../src/network/model/context.ts';
 import type { StartedApi } from '../../src/node/application.ts';
 import type { Node } from '../../src/node/node.ts';
 import { createShutdownStack } from '../../src/node/shutdown-stack.ts';
@@ -14,13 +13,14 @@ import { createFreshData } from './fresh-data.ts';
 import { createLivedInData } from './lived-in/lived-in-data.ts';
 import { createTempDir } from './temp-dir.ts';
 import { loadNetwork } from '../../src/node/network.ts';
+import type { JobServices } from '../../src/network/model/jobs/job.ts';
 
 export interface WholeSystem {
   readonly node: Node;
   /** The URLs of two gateways that share the same actors and read models. */
   readonly urls: readonly [string, string];
   /** The second gateway's services, for calling use cases directly. */
-  readonly services: NetworkServices;
+  readonly services: JobServices;
   /** Runs a CLI job, such as `replay`. */
   readonly runJob: Awaited<ReturnType<typeof runNode>>['runJob'];
   setRegistration(way: RegistrationMode): Promise<unknown>;
@@ -73,7 +73,7 @@ export async function startWholeSystem({
   return {
     node,
     urls: [node.url!, second.url],
-    services: started!.services as NetworkServices,
+    services: started!.services as JobServices,
     runJob,
     setRegistration: (way) =>
       runJob({ job: 'registration', arguments: { way } }, { signal: new AbortController().signal, report: () => undefined }),

@@ -4,28 +4,31 @@ import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { createUrlSigner } from '../../src/media/signed-urls.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { membersOnlyStream } from '../../src/network/instance/members-only/events.ts';
-import { MembersOnlyWatcher } from '../../src/network/instance/members-only/watcher.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { createManualClock } from '../support/manual-clock.ts';
+import { CurrentSettings } from '../../src/network/model/current-settings.ts';
+import { membersOnlyOf, membersOnlySetting } from '../../src/network/instance/members-only/setting.ts';
 
 test('a gateway is closed until it has read the log, and notices a change without a database or a subscription', async () => {
   const [log, clock, stopping] = [createMemoryLog({ eventTypes, random: systemRandom }), createManualClock(), new AbortController()];
   onTestFinished(() => stopping.abort());
-  const watcher = new MembersOnlyWatcher({ log, clock });
-  void watcher.poll(stopping.signal);
-  expect(watcher.isOn).toBe(true);
-  await clock.advance(limits.membersOnlyPollMs);
-  expect(watcher.isOn).toBe(false);
+  const settings = new CurrentSettings({ log, clock }, [membersOnlySetting]);
+  const membersOnly = membersOnlyOf(settings);
+  void settings.poll(stopping.signal);
+  expect(membersOnly.isOn).toBe(true);
+  await clock.advance(limits.siteSettingsPollMs);
+  expect(membersOnly.isOn).toBe(false);
 
-  await log.append(membersOnlyStream, 'no-stream', { time: 1, events: [{ type: 'MembersOnlyEnabled' }] });
-  await clock.advance(limits.membersOnlyPollMs);
-  expect(watcher.isOn).toBe(true);
+  const head = await log.append(membersOnlyStream, 'no-stream', { time: 1, events: [{ type: 'MembersOnlyDisabled' }] });
+  await log.append(membersOnlyStream, head, { time: 2, events: [{ type: 'MembersOnlyEnabled' }] });
+  await clock.advance(limits.siteSettingsPollMs);
+  expect(membersOnly.isOn).toBe(true);
 
   // Neither a late message nor an outage opens it again.
-  await watcher.broadcast({ isOn: false, commit: 0 });
+  await settings.publish((await log.commitAt(head.position))!);
   await log.close();
-  await clock.advance(limits.membersOnlyPollMs);
-  expect(watcher.isOn).toBe(true);
+  await clock.advance(limits.siteSettingsPollMs);
+  expect(membersOnly.isOn).toBe(true);
 });
 
 test('a media signature is constant for one period, and expires after the next', async () => {

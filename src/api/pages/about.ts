@@ -5,7 +5,7 @@ import { html, type Content } from '../../platform/html.ts';
 import { linkedText } from '../../network/model/linked-text.ts';
 import type { PageContent } from './site-page.ts';
 import { truncateForPreview } from './text.ts';
-import type { About } from '../../network/instance/about/about.ts';
+import type { About } from '../../network/instance/about/settings.ts';
 
 // Server-rendered information pages, for visitors without JavaScript and for link previews.
 

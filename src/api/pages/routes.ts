@@ -6,7 +6,7 @@ import { httpStatusOf } from '../../gateway/errors.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { translatorOf } from '../../i18n/catalogue.ts';
 import { languageOfTag, type Language } from '../../i18n/text.ts';
-import type { About } from '../../network/instance/about/about.ts';
+import type { About } from '../../network/instance/about/settings.ts';
 import { aboutPage, frontPage, membersOnlyPage, privacyPage } from './about.ts';
 import { requiresCredentials } from '../access/policy.ts';
 import { staticRoute } from '../access/routes.ts';

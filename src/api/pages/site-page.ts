@@ -1,6 +1,6 @@
 import { translatorOf } from '../../i18n/catalogue.ts';
 import { directionOf } from '../../i18n/text.ts';
-import type { About } from '../../network/instance/about/about.ts';
+import type { About } from '../../network/instance/about/settings.ts';
 import { html, type Content, type Html } from '../../platform/html.ts';
 
 /** A page's server-rendered content, for visitors without JavaScript and for link previews. */

@@ -8,6 +8,7 @@ import type { Loaders } from './loaders.ts';
 import type { OutboxRelay } from './outbox-relay.ts';
 import type { PushNotifier } from './push-notifier.ts';
 import type { SystemStreamPorts } from './system-stream.ts';
+import type { CurrentSettings } from './current-settings.ts';
 
 /** The long-lived services that all use cases share. Features add their own with `declare module`. */
 export interface NetworkServices extends GatewayServices {
@@ -19,6 +20,7 @@ export interface NetworkServices extends GatewayServices {
   /** Whether the gateway runs with `--backend-only`. */
   readonly backendOnly?: boolean;
   readonly systemStreams: SystemStreamPorts;
+  readonly settings: CurrentSettings;
   readonly hydration: Hydration;
   readonly liveUpdates: LiveUpdates;
   readonly outboxRelay: OutboxRelay;

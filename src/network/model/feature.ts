@@ -9,6 +9,10 @@ import type { PublicEvent } from './public-event.ts';
 import type { RowMigration } from './row-migration/row-migration.ts';
 import type { StateTable } from './state-table.ts';
 import type { ReadModelTable } from './table.ts';
+import type { AnyFollowedSetting } from './site-setting.ts';
+import type { Jobs, ProjectionNodeServices } from './jobs/job.ts';
+import type { LogConsumer } from './jobs/log-consumer.ts';
+import type { Config } from '../../config/config.ts';
 
 /**
  * The types of each feature's `events`, `commands` and `errors`, which the feature adds with `declare module`. They cannot be inferred from its
@@ -16,7 +20,7 @@ import type { ReadModelTable } from './table.ts';
  */
 export interface FeatureTypes {}
 
-/** Everything that the rest of the system needs to know about a feature. Register it in `features.ts`. */
+/** A feature's data and background work. Register it in `features.ts`. */
 export type Feature<Name extends keyof FeatureTypes = never> = FeatureParts & ([Name] extends [never] ? unknown : FeatureTypes[Name]);
 
 export interface FeatureParts {
@@ -29,6 +33,15 @@ export interface FeatureParts {
   readonly state?: { readonly migrations: readonly StateTableSql[]; readonly tables: readonly StateTable[] };
   /** Moves the settings that earlier versions kept in state tables into the log. */
   readonly rowMigrations?: readonly RowMigration<NetworkServices>[];
+  /** The site settings that every gateway keeps in memory. */
+  readonly settings?: readonly AnyFollowedSetting[];
+  /** Background work on gateways. */
+  readonly jobs?: () => Promise<{ readonly jobs: Jobs }>;
+  /** Background work on the nodes that run projections. */
+  readonly projectionNodeJobs?: () => Promise<{ readonly jobs: Jobs<ProjectionNodeServices> }>;
+  readonly consumers?: readonly LogConsumer[];
+  /** Without it, the jobs and consumers always run. */
+  readonly runsIf?: (config: Config) => boolean;
   /** The resolvers for the feature's `schema.graphql`. Only gateways load them. */
   readonly resolvers?: () => Promise<{ readonly resolvers: Resolvers | readonly Resolvers[] } & Pick<Api, 'typeResolvers'>>;
   /** The data that this feature adds to a user's archive. */

@@ -1,12 +1,11 @@
 import type { Command } from '../../actors/decider.ts';
 import { limits } from '../../config/limits.ts';
-import { LogUnavailable, type EventLog, type ExpectedVersion, type NonEmpty } from '../../events/event-log.ts';
+import { LogUnavailable, type ExpectedVersion, type NonEmpty } from '../../events/event-log.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import type { GatewayServices } from '../../gateway/context.ts';
-import type { Projection } from '../../projections/projection.ts';
-import { appendSystemEvent } from './system-stream.ts';
+import { appendSystemEvent, type SystemStreamPorts } from './system-stream.ts';
 
 // Email addresses, invitations and apps reach the log through a transactional outbox. A change is first a row of a state table, which the
 // same request then records as an event. A `RowMigration` records the rows that were left by a crash, an outage or an earlier version.
@@ -33,16 +32,15 @@ export interface OutboxPorts extends Pick<GatewayServices, 'database' | 'clock' 
   readonly outboxRelay: OutboxRelay;
 }
 
-interface Ports extends Pick<GatewayServices, 'database' | 'clock' | 'commands' | 'caughtUp'> {
-  readonly log: EventLog;
-  readonly projections: readonly Projection[];
+interface Ports extends Pick<GatewayServices, 'commands' | 'caughtUp'> {
+  readonly systemStreams: SystemStreamPorts;
 }
 
-export function createOutboxRelay({ log, database, clock, commands, caughtUp, projections }: Ports): OutboxRelay {
+export function createOutboxRelay({ systemStreams, commands, caughtUp }: Ports): OutboxRelay {
   return {
-    head: (stream) => log.head(stream),
+    head: (stream) => systemStreams.log.head(stream),
     waitFor: (position) => caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs),
-    append: (stream, expected, events) => appendSystemEvent({ log, database, clock, projections }, stream, expected, ...events),
+    append: (stream, expected, events) => appendSystemEvent(systemStreams, stream, expected, ...events),
 
     async send(userId, command) {
       const { reply } = await commands.send(userId, command);

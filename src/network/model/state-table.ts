@@ -1,18 +1,25 @@
 import type { Database } from '../../projections/postgres/database.ts';
+import type { RecoveryRule } from './recovery.ts';
 
-/** Declares how backups, account deletion, retention and erasure treat a table that cannot be rebuilt from the log. */
-export interface StateTable {
+/** Declares how backups, recovery, account deletion, retention and erasure treat a table that cannot be rebuilt from the log. */
+export type StateTable = Policies & (BackedUp | { readonly backup: 'none' });
+
+interface BackedUp {
+  /**
+   * The rows that a backup includes; `where` is an SQL condition. Leave out what must not take effect twice, such as queued email and single-use
+   * links. `log copy` carries all rows regardless, because a copy continues where its source stopped.
+   */
+  readonly backup: 'all' | { readonly where: string; readonly description: string };
+  readonly onRecovery: RecoveryRule;
+}
+
+interface Policies {
   /** Qualified with the schema. */
   readonly name: string;
   /** A noun phrase that tells an operator what is lost with the table. */
   readonly description: string;
   /** Why the data is not an event, for docs/reference/data.md. A setting belongs in the log, so that it survives the loss of the database. */
   readonly notInLogBecause: string;
-  /**
-   * The rows that a backup includes; `where` is an SQL condition. Leave out what must not take effect twice, such as queued email and single-use
-   * links. `log copy` carries all rows regardless, because a copy continues where its source stopped.
-   */
-  readonly backup: 'all' | 'none' | { readonly where: string; readonly description: string };
   /** The column that holds the owner's user id, if the cleanup job should delete the rows of deleted accounts. */
   readonly onAccountDeletion: { readonly deleteBy: string } | 'by-feature' | 'keep';
   /** With `by-feature`: the column that holds the owner's user id. `log copy --forget` uses it to omit the rows of deleted accounts. */

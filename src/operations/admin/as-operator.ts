@@ -8,12 +8,12 @@ import { createAbout } from '../../network/instance/about/about.ts';
 import { createOutboxRelay } from '../../network/model/outbox-relay.ts';
 import type { Failure } from '../../network/model/result.ts';
 import type { UserErrorCode } from '../../network/model/user-errors.ts';
-import { projections } from '../../network/tables.ts';
 import type { Node } from '../../node/node.ts';
 import { requireReadSide } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { waitUntilReadable } from '../jobs/wait.ts';
+import { systemStreamsOf } from '../jobs/system-streams.ts';
 
 /**
  * Creates the caller that a job passes to use cases. It has an operator's permissions.
@@ -22,8 +22,9 @@ import { waitUntilReadable } from '../jobs/wait.ts';
 export function asOperator(node: Node, context: JobContext): CommandLine {
   const { log, clock, random, logger } = node;
   const { database, caughtUp } = requireReadSide(node);
-  const registrationMode = createRegistrationModeStore({ log, database, clock, projections });
-  const outboxRelay = createOutboxRelay({ ...node, database, caughtUp, projections });
+  const systemStreams = systemStreamsOf(node);
+  const registrationMode = createRegistrationModeStore(systemStreams, database);
+  const outboxRelay = createOutboxRelay({ ...node, systemStreams, caughtUp });
   return {
     kind: 'command-line',
     services: {
@@ -36,7 +37,7 @@ export function asOperator(node: Node, context: JobContext): CommandLine {
       about: createAbout(node),
       registrationMode,
       outboxRelay,
-      systemStreams: { log, database, clock, projections },
+      systemStreams,
     },
     send: (userId, command) => send(node, userId, command, context),
     waitForLogTail: () => waitUntilReadable(node, context),

@@ -1,11 +1,12 @@
-import { changeRequirement, readRequirement } from '../../network/extension/rule/requirement.ts';
+import { requirement } from '../../network/extension/rule/requirement.ts';
 import { dropExtensionTables } from '../../network/extension/tables/schemas.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { defineJob, requireReadSide } from '../jobs/job.ts';
+import { systemStreamsOf } from '../jobs/system-streams.ts';
 
 export const removeExtensionJob = defineJob('remove-extension', {}, async (node) => {
-  const { log, clock, membership } = node;
-  const { database, projections } = requireReadSide(node);
+  const { membership } = node;
+  const { database } = requireReadSide(node);
   // A node that has the module would recreate the tables, and go on applying the rule.
   const names = membership.members().flatMap(({ id, name = id, extension }) => (extension === undefined ? [] : [name]));
   if (names.length > 0)
@@ -15,8 +16,8 @@ export const removeExtensionJob = defineJob('remove-extension', {}, async (node)
     );
 
   const droppedVersions = await dropExtensionTables(database);
-  const current = await readRequirement(log);
-  if (current.name !== null && !(await changeRequirement({ log, database, clock, projections }, current, null)))
-    throw new JobFailed('EXTENSION_CHANGED', 'another node changed the required extension at the same time: run the command again');
-  return { required: current.name, droppedVersions };
+  const { previous } = await requirement.change(systemStreamsOf(node), (name) =>
+    name ? [{ type: 'RequiredExtensionChanged', name: null }] : [],
+  );
+  return { required: previous.value ?? null, droppedVersions };
 });

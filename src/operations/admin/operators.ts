@@ -1,14 +1,13 @@
-import { readAppointments } from '../../network/identity/roles/appointments.ts';
+import { appointments } from '../../network/identity/roles/appointments.ts';
 import { appointOperator, removeOperator } from '../../network/identity/setup/operators.ts';
 import { findAccount, findAccountByHandle } from '../../network/moderation/decisions/accounts.ts';
-import { projections } from '../../network/tables.ts';
 import { booleanArg, defineJob, handleArg, requireReadSide } from '../jobs/job.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { waitUntilReadable } from '../jobs/wait.ts';
 import { asOperator } from './as-operator.ts';
 
 export const listOperatorsJob = defineJob('list-operators', {}, async (node, _, context) => {
-  const { operatorIds } = await readAppointments(node.log);
+  const { value: operatorIds } = await appointments.read(node.log);
   await waitUntilReadable(node, context);
   const accounts = await Promise.all(operatorIds.map((id) => findAccount(requireReadSide(node).database, id)));
   return { operators: accounts.flatMap((account) => (account && !account.deleted ? account.handle : [])).toSorted() };
@@ -25,11 +24,10 @@ export const setOperatorJob = defineJob(
       throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": run "starling user list" to see all users`);
     if (account.suspended && !remove)
       throw new JobFailed('ACCOUNT_SUSPENDED', `${handle} is suspended: run "starling user restore ${handle}" first`);
-    if (remove && !(await readAppointments(node.log)).operatorIds.includes(account.id))
+    if (remove && !(await appointments.read(node.log)).value.includes(account.id))
       throw new JobFailed('UNCHANGED', `${handle} has no stored operator role: if --operators lists them, change that setting and restart`);
 
-    const ports = { ...caller.services, log: node.log, projections };
-    await (remove ? removeOperator(caller, ports, account.id) : appointOperator(ports, account.id));
+    await (remove ? removeOperator(caller, account.id) : appointOperator(caller.services.systemStreams, account.id));
     await caller.waitForLogTail();
     return { handle, id: account.id, operator: !remove };
   },

@@ -1,4 +1,4 @@
-import { readAppointments } from '../../network/identity/roles/appointments.ts';
+import { appointments } from '../../network/identity/roles/appointments.ts';
 import { createSetupLink, revokeSetupLinks } from '../../network/identity/setup/links.ts';
 import { isAnyActive } from '../../network/identity/setup/operators.ts';
 import type { Node } from '../../node/node.ts';
@@ -22,7 +22,7 @@ export interface SetupOffer {
 export const offerSetupJob = defineJob('offer-setup', { withLink: booleanArg }, async (node, { withLink }): Promise<SetupOffer> => {
   const { log, random } = node;
   const { database } = requireReadSide(node);
-  const hasOperator = await isAnyActive(database, (await readAppointments(log)).operatorIds);
+  const hasOperator = await isAnyActive(database, (await appointments.read(log)).value);
   if (hasOperator || !withLink || (await findFirstRegistration(log))) return { hasOperator };
   return { hasOperator, url: await createSetupLink({ log, database }, random, siteUrlOf(node)) };
 });

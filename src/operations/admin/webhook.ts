@@ -1,11 +1,11 @@
 import { FeedError } from '../../network/reporting/event-feed/feed-error.ts';
 import { seekCheckpoint } from '../../network/reporting/webhooks/checkpoint.ts';
-import { projections } from '../../network/tables.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { defineJob, requireReadSide, textArg } from '../jobs/job.ts';
+import { systemStreamsOf } from '../jobs/system-streams.ts';
 
 export const seekWebhookJob = defineJob('seek-webhook', { to: textArg }, async (node, { to }) => {
-  const ports = { ...node, database: requireReadSide(node).database, projections };
+  const ports = { ...node, database: requireReadSide(node).database, systemStreams: systemStreamsOf(node) };
   try {
     return await seekCheckpoint(ports, to === 'start' ? undefined : to);
   } catch (cause) {

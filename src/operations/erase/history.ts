@@ -6,9 +6,9 @@ import { appendSystemEvent } from '../../network/model/system-stream.ts';
 import type { Node } from '../../node/node.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
-import { requireReadSide } from '../jobs/job.ts';
 import { explainFailure } from './explain-failure.ts';
 import type { ErasureScope } from './plan.ts';
+import { systemStreamsOf } from '../jobs/system-streams.ts';
 
 /** Records the start of `work`, and its failure, for `status` and for the schedule on every node. */
 export async function recordAttempt<T>(node: Node, deletedBy: number, { signal }: JobContext, work: () => Promise<T>): Promise<T> {
@@ -31,7 +31,7 @@ export async function recordCompletion(node: Node, { cutoff, deletedBy }: Erasur
 
 async function record(node: Node, event: ErasureStarted | ErasureFailed | ErasureCompleted): Promise<void> {
   const stream = erasureStreams[event.type];
-  if (!(await appendSystemEvent({ ...node, ...requireReadSide(node) }, stream, await node.log.head(stream), event)))
+  if (!(await appendSystemEvent(systemStreamsOf(node), stream, await node.log.head(stream), event)))
     throw new JobFailed('ERASURE_BLOCKED', 'another node is running an erasure: wait for it to finish');
 }
 

@@ -6,6 +6,7 @@ import { readErasureStatus } from '../status/erasure-status.ts';
 import { requireEditions } from './preconditions.ts';
 import { previewErasure } from './preview.ts';
 import { erase } from './run.ts';
+import { systemStreamsOf } from '../jobs/system-streams.ts';
 
 const periodArg = (min: number) => optional(integerArg(min, min, limits.erasurePeriodMsMax));
 
@@ -26,7 +27,7 @@ export const scheduleErasureJob = defineJob(
   async (node, { intervalMs, graceMs }) => {
     const ports = { ...node, ...requireReadSide(node) };
     requireEditions(node.log);
-    await setSchedule(ports, intervalMs ?? null, await graceOf(node, graceMs));
+    await setSchedule(systemStreamsOf(node), intervalMs ?? null, await graceOf(node, graceMs));
     return readErasureStatus(ports);
   },
 );

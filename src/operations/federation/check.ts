@@ -1,13 +1,11 @@
 import type { Node } from '../../node/node.ts';
 import { failed, passed, warned, type Finding } from './finding.ts';
-import { DomainRules } from '../../network/federation/domains/rules.ts';
+import { domainRulesSetting } from '../../network/federation/domains/rules.ts';
 import { FederationClient } from '../../network/federation/protocol/client.ts';
 import { hostOf } from '../../network/federation/protocol/document.ts';
-import { serverIdentityStream } from '../../network/federation/server/events.ts';
-import { openServerKey } from '../../network/federation/server/identity.ts';
-import { readMembersOnly } from '../../network/instance/members-only/setting.ts';
-import { findOutboundBlock } from '../../network/instance/outbound/gate.ts';
-import { readLastEvent } from '../../network/model/system-stream.ts';
+import { openServerKey, serverKeySetting } from '../../network/federation/server/identity.ts';
+import { membersOnlySetting } from '../../network/instance/members-only/setting.ts';
+import { isOutboundBlocked } from '../../network/instance/outbound/gate.ts';
 import { readSiteKey } from '../../platform/disk/site-key-file.ts';
 import { noInternet, systemInternet } from '../../platform/http/internet.ts';
 import { createSiteKey } from '../../platform/site-key.ts';
@@ -19,7 +17,7 @@ import { checkSite, type CheckedSite } from './check-site.ts';
 export async function checkFederation(node: Node, address: string | undefined, signal: AbortSignal): Promise<Finding[]> {
   const obstacle = await findObstacle(node);
   if (obstacle) return [obstacle];
-  const { event } = await readLastEvent(node.log, serverIdentityStream, 'ServerKeyCreated');
+  const { value: event } = await serverKeySetting.read(node.log);
   const hex = await readSiteKey(node.siteKeySource);
   const privateKey = event && hex !== undefined ? openServerKey(createSiteKey(hex, node.random), event) : undefined;
   if (!event || !privateKey)
@@ -47,13 +45,13 @@ async function findObstacle({ url, log, federationSettings }: Node): Promise<Fin
       'Start Starling, or run this command where a gateway runs, with its --data.',
     );
   if (!federationSettings.federation) return failed('Settings', 'federation is off', 'Start Starling with --federation and --public-url.');
-  if ((await readMembersOnly(log)).isOn)
+  if ((await membersOnlySetting.read(log)).value)
     return failed(
       'Settings',
       'federation is paused because the site is members-only',
       'To make the site public, run "starling members-only off".',
     );
-  if (await findOutboundBlock(log))
+  if (await isOutboundBlocked(log))
     return failed(
       'Settings',
       'this system is a recovered copy, and sends nothing',
@@ -82,7 +80,7 @@ function findWarnings({ federationSettings: { internetAccess, trustedProxies } }
 }
 
 async function checkAddress({ log, federationSettings }: Node, site: CheckedSite, address: string): Promise<Finding[]> {
-  const [host, rules] = [hostOfHandle(address)!, await new DomainRules(log).refresh()];
+  const [host, rules] = [hostOfHandle(address)!, (await domainRulesSetting.read(log)).value];
   if (host === hostOf(site.origin)) return [failed('Lookup', `${address} is on this site`, 'Name an account on another server.')];
   if (!rules.allows(host)) return [failed('Lookup', `your domain rules exclude ${host}`, 'See "starling federation rules".')];
   const client = new FederationClient({

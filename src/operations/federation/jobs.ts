@@ -1,8 +1,6 @@
 import { optional, defineJob, textArg } from '../jobs/job.ts';
 import { listPeers, retryDeliveries } from '../../network/federation/peers/service.ts';
-import { serverIdentityStream } from '../../network/federation/server/events.ts';
-import { createServerKey } from '../../network/federation/server/identity.ts';
-import { readLastEvent } from '../../network/model/system-stream.ts';
+import { createServerKey, serverKeySetting } from '../../network/federation/server/identity.ts';
 import { ensureSiteKey } from '../../platform/disk/site-key-file.ts';
 import { createSiteKey } from '../../platform/site-key.ts';
 import { normalizeAddress } from '../../text/addresses.ts';
@@ -10,6 +8,7 @@ import { asOperator, toJobError } from '../admin/as-operator.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
 import { checkFederation } from './check.ts';
 import { parseDomain } from '../../text/domain-rule.ts';
+import { systemStreamsOf } from '../jobs/system-streams.ts';
 
 export const checkFederationJob = defineJob('check-federation', { address: optional(textArg) }, async (node, input, { signal }) => {
   const address = normalizeAddress(input.address ?? '');
@@ -31,11 +30,12 @@ export const retryDeliveriesJob = defineJob('retry-deliveries', { host: optional
   return { servers: result.servers };
 });
 
-export const replaceServerKeyJob = defineJob('replace-server-key', {}, async (node, _, context) => {
-  const { head, event } = await readLastEvent(node.log, serverIdentityStream, 'ServerKeyCreated');
-  if (event === undefined) throw new JobFailed('NOT_FOUND', 'this system has never federated, so it has no signing key');
+export const replaceServerKeyJob = defineJob('replace-server-key', {}, async (node) => {
+  const { value: old } = await serverKeySetting.read(node.log);
+  if (old === undefined) throw new JobFailed('NOT_FOUND', 'this system has never federated, so it has no signing key');
   if (node.siteKeySource === undefined) throw new JobFailed('BAD_REQUEST', 'set STARLING_SITE_KEY to the value that the gateways will use');
   const siteKey = createSiteKey(await ensureSiteKey(node.siteKeySource, node.random), node.random);
-  await createServerKey(asOperator(node, context).services.systemStreams, siteKey, event.origin, head);
-  return { origin: event.origin };
+  const created = await createServerKey(siteKey, old.origin);
+  await serverKeySetting.change(systemStreamsOf(node), () => [created]);
+  return { origin: old.origin };
 });

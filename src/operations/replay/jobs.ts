@@ -8,6 +8,8 @@ import { openBackground } from '../jobs/background.ts';
 import { booleanArg, defineJob, oneOf, optional, requireReadSide } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/context.ts';
 import { JobFailed } from '../jobs/job-failed.ts';
+import { consumers } from '../../network/registry.ts';
+import { rewindCheckpoint } from '../../network/model/jobs/checkpoints.ts';
 
 export const projectionNames = [...builtInProjections.map(({ name }) => name), extensionProjectionName];
 
@@ -19,6 +21,8 @@ export const replayJob = defineJob(
   async (node, { projection, force }, context) => {
     const { replayEvents } = node.metrics;
     const options = buildReplayOptions(node, projection, context);
+    // Once the read models match a log that has lost commits, it grows again, and the loss can no longer be detected.
+    if (force) for (const consumer of consumers) await rewindCheckpoint(consumer, options);
     const background = await openBackground(node);
     const report = await replay({
       ...options,

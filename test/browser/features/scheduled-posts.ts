@@ -37,7 +37,7 @@ export function scheduledPosts(stage: () => Stage): void {
     ]);
     expect(await axeViolations(window, 'main')).toEqual([]);
 
-    const rejecting = new Publisher({ ...system.services, postRule: async () => 'No.' }, { isOpen: async () => true });
+    const rejecting = new Publisher({ ...system.services, postRule: async () => 'No.' });
     await rejecting.publishDue(Date.UTC(year + 1, 0));
     await window.goto(`${url}/notifications`);
     await window.getByRole('link', { name: 'A scheduled post could not be published.' }).click();

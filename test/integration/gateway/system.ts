@@ -26,7 +26,6 @@ import { createPasswords, hashPassword } from '../../../src/gateway/sessions/pas
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import type { Sessions } from '../../../src/gateway/sessions/sessions.ts';
 import { createPostgresSessions } from '../../../src/gateway/sessions/sessions-postgres.ts';
-import { MembersOnlyWatcher } from '../../../src/network/instance/members-only/watcher.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import { createCaughtUp, type CaughtUp } from '../../../src/projections/runner/caught-up.ts';
@@ -54,6 +53,9 @@ import { startTimelines } from '../../../src/network/feeds/timelines/start.ts';
 import { startImages } from '../../../src/network/instance/media/images.ts';
 import { createTimelineReads } from '../../../src/network/feeds/timelines/reads.ts';
 import { createOutboxRelay } from '../../../src/network/model/outbox-relay.ts';
+import { CurrentSettings } from '../../../src/network/model/current-settings.ts';
+import { followedSettings, openSystemStreams } from '../../../src/network/system-streams.ts';
+import { membersOnlyOf } from '../../../src/network/instance/members-only/setting.ts';
 
 const operator = 'olga' as Handle;
 
@@ -105,16 +107,18 @@ export async function startSystem(
   const pages = { ...createTimelineReads(database, log.id), homeTimeline, publicTimeline, userTimelines };
   const mutedWords = new MutedWords(database, ports.clock);
   const timelines = startTimelines({ ...ports, mutedWords, database: counted, readModel: pages, indexBytesMax: 2 ** 26, log, caughtUp });
-  const membersOnly = new MembersOnlyWatcher({ log, clock: systemClock });
-  await membersOnly.load();
+  const settings = new CurrentSettings({ log, clock: systemClock }, followedSettings);
+  await settings.load();
+  const systemStreams = openSystemStreams({ log, database, clock: systemClock }, cluster);
   const services: NetworkServices = {
     ...ports,
     database: counted,
     mail: { on: false, toUsers: async () => undefined } as unknown as NetworkServices['mail'],
-    registrationMode: createRegistrationModeStore({ projections, log, database, clock: systemClock }),
-    outboxRelay: createOutboxRelay({ ...ports, projections, log, database, commands, caughtUp }),
-    about: createAbout({ log, clock: systemClock }),
-    membersOnly,
+    registrationMode: createRegistrationModeStore(systemStreams, database),
+    outboxRelay: createOutboxRelay({ systemStreams, commands, caughtUp }),
+    about: createAbout({ log }),
+    settings,
+    membersOnly: membersOnlyOf(settings),
     Loaders,
     logId: log.id,
     namespace: log.namespace,
@@ -145,7 +149,7 @@ export async function startSystem(
     webPush: { push: async () => undefined, publicKey: async () => '', ownServices: [], wake() {}, async close() {} },
     readMarkers: createReadMarkers(counted),
     trackers: createTrackerStore(counted),
-    systemStreams: { log, database, clock: systemClock, projections },
+    systemStreams,
     trackerSources: sources,
     passwords: createPasswords(),
     cluster,
@@ -153,7 +157,6 @@ export async function startSystem(
     eventFeed: openEventFeed({ log, clock: systemClock }),
     imports: {} as NetworkServices['imports'],
     evidenceLog: log,
-    appointments: { load: async () => undefined },
     operators: new Operators([operator], log.namespace),
     attempts: createPostgresAttemptLimits({ clock: systemClock, database: counted, namespace: log.namespace }),
   };

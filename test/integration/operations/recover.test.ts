@@ -8,15 +8,14 @@ import { openLmdbImport } from '../../../src/events/lmdb/log.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { packEventPosition, toNumericId } from '../../../src/events/position.ts';
 import { eventTypes } from '../../../src/network/events.ts';
-import { stateTables } from '../../../src/network/state-tables.ts';
 import { copyLog } from '../../../src/operations/log-copy/copy-log.ts';
 import { redactDeleted } from '../../../src/operations/log-copy/forget.ts';
 import { membersOnlyStream } from '../../../src/network/instance/members-only/events.ts';
-import { readMembersOnly } from '../../../src/network/instance/members-only/setting.ts';
+import { membersOnlySetting } from '../../../src/network/instance/members-only/setting.ts';
 import { markRecovered, refuseSharedServices } from '../../../src/operations/recover/isolation.ts';
 import { parseUntil } from '../../../src/operations/recover/point.ts';
 import { repairs } from '../../../src/operations/recover/repairs.ts';
-import { rewindRows, rewindRules } from '../../../src/operations/recover/rewind-rows.ts';
+import { rewindRows } from '../../../src/operations/recover/rewind-rows.ts';
 import { surveyLog } from '../../../src/operations/recover/survey.ts';
 import { writeLog } from '../../../src/operations/recover/write-log.ts';
 import { systemClock } from '../../../src/platform/clock.ts';
@@ -26,9 +25,9 @@ import { systemRandom } from '../../../src/platform/random.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { readAll } from '../../support/whole-log.ts';
 import { domainRulesStream } from '../../../src/network/federation/domains/events.ts';
-import { DomainRules } from '../../../src/network/federation/domains/rules.ts';
+import { domainRulesSetting } from '../../../src/network/federation/domains/rules.ts';
 import { serverIdentityStream } from '../../../src/network/federation/server/events.ts';
-import { readLastEvent } from '../../../src/network/model/system-stream.ts';
+import { serverKeySetting } from '../../../src/network/federation/server/identity.ts';
 
 const job = { signal: new AbortController().signal, report: () => undefined };
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
@@ -65,7 +64,7 @@ test.for([
   const survey = await surveyLog(log, { commit: Infinity, time: 30 }, job);
   const recovered = await writeLog(log, survey, await tempDir('recovered'), { ports, job });
   onTestFinished(() => recovered.close());
-  expect(await readMembersOnly(recovered)).toMatchObject({ isOn });
+  expect(await membersOnlySetting.read(recovered)).toMatchObject({ value: isOn });
 });
 
 test('keeps the latest server key and the domain rules from after the recovery point', async () => {
@@ -78,8 +77,8 @@ test('keeps the latest server key and the domain rules from after the recovery p
   const survey = await surveyLog(log, { commit: Infinity, time: 30 }, job);
   const recovered = await writeLog(log, survey, await tempDir('recovered'), { ports, job });
   onTestFinished(() => recovered.close());
-  expect((await readLastEvent(recovered, serverIdentityStream, 'ServerKeyCreated')).event).toMatchObject(key);
-  expect((await new DomainRules(recovered).refresh()).ruleFor('a.spam.example')).toEqual(rule);
+  expect((await serverKeySetting.read(recovered)).value).toMatchObject(key);
+  expect((await domainRulesSetting.read(recovered)).value.ruleFor('a.spam.example')).toEqual(rule);
 });
 
 describe('the recovery point', () => {
@@ -153,12 +152,6 @@ test('a remote account stays reachable if its profile at the point has been eras
   await erase(1);
   const { lastKept } = await surveyLog(log, { commit: 3, time: Infinity }, job);
   expect(lastKept.events).toMatchObject([{ digest: '', actor: { ...addresses, shown: { uri, url: uri } } }]);
-});
-
-test('every table in a backup has a rule in rewind-rows.ts', () => {
-  expect(Object.keys(rewindRules).toSorted()).toEqual(
-    stateTables.flatMap(({ name, backup }) => (backup === 'none' ? [] : name)).toSorted(),
-  );
 });
 
 test('every event that a later event can erase has an entry in repairs.ts', () => {

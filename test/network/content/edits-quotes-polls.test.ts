@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/platform/handle.ts';
-import { endDuePolls } from '../../../src/network/content/polls/expiry.ts';
+import { pollExpiry } from '../../../src/network/content/polls/jobs.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
@@ -18,6 +18,7 @@ import { userClient, signUp, type UserClient } from '../../support/user-client.t
 import { download, upload } from '../../support/images.ts';
 import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
 import { extractZip } from '../../support/zip.ts';
+import { runOnce } from '../../support/run-job.ts';
 
 let system: WholeSystem;
 let ada: UserClient, bob: UserClient, cat: UserClient, dan: UserClient;
@@ -45,11 +46,7 @@ const texts = async (user: UserClient, list: string) => (await nodes(user, list,
 const notificationsAbout = async (user: UserClient, { id }: Id) =>
   (await nodes(user, 'notifications', 'id kind post { id }')).filter(({ post }: { post?: Id }) => post?.id === id);
 const since = async () => `since: "${(await readLatest(ada, 'publicTimeline { pageInfo { position } }')).pageInfo.position}"`;
-const endPollsDueIn = (ms: number) =>
-  endDuePolls(
-    { ...system.node, database: system.node.readSide!.database, clock: { ...systemClock, now: () => Date.now() + ms } },
-    context.signal,
-  );
+const endPollsDueIn = (ms: number) => runOnce(pollExpiry({ ...system.services, clock: { ...systemClock, now: () => Date.now() + ms } }));
 
 async function commitsOf(log: EventLog): Promise<RecordedCommit[]> {
   const end = (await system.node.log.tail())!.position.commit;

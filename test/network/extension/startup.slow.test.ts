@@ -5,8 +5,7 @@ import { LogUnavailable, type EventLog } from '../../../src/events/event-log.ts'
 import { startStarling } from '../../../src/cli/embed.ts';
 import { compiledAfter } from '../../../src/gateway/graphql/compiled-operations.ts';
 import { loadExtension } from '../../../src/network/extension/module/load.ts';
-import { registerRule } from '../../../src/network/extension/rule/register.ts';
-import { readRequirement } from '../../../src/network/extension/rule/requirement.ts';
+import { requirement } from '../../../src/network/extension/rule/requirement.ts';
 import { createFreshData } from '../../support/fresh-data.ts';
 import { gql } from '../../support/graphql-client.ts';
 import { serverKey } from '../../support/server-api.ts';
@@ -14,6 +13,10 @@ import { tempDir } from '../../support/temp-dir.ts';
 import { signUp } from '../../support/user-client.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import { probePath } from './probe-system.ts';
+import { jobs } from '../../../src/network/extension/jobs.ts';
+import { startJobs } from '../../../src/node/start-jobs.ts';
+import { createShutdownStack } from '../../../src/node/shutdown-stack.ts';
+import { readConfig } from '../../../src/config/config.ts';
 
 const rule = 'beforePost: () => "No."';
 const newData = async (): Promise<string> => createFreshData(join(await tempDir(), 'data'));
@@ -65,11 +68,14 @@ test('the requirement is recorded once the log is available', async () => {
   let isAvailable = false;
   const append: EventLog['append'] = (...args) =>
     isAvailable ? node.log.append(...args) : Promise.reject(new LogUnavailable('no leader'));
-  const ports = { ...node, ...node.readSide!, log: { ...node.log, append } };
-  onTestFinished(await registerRule(await loadExtension(await saveModule('shop', rule)), ports));
-  expect(await readRequirement(node.log)).toMatchObject({ name: null });
+  const systemStreams = { ...system.services.systemStreams, log: { ...node.log, append } };
+  const extension = await loadExtension(await saveModule('shop', rule));
+  const stack = createShutdownStack(node.logger);
+  onTestFinished(() => stack.stop());
+  await startJobs(await jobs({ ...system.services, systemStreams, extension }, readConfig({}, {}, false)), node, stack);
+  expect(await requirement.read(node.log)).toMatchObject({ value: null });
   isAvailable = true;
-  await expect.poll(() => readRequirement(node.log)).toMatchObject({ name: 'shop' });
+  await expect.poll(() => requirement.read(node.log)).toMatchObject({ value: 'shop' });
 });
 
 test('--backend-only closes the fields of an extension to anonymous clients', async () => {

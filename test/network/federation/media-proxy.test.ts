@@ -9,6 +9,7 @@ import { startFederatedSystem, type FederatedSystem } from '../../support/federa
 import { sample } from '../../support/images.ts';
 import { signUp, type UserClient } from '../../support/user-client.ts';
 import { eventually } from '../../support/wait-for.ts';
+import { domainRulesSetting } from '../../../src/network/federation/domains/rules.ts';
 
 let system: FederatedSystem;
 let peer: ScriptedPeer, other: ScriptedPeer;
@@ -135,6 +136,6 @@ test("rejects a domain's media, whether it has the author or the file", async ()
   const urls = [...byAuthor.urls, ...byFile.urls].map(onSecondGateway);
   expect(await statusesOf(urls)).toEqual([200, 200]);
   const rule = { domain: other.host, severity: 'limit', rejectMedia: true, rejectReports: false, comment: '' } as const;
-  system.services.federation.domains.apply({ type: 'DomainRuleSet', ...rule });
+  await domainRulesSetting.change(system.services.systemStreams, () => [{ type: 'DomainRuleSet', ...rule }]);
   expect(await statusesOf(urls)).toEqual([404, 404]);
 });

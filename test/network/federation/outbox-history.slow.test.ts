@@ -1,8 +1,8 @@
-import { rename, rm } from 'node:fs/promises';
+import { cp, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runCommandLine } from '../../../src/cli/command-line.ts';
-import { postgresFolder } from '../../../src/platform/disk/data-directory.ts';
+import { logFolder, postgresFolder } from '../../../src/platform/disk/data-directory.ts';
 import { outbox, postsOn, quiet, runImport, writeFiles } from '../../support/archives.ts';
 import { summarize } from '../../support/federation/deliveries.ts';
 import { startScriptedPeer, type ScriptedPeer, type ScriptedUser } from '../../support/federation/scripted-peer.ts';
@@ -126,6 +126,29 @@ test('a follow request that was accepted while federation was off is answered af
   await restart();
   await system.settled();
   expect(await takeDeliveries()).toEqual(['Accept']);
+});
+
+test('after an older log is restored, new posts are sent, and the deletions that were waiting', async () => {
+  const [log, older] = [join(data, logFolder), join(folder.path, 'older-log')];
+  const [{ id }, removed] = [await ada.post('Regretted'), await ada.post('Removed')];
+  await takeDeliveries();
+  await system.stop();
+  await cp(log, older, { recursive: true });
+  await start();
+  peer.intercept = (_, response) => Boolean(response.writeHead(503).end());
+  for (const text of ['Lost', 'Lost too', 'Also lost']) await ada.post(text);
+  await ada.act('deletePost', `id: "${id}"`);
+  await system.settled();
+  await system.stop();
+  peer.intercept = undefined;
+
+  await rm(log, { recursive: true });
+  await rename(older, log);
+  expect(await runCommandLine(['replay', '--force', '--data', data, '--log-level', 'warn'])).toBe(0);
+  // This commit comes before any gateway could notice the loss.
+  expect(await runCommandLine(['post', 'delete', removed.id, '--data', data, '--log-level', 'warn'])).toBe(0);
+  await start();
+  expect(await takeDeliveries()).toEqual(['Delete', 'Delete']);
 });
 
 test('a site that has lost its database sends nothing again, and still reaches its followers', async () => {

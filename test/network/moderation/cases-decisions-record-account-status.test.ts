@@ -6,7 +6,7 @@ import { redactDeleted } from '../../../src/operations/log-copy/forget.ts';
 import { readCommits } from '../../../src/operations/log-copy/read-commits.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
-import { startMeasureExpiry } from '../../../src/network/moderation/decisions/expiry.ts';
+import { measureExpiry } from '../../../src/network/moderation/decisions/jobs.ts';
 import { gql, gqlResponse, register } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { password } from '../../support/lived-in/people.ts';
@@ -14,6 +14,7 @@ import { download, postImages, upload } from '../../support/images.ts';
 import { startPushService, type PushService } from '../../support/push-service.ts';
 import { startSmtpServer, type SmtpServer } from '../../support/smtp-server.ts';
 import { startWholeSystem, type WholeSystem } from '../../support/whole-system.ts';
+import { startJob } from '../../support/run-job.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 const tokens: Record<string, string> = {};
@@ -219,7 +220,7 @@ test('a temporary moderation action expires exactly once, unless a later decisio
   const notified: unknown[] = [];
   const toUsers = async (users: readonly unknown[]) => void notified.push(...users);
   const stops = [1, 2].map(() =>
-    startMeasureExpiry({ ...node, ...node.readSide!, clock, mail: { toUsers }, pushNotifier: { push: async () => undefined } }),
+    startJob(measureExpiry({ ...node, ...node.readSide!, clock, mail: { toUsers }, pushNotifier: { push: async () => undefined } }), clock),
   );
   await expect.poll(() => accountOf('timed', 'suspended limited')).toEqual({ suspended: false, limited: true });
   for (const stop of stops) await stop();

@@ -1,5 +1,5 @@
 import { positionParameter } from '../../../src/events/position.ts';
-import type { FederatingServices } from '../../../src/network/federation/server/services.ts';
+import type { FederatingJobServices } from '../../../src/network/federation/server/services.ts';
 import { freePorts } from '../../../src/operations/cluster/free-ports.ts';
 import { eventually } from '../wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../whole-system.ts';
@@ -7,7 +7,7 @@ import { startWholeSystem, type WholeSystem } from '../whole-system.ts';
 export interface FederatedSystem extends WholeSystem {
   readonly origin: string;
   readonly host: string;
-  readonly services: FederatingServices;
+  readonly services: FederatingJobServices;
   /** Waits until every event has been collected, and no delivery or task is due. */
   settled(): Promise<void>;
 }
@@ -39,7 +39,7 @@ export async function startFederatedSystem(
     rates: 'off',
     ...settings,
   });
-  const services = system.services as FederatingServices;
+  const services = system.services as FederatingJobServices;
 
   async function isSettled(): Promise<boolean> {
     const tail = (await services.logTail())!;

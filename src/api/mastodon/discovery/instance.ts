@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import { privacyParagraphs, type PrivacyFacts } from '../../../i18n/privacy.ts';
 import { mailtoOf } from '../../../text/contact.ts';
-import type { About } from '../../../network/instance/about/about.ts';
+import type { About } from '../../../network/instance/about/settings.ts';
 import { pollSecondsMax, pollSecondsMin } from '../../../network/model/poll.ts';
 import type { Account } from '../entities/account.ts';
 import { formatTime } from '../entities/time.ts';

@@ -11,6 +11,7 @@ export const pollsFeature: Feature<'polls'> = {
   errors: pollErrors,
   tables: pollTables,
   state: reportedTotalsState,
+  jobs: () => import('./jobs.ts'),
   resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };

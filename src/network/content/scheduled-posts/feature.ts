@@ -10,6 +10,7 @@ export const scheduledPostsFeature: Feature<'scheduledPosts'> = {
   commands: [scheduledPostCommands],
   errors: scheduledPostErrors,
   tables: [scheduledPosts],
+  jobs: () => import('./jobs.ts'),
   resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };

@@ -1,42 +1,31 @@
 import type { UserId } from '../../../events/ids.ts';
 import { hasCode } from '../../../gateway/errors.ts';
 import { groupBy } from '../../../platform/group-by.ts';
-import { repeat } from '../../../platform/repeat.ts';
-import type { OutboundGate } from '../../instance/outbound/gate.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { waitForAtLeast, waitForLogTail } from '../../model/read-your-writes.ts';
 import { selectUpcoming, type ScheduledPost } from './queries.ts';
 import { publishScheduledPost } from './service/publish.ts';
 
 /** Each round looks this far ahead, so only a post that is scheduled on shorter notice can be late. */
-const intervalMs = 5_000;
+export const intervalMs = 5_000;
 const retryMs = 10_000;
 const rateLimitedRetryMs = 60_000;
 
 /** Publishes posts when they are due. Every gateway runs one: see `commands.ts` for why that is safe. */
 export class Publisher {
   readonly #services: NetworkServices;
-  readonly #outbound: OutboundGate;
   /** When to retry each author whose last attempt failed. Their posts must not hold up everyone else's. */
   readonly #retryAt = new Map<UserId, number>();
 
-  constructor(services: NetworkServices, outbound: OutboundGate) {
+  constructor(services: NetworkServices) {
     this.#services = services;
-    this.#outbound = outbound;
-  }
-
-  /** Returns a function that stops the job. */
-  start(): () => Promise<void> {
-    const failure = 'could not publish scheduled posts; retrying';
-    return repeat(this.#services, { intervalMs, failure }, (signal) => this.publishDue(this.#services.clock.now(), signal));
   }
 
   /** Publishes one batch, and returns the milliseconds until the next is due. */
   async publishDue(now: number, signal?: AbortSignal): Promise<number> {
     for (const [author, time] of this.#retryAt) if (time <= now) this.#retryAt.delete(author);
     const upcoming = await selectUpcoming(this.#services.database, now + intervalMs, [...this.#retryAt.keys()]);
-    // A recovered copy may contain posts that their authors have since canceled.
-    if (upcoming[0] === undefined || !(await this.#outbound.isOpen())) return intervalMs;
+    if (upcoming[0] === undefined) return intervalMs;
     const due = upcoming.filter(({ scheduledAt }) => scheduledAt <= now);
     if (due.length === 0) return upcoming[0].scheduledAt - now;
     const byAuthor = groupBy(due, ({ authorId }) => authorId);

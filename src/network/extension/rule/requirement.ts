@@ -1,26 +1,28 @@
 import type { Member } from '../../../actors/cluster/members.ts';
-import type { EventLog, ExpectedVersion } from '../../../events/event-log.ts';
-import { appendSystemEvent, readLastEvent, type SystemStreamPorts } from '../../model/system-stream.ts';
+import type { EventLog } from '../../../events/event-log.ts';
+import type { SystemStreamPorts } from '../../model/system-stream.ts';
 import { extensionStream } from './events.ts';
+import { FollowedSetting } from '../../model/site-setting.ts';
+import type { LoadedExtension } from '../module/load.ts';
 
 // An extension's rule runs in gateways, so one that was started without the module would accept forbidden posts. The log therefore records
 // which extension is required, and gateways that lack it refuse posts.
 
-export interface Requirement {
-  /** Null if no extension is required. */
-  readonly name: string | null;
-  readonly head: ExpectedVersion;
-}
+/** The name of the required extension, or null if there is none. It is undefined until it is loaded, and no post is accepted before that. */
+export const requirement = new FollowedSetting({
+  stream: extensionStream,
+  events: ['RequiredExtensionChanged'],
+  initial: null as string | null | undefined,
+  untilLoaded: undefined,
+  fromLast: ({ name }) => name,
+});
 
-/** @throws {LogUnavailable} */
-export async function readRequirement(log: EventLog): Promise<Requirement> {
-  const { head, event } = await readLastEvent(log, extensionStream, 'RequiredExtensionChanged');
-  return { name: event?.name ?? null, head };
-}
-
-/** Replaces `current`. Returns false if another node changed it first. */
-export async function changeRequirement(ports: SystemStreamPorts, current: Requirement, name: string | null): Promise<boolean> {
-  return (await appendSystemEvent(ports, extensionStream, current.head, { type: 'RequiredExtensionChanged', name })) !== undefined;
+/** Records whether the extension has a rule. Starting with the wrong module must not lift the rule of another extension. */
+export async function registerRule({ name, beforePost }: LoadedExtension, ports: SystemStreamPorts): Promise<void> {
+  const wanted = beforePost ? name : null;
+  await requirement.change(ports, (current) =>
+    current === wanted || (current !== null && current !== name) ? [] : [{ type: 'RequiredExtensionChanged', name: wanted }],
+  );
 }
 
 export function describeMissingExtension(gateway: string, name: string): string {
@@ -30,8 +32,8 @@ export function describeMissingExtension(gateway: string, name: string): string 
 /** Returns a line for `starling status` about each gateway that refuses posts. */
 export async function missingExtensionWarnings(log: EventLog, members: readonly Member[]): Promise<string[]> {
   // An unavailable log is reported separately.
-  const { name } = await readRequirement(log).catch(() => ({ name: null }));
-  if (name === null) return [];
+  const { value: name } = await requirement.read(log).catch(() => requirement.empty);
+  if (!name) return [];
   return members
     .filter(({ roles, extension }) => roles.includes('gateway') && extension !== name)
     .map((member) => describeMissingExtension(`the gateway ${member.name ?? member.id}`, name));

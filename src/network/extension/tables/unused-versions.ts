@@ -1,10 +1,10 @@
 import { limits } from '../../../config/limits.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import type { Logger } from '../../../platform/logger.ts';
-import { repeat } from '../../../platform/repeat.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 import type { SchemaName } from '../../../projections/projection.ts';
 import { dropExtensionTables } from './schemas.ts';
+import type { PeriodicJob } from '../../model/jobs/job.ts';
 
 interface Ports {
   readonly database: Database;
@@ -12,14 +12,15 @@ interface Ports {
   readonly logger: Logger;
 }
 
-const schedule = {
-  firstMs: 0,
-  intervalMs: 60_000,
-  failure: 'could not drop the tables of unused extension versions; retrying every minute',
-};
-
-export function startVersionSweep(current: SchemaName | undefined, isCluster: boolean, ports: Ports): () => Promise<void> {
-  return repeat(ports, schedule, createVersionSweep(current, isCluster, ports));
+export function versionSweepJob(current: SchemaName | undefined, isCluster: boolean, ports: Ports): PeriodicJob {
+  return {
+    name: 'sweep of extension tables',
+    sends: false,
+    firstMs: 0,
+    intervalMs: 60_000,
+    failure: 'could not drop the tables of unused extension versions; retrying every minute',
+    run: createVersionSweep(current, isCluster, ports),
+  };
 }
 
 /**

@@ -1,15 +1,14 @@
 import { limits } from '../../../config/limits.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
-import { repeat } from '../../../platform/repeat.ts';
 import { live } from '../../model/live-schema.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { contextFor, type FederatingServices } from '../server/services.ts';
+import { contextFor, federationJobs, type FederatingServices } from '../server/services.ts';
 import type { DomainMeasure } from './events.ts';
+import { domainRulesSetting } from './rules.ts';
 
 // A domain rule takes effect by suspending or limiting each account, so every existing visibility rule applies to it.
 
-const refreshMs = 1_000;
 /** Catches accounts that a crash or a moderator has left out of line with their domain. */
 const recheckMs = 600_000;
 
@@ -19,21 +18,17 @@ export async function applyMeasure(services: FederatingServices, userId: UserId,
   await sendCommand(contextFor(services, null), { type: 'ApplyDomainMeasure', measure, byOperator: true }, null, userId);
 }
 
-export function startRefreshingRules(services: FederatingServices): () => Promise<void> {
-  return repeat(services, { intervalMs: refreshMs, failure: 'could not read the domain rules; retrying' }, () =>
-    services.federation.domains.refresh(),
-  );
-}
-
-export function startEnforcingRules(services: FederatingServices): () => Promise<void> {
-  let enforced = { version: 0, at: Infinity };
-  return repeat(services, { intervalMs: refreshMs, failure: 'could not apply the domain rules; retrying' }, async (signal) => {
-    const current = { version: services.federation.domains.version, at: services.clock.monotonicMs() };
-    if (current.version === enforced.version && current.at - enforced.at < recheckMs) return;
+export const jobs = federationJobs((services) => {
+  let enforced = { rules: domainRulesSetting.empty.value, at: Infinity };
+  async function run(signal: AbortSignal): Promise<void> {
+    const current = { rules: services.federation.domains, at: services.clock.monotonicMs() };
+    if (current.rules === enforced.rules && current.at - enforced.at < recheckMs) return;
     await enforceRules(services, signal);
     enforced = current;
-  });
-}
+  }
+  const failure = 'could not apply the domain rules; retrying';
+  return [{ name: 'enforcement of domain rules', sends: false, intervalMs: 1_000, failure, run }];
+});
 
 async function enforceRules(services: FederatingServices, signal: AbortSignal): Promise<void> {
   const { database, federation } = services;

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { DomainRules } from './rules.ts';
+import type { DomainRules, RuleEvent } from './rules.ts';
 import { limits } from '../../../config/limits.ts';
-import type { DomainEvent } from '../../../events/event-types.ts';
 import { isStricter, parseDomain, type DomainRule } from '../../../text/domain-rule.ts';
 import { fail, type Result } from '../../model/result.ts';
 import { cleanLine } from '../vocabulary/text.ts';
@@ -15,10 +14,10 @@ export interface RuleChange {
 }
 
 /** Returns the events that make the change, and the rules that result. */
-export function planChange(before: DomainRules, change: RuleChange): Result<{ events: DomainEvent[]; after: DomainRules }> {
+export function planChange(before: DomainRules, change: RuleChange): Result<{ events: RuleEvent[]; after: DomainRules }> {
   const after = before.copy();
-  const events: DomainEvent[] = [];
-  function record(event: DomainEvent): void {
+  const events: RuleEvent[] = [];
+  function record(event: RuleEvent): void {
     events.push(event);
     after.apply(event);
   }

@@ -1,8 +1,11 @@
-import type { EventLog } from '../../../events/event-log.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { Semaphore } from '../../../platform/semaphore.ts';
 import { domainRulesStream, type DomainMeasure } from './events.ts';
 import type { DomainRule } from '../../../text/domain-rule.ts';
+import { FollowedSetting } from '../../model/site-setting.ts';
+
+export type RuleEvent = Extract<DomainEvent, { type: (typeof events)[number] }>;
+
+const events = ['DomainRuleSet', 'DomainRuleRemoved', 'AllowListEnabled', 'AllowListDisabled'] as const;
 
 declare module '../server/services.ts' {
   interface Federation {
@@ -10,53 +13,26 @@ declare module '../server/services.ts' {
   }
 }
 
-/** The operators' rules for other servers. They are read from the log, so they also hold while the read models are rebuilt. */
+/** The operators' rules for other servers. */
 export class DomainRules {
-  readonly #log: EventLog;
-  readonly #rules = new Map<string, DomainRule>();
-  readonly #reading = new Semaphore(1);
-  #version = 0;
-  #readFrom: number | undefined;
-  isAllowList = false;
+  readonly #rules: Map<string, DomainRule>;
+  isAllowList: boolean;
 
-  constructor(log: EventLog) {
-    this.#log = log;
-  }
-
-  /** The commit of the last change that has been read. */
-  get version(): number {
-    return this.#version;
+  constructor(isAllowList: boolean, rules?: ReadonlyMap<string, DomainRule>) {
+    this.isAllowList = isAllowList;
+    this.#rules = new Map(rules);
   }
 
   get byDomain(): ReadonlyMap<string, DomainRule> {
     return this.#rules;
   }
 
-  /** Reads the changes since the last call. */
-  refresh(): Promise<this> {
-    return this.#reading.run(async () => {
-      const head = await this.#log.head(domainRulesStream);
-      if (head === 'no-stream' || head.position.commit <= this.#version) return this;
-      for await (const commits of this.#log.read(domainRulesStream, this.#readFrom)) {
-        for (const { commit, events } of commits.filter((each) => each.commit > this.#version)) {
-          for (const event of events) this.apply(event);
-          this.#version = commit;
-        }
-      }
-      this.#readFrom = head.version;
-      return this;
-    });
-  }
-
-  /** For trying out a change. */
   copy(): DomainRules {
-    const copy = new DomainRules(this.#log);
-    for (const [domain, rule] of this.#rules) copy.#rules.set(domain, rule);
-    copy.isAllowList = this.isAllowList;
-    return copy;
+    return new DomainRules(this.isAllowList, this.#rules);
   }
 
-  apply(event: DomainEvent): void {
+  /** Call it only on a copy. */
+  apply(event: RuleEvent): void {
     if (event.type === 'DomainRuleSet') {
       const { type: _, ...rule } = event;
       this.#rules.set(rule.domain, rule);
@@ -84,3 +60,16 @@ export class DomainRules {
     return both.has('limit') ? 'limit' : 'none';
   }
 }
+
+export const domainRulesSetting = new FollowedSetting({
+  stream: domainRulesStream,
+  events,
+  initial: new DomainRules(false),
+  // An empty allow list.
+  untilLoaded: new DomainRules(true),
+  evolve(rules, changes) {
+    const next = rules.copy();
+    for (const change of changes) next.apply(change);
+    return next;
+  },
+});

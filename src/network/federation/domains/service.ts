@@ -1,14 +1,13 @@
 import { catchUp, authorizeOperator, isCommandLine, type Caller } from '../../identity/roles/caller.ts';
 import { limits } from '../../../config/limits.ts';
-import type { DomainEvent } from '../../../events/event-types.ts';
 import { toDomainSearch, type DomainRule } from '../../../text/domain-rule.ts';
 import { rethrowAsApiError } from '../../model/append-failure.ts';
 import type { Result } from '../../model/result.ts';
-import { appendSystemEvent, type SystemStreamPorts } from '../../model/system-stream.ts';
-import { domainEventsPerCommit, domainRulesStream } from './events.ts';
+import { domainEventsPerCommit } from './events.ts';
 import { measureImpact, type Impact } from './impact.ts';
 import { planChange, type RuleChange } from './plan.ts';
-import { DomainRules } from './rules.ts';
+import { domainRulesSetting, type DomainRules } from './rules.ts';
+import type { Stored } from '../../model/site-setting.ts';
 
 export interface DomainPolicy {
   readonly allowList: boolean;
@@ -22,9 +21,14 @@ export interface RuleChangeOutcome {
 }
 
 /** Rules can be prepared before federation is turned on. */
-export function loadRules(caller: Caller): Promise<DomainRules> {
-  const shared = isCommandLine(caller) ? undefined : caller.services.federation?.domains;
-  return (shared ?? new DomainRules(caller.services.systemStreams.log)).refresh();
+export async function loadRules(caller: Caller): Promise<DomainRules> {
+  return (await readRules(caller)).value;
+}
+
+function readRules(caller: Caller): Promise<Stored<DomainRules>> {
+  return isCommandLine(caller)
+    ? domainRulesSetting.read(caller.services.systemStreams.log)
+    : caller.services.settings.refresh(domainRulesSetting);
 }
 
 export async function getDomainPolicy(caller: Caller): Promise<DomainPolicy> {
@@ -46,21 +50,15 @@ export async function changeDomainRules(
   authorizeOperator(caller);
   const { database } = caller.services;
   await catchUp(caller);
-  const before = (await loadRules(caller)).copy();
-  const plan = planChange(before, change);
+  let stored = await readRules(caller);
+  const plan = planChange(stored.value, change);
   if (!plan.ok) return plan;
-  const outcome = { changes: plan.events.length, impact: await measureImpact(database, before, plan.after) };
+  const outcome = { changes: plan.events.length, impact: await measureImpact(database, stored.value, plan.after) };
   if (change.dryRun) return { ok: true, ...outcome };
-  await appendAll(caller.services.systemStreams, plan.events).catch(rethrowAsApiError);
-  if (!isCommandLine(caller)) await caller.services.federation?.domains.refresh();
-  return { ok: true, ...outcome };
-}
-
-/** Each event is valid in any state, so the last of two concurrent changes wins. */
-async function appendAll(ports: SystemStreamPorts, events: readonly DomainEvent[]): Promise<void> {
-  for (let start = 0; start < events.length;) {
-    const [first, ...rest] = events.slice(start, start + domainEventsPerCommit);
-    if (await appendSystemEvent(ports, domainRulesStream, await ports.log.head(domainRulesStream), first!, ...rest))
-      start += domainEventsPerCommit;
+  // Each event is valid in any state, so the last of two concurrent changes wins.
+  while (plan.events.length > 0) {
+    const events = plan.events.splice(0, domainEventsPerCommit);
+    stored = await domainRulesSetting.change(caller.services.systemStreams, () => events, stored).catch(rethrowAsApiError);
   }
+  return { ok: true, ...outcome };
 }

@@ -1,20 +1,25 @@
 import { limits } from '../../../config/limits.ts';
 import { hasCode } from '../../../gateway/errors.ts';
 import { sendCommand } from '../../../gateway/send-command.ts';
-import { repeat } from '../../../platform/repeat.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import { findActorById } from '../actors/queries.ts';
-import { contextFor, type FederatingServices } from '../server/services.ts';
+import { contextFor, federationJobs, type FederatingServices } from '../server/services.ts';
 import { scanOldPosts, scanProfiles, type Scanned } from './queries.ts';
 
 const dayMs = 24 * 3_600_000;
-const schedule = { firstMs: 600_000, intervalMs: dayMs / 4, failure: 'could not expire remote content; retrying in six hours' };
 
-export function startExpiry(services: FederatingServices, days: number): () => Promise<void> {
-  return repeat(services, schedule, (signal) => expireRemoteContent(services, services.clock.now() - days * dayMs, signal));
-}
+export const jobs = federationJobs((services, { remoteContentDays }) => [
+  {
+    name: 'expiry of remote content',
+    sends: false,
+    firstMs: 600_000,
+    intervalMs: dayMs / 4,
+    failure: 'could not expire remote content; retrying in six hours',
+    run: (signal) => expireRemoteContent(services, services.clock.now() - remoteContentDays * dayMs, signal),
+  },
+]);
 
 /** Deletes the unreferenced posts and profiles that arrived before `cutoff`. It is safe to interrupt, and to run on several nodes at once. */
 export async function expireRemoteContent(services: FederatingServices, cutoff: number, signal: AbortSignal): Promise<void> {

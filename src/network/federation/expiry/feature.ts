@@ -7,6 +7,8 @@ export const remoteExpiryFeature: Feature<'remoteExpiry'> = {
   events: expiryEvents,
   commands: [expiryCommands],
   tables: [expiredPosts],
+  jobs: () => import('./expire.ts'),
+  runsIf: ({ federation }) => federation,
   export: { noneBecause: 'it stores nothing about local users' },
 };
 

@@ -1,5 +1,6 @@
 import type { Feature } from '../../model/feature.ts';
 import { ledgerTable } from './table.ts';
+import { keepIfCreatedBy } from '../../model/recovery.ts';
 
 export const ledgerFeature: Feature = {
   state: {
@@ -10,6 +11,8 @@ export const ledgerFeature: Feature = {
         description: 'ids of federated activities',
         notInLogBecause: 'they only match replies and retries to earlier activities',
         backup: 'all',
+        // A later activity is not in the recovered log, so it must not count as a duplicate if it arrives again.
+        onRecovery: keepIfCreatedBy('received_at'),
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: { timestamp: 'expires_at' },
         onErasure: 'rewrite',

@@ -12,21 +12,17 @@ import type { RemoteMedia } from '../../instance/media/remote-media.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { crops } from '../../model/image.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import type { DomainRules } from '../domains/rules.ts';
 import { hostOf } from '../protocol/document.ts';
 import { isFederating, type Federation } from '../server/services.ts';
 import { Downloads } from './downloads.ts';
 import { findRemoteImages, type RemoteImage } from './queries.ts';
+import { domainRulesSetting, type DomainRules } from '../domains/rules.ts';
 
 /**
  * Downloads a remote image when someone first views it, and re-encodes it like an upload. Browsers therefore never contact another server, and
  * never receive its bytes. While federation is off or paused, only cached images are served.
  */
-export function createMediaProxy(
-  services: NetworkServices,
-  cache: RemoteMediaCache,
-  domains: DomainRules,
-): RemoteMedia & { close(): Promise<void> } {
+export function createMediaProxy(services: NetworkServices, cache: RemoteMediaCache): RemoteMedia & { close(): Promise<void> } {
   // Uploads have another decoder, so they never wait for remote images.
   const decoder = new Decoder(services.clock);
   const downloads = new Downloads(services.clock);
@@ -35,14 +31,16 @@ export function createMediaProxy(
     batchScheduleFn: setImmediate,
   });
 
+  const domains = (): DomainRules => services.settings.current(domainRulesSetting);
+
   /** The allow list does not apply to the host of a file, which is often a content delivery network. */
   function isRejected(host: string): boolean {
-    const rule = domains.ruleFor(host);
+    const rule = domains().ruleFor(host);
     return rule !== undefined && (rule.rejectMedia || rule.severity === 'suspend');
   }
 
   const isAllowed = ({ server, domain, source }: RemoteImage): boolean =>
-    domains.allows(server) && ![server, domain, hostOf(source)].some(isRejected);
+    domains().allows(server) && ![server, domain, hostOf(source)].some(isRejected);
 
   function download({ client, origin }: Federation, image: RemoteImage): Promise<void> {
     return services.images.requireStorage().withFolder(async (folder) => {

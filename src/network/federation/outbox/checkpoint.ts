@@ -1,16 +1,15 @@
-import { positionParameter, unpackPosition, type Position } from '../../../events/position.ts';
+import { unpackCommitNumber } from '../../../events/position.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { NetworkServices } from '../../model/context.ts';
+import { membersOnlySetting } from '../../instance/members-only/setting.ts';
 
-// The collector has a checkpoint of its own, which no replay touches and no backup contains.
+// The collector's checkpoint also records up to which commit only retractions are sent.
 
-/** Without a checkpoint for this log, delivery begins at its end. Call this before the gateway accepts requests. */
-export async function beginDelivering({ database, logId, logTail }: NetworkServices): Promise<void> {
-  const tail = (await logTail())!;
+/** Ends a period without federation. Call this before the gateway accepts requests. */
+export async function noteFederationOn({ database, logId, logTail }: NetworkServices): Promise<void> {
   await database.query({
-    text: `insert into starling.federation_checkpoints as old (log_id, place) values ($1, $2)
-      on conflict (log_id) do update set was_off = false, quiet_until = $3 where old.was_off`,
-    values: [logId, positionParameter(tail), tail.commit],
+    text: 'update starling.federation_checkpoints set was_off = false, quiet_until = $2 where log_id = $1 and was_off',
+    values: [logId, (await logTail())!.commit],
   });
 }
 
@@ -19,24 +18,30 @@ export async function noteFederationOff(database: Queryable): Promise<void> {
   await database.query({ text: 'update starling.federation_checkpoints set was_off = true' });
 }
 
-export async function readDeliveryCheckpoint({
-  database,
-  logId,
-}: NetworkServices): Promise<{ position: Position; quietUntil: number } | undefined> {
-  const [row] = await database.query<{ place: string; quiet_until: string }>({
-    name: 'federation-checkpoint',
-    text: 'select place, quiet_until from starling.federation_checkpoints where log_id = $1',
-    values: [logId],
-  });
-  return row && { position: unpackPosition(logId, row.place), quietUntil: Number(row.quiet_until) };
+/** Returns the last commit of the latest period in which federation was off or paused. */
+export async function readQuietUntil({ database, logId, systemStreams }: NetworkServices): Promise<number> {
+  const [[row], membersOnly] = await Promise.all([
+    database.query<{ quiet_until: string }>({
+      name: 'federation-quiet-until',
+      text: 'select quiet_until from starling.federation_checkpoints where log_id = $1',
+      values: [logId],
+    }),
+    membersOnlySetting.read(systemStreams.log),
+  ]);
+  return Math.max(Number(row?.quiet_until ?? 0), membersOnly.commit);
 }
 
-/** Returns false if another gateway has moved the checkpoint first. */
-export async function moveDeliveryCheckpoint(db: Queryable, from: Position, to: Position): Promise<boolean> {
-  const moved = await db.query({
-    name: 'move-federation-checkpoint',
-    text: 'update starling.federation_checkpoints set place = $3, was_off = false where log_id = $1 and place = $2 returning 1',
-    values: [from.logId, positionParameter(from), positionParameter(to)],
+/** Another gateway has kept federation going while one ran without it. */
+export async function noteCollected(db: Queryable): Promise<void> {
+  await db.query({ name: 'federation-collected', text: 'update starling.federation_checkpoints set was_off = false where was_off' });
+}
+
+/** What the lost commits did is not sent. What they took back still is, and ahead of the commits that reuse their positions. */
+export async function forgetLostCommits(db: Queryable, firstLost: number): Promise<void> {
+  await db.query({
+    text: `with dropped as (delete from starling.federation_deliveries where place >= $1 and not is_retraction),
+        moved as (update starling.federation_deliveries set place = $1 - 1 where place >= $1 and is_retraction)
+      update starling.federation_checkpoints set quiet_until = least(quiet_until, $2)`,
+    values: [firstLost, unpackCommitNumber(String(firstLost)) - 1],
   });
-  return moved.length > 0;
 }

@@ -1,5 +1,6 @@
 import type { Feature } from '../../model/feature.ts';
 import { outboxTables } from './tables.ts';
+import { keepRows } from '../../model/recovery.ts';
 
 const queue = {
   notInLogBecause: 'a restored system must not send anything again',
@@ -12,13 +13,6 @@ export const federationOutboxFeature: Feature = {
   state: {
     migrations: [outboxTables],
     tables: [
-      {
-        ...queue,
-        name: 'starling.federation_checkpoints',
-        description: 'progress of federation',
-        expiry: 'never',
-        dependsOnPositions: true,
-      },
       { ...queue, name: 'starling.federation_peers', description: 'health of other servers', expiry: { timestamp: 'expires_at' } },
       {
         ...queue,
@@ -32,6 +26,8 @@ export const federationOutboxFeature: Feature = {
         description: 'servers that have copies of posts',
         notInLogBecause: 'it only widens the delivery of deletions',
         backup: 'all',
+        // Other servers keep their copies, whatever this one forgets.
+        onRecovery: keepRows,
         onAccountDeletion: 'by-feature',
         owner: 'user_id',
         expiry: 'never',

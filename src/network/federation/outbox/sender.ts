@@ -5,7 +5,6 @@ import { groupBy } from '../../../platform/group-by.ts';
 import { createLogLimiter } from '../../../platform/log-limiter.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
-import type { OutboundGate } from '../../instance/outbound/gate.ts';
 import type { FederatingServices } from '../server/services.ts';
 import { attemptDelivery, narrowFailure, retryDelayMs, type Outcome } from './attempt.ts';
 import type { Publisher } from './publisher.ts';
@@ -19,7 +18,6 @@ const failingMax = limits.federationHostsAtOnceMax / 8;
 /** Sends queued activities, at least once each. Failing hosts have a share of their own, so they cannot delay the others. */
 export class OutboxSender {
   readonly #services: FederatingServices;
-  readonly #outbound: OutboundGate;
   readonly #queue: OutboxQueue;
   readonly #write: ReturnType<typeof createWriter>;
   readonly #turns = new Map<string, LeasedHost & { readonly done: Promise<void> }>();
@@ -27,9 +25,8 @@ export class OutboxSender {
   readonly #logRateLimited: ReturnType<typeof createLogLimiter>;
   #woken = new AbortController();
 
-  constructor(services: FederatingServices, outbound: OutboundGate, publishers: readonly Publisher<unknown>[]) {
+  constructor(services: FederatingServices, publishers: readonly Publisher<unknown>[]) {
     this.#services = services;
-    this.#outbound = outbound;
     this.#queue = new OutboxQueue(services.database, newCommandId(services.random));
     this.#write = createWriter(services, publishers);
     this.#logRateLimited = createLogLimiter(services.clock);
@@ -59,7 +56,7 @@ export class OutboxSender {
   }
 
   async #startTurns(): Promise<void> {
-    if (this.#services.membersOnly.isOn || !(await this.#outbound.isOpen())) return;
+    if (this.#services.membersOnly.isOn) return;
     const failing = [...this.#turns.values()].filter(({ failures }) => failures > 0).length;
     const healthyFree = limits.federationHostsAtOnceMax - failingMax - (this.#turns.size - failing);
     for (const leased of await this.#queue.leaseHosts(healthyFree, failingMax - failing, [...this.#turns.keys()]))

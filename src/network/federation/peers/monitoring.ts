@@ -2,8 +2,8 @@ import type { EventLog } from '../../../events/event-log.ts';
 import { settlesWithin } from '../../../platform/clock.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import { counted } from '../../../text/counted.ts';
-import { readMembersOnly } from '../../instance/members-only/setting.ts';
-import { findOutboundBlock } from '../../instance/outbound/gate.ts';
+import { membersOnlySetting } from '../../instance/members-only/setting.ts';
+import { isOutboundBlocked } from '../../instance/outbound/gate.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { isPeerFailing } from './queries.ts';
 
@@ -24,8 +24,8 @@ async function findWarnings(db: Queryable, log: EventLog): Promise<string[]> {
     text: 'select from starling.federation_checkpoints where log_id = $1 and not was_off',
     values: [log.id],
   });
-  if (running.length === 0 || (await findOutboundBlock(log))) return [];
-  if ((await readMembersOnly(log)).isOn)
+  if (running.length === 0 || (await isOutboundBlocked(log))) return [];
+  if ((await membersOnlySetting.read(log)).value)
     return ['federation is paused because the site is members-only: start without --federation, or run "starling members-only off"'];
   const [row] = await db.query<{ tried: number; failing: number; overdue: number; reason: string }>({
     text: `select count(*) filter (where is_recent)::int as tried, count(*) filter (where is_recent and failing)::int as failing,

@@ -8,9 +8,8 @@ import { isWrittenHere, type Outgoing, type Publisher } from '../outbox/publishe
 import { publicCollection } from '../protocol/document.ts';
 import { objectUri } from '../protocol/local-uris.ts';
 import { readAudience } from '../vocabulary/audience.ts';
-import { readMembersOnly } from '../../instance/members-only/setting.ts';
 import type { PostRow } from '../../model/post-row.ts';
-import { readDeliveryCheckpoint } from '../outbox/checkpoint.ts';
+import { readQuietUntil } from '../outbox/checkpoint.ts';
 import type { FederatingServices } from '../server/services.ts';
 
 export interface PostJob {
@@ -63,7 +62,6 @@ export function postRefresh(sender: UserId, postId: PostId): Outgoing<PostJob> {
 
 /** Only its author's own edit sends such a post. */
 async function predatesFederation(services: FederatingServices, { id, createdAt, history, position }: PostRow): Promise<boolean> {
-  const [checkpoint, membersOnly] = await Promise.all([readDeliveryCheckpoint(services), readMembersOnly(services.systemStreams.log)]);
-  const since = Math.max(services.federation.firstCommit, checkpoint?.quietUntil ?? 0, membersOnly.commit);
+  const since = Math.max(services.federation.firstCommit, await readQuietUntil(services));
   return history !== undefined || !isWrittenHere(id, createdAt) || position.commit <= since;
 }

@@ -1,6 +1,7 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
 import type { Feature } from '../../model/feature.ts';
 import { live } from '../../model/live-schema.ts';
+import { keepRows } from '../../model/recovery.ts';
 
 const approvalsTable: StateTableSql = {
   name: 'quote approvals',
@@ -18,6 +19,7 @@ export const federatedQuotesFeature: Feature = {
         description: "other servers' approvals of quotes",
         notInLogBecause: 'they matter only to other servers',
         backup: 'all',
+        onRecovery: keepRows,
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'by-feature',
         onErasure: {

@@ -1,13 +1,21 @@
 import { createPrivateKey, generateKeyPair, type KeyObject } from 'node:crypto';
 import { promisify } from 'node:util';
 import { ConfigError } from '../../../config/config.ts';
-import type { ExpectedVersion, EventLog } from '../../../events/event-log.ts';
+import type { EventLog } from '../../../events/event-log.ts';
 import type { SiteKey } from '../../../platform/site-key.ts';
 import type { NetworkServices } from '../../model/context.ts';
-import { appendSystemEvent, readLastEvent, type SystemStreamPorts } from '../../model/system-stream.ts';
 import { serverIdentityStream, type ServerKeyCreated } from './events.ts';
+import { SiteSetting } from '../../model/site-setting.ts';
 
 const purpose = 'federation key';
+
+/** Undefined if the site has never federated. */
+export const serverKeySetting = new SiteSetting({
+  stream: serverIdentityStream,
+  events: ['ServerKeyCreated'],
+  initial: undefined as ServerKeyCreated | undefined,
+  fromLast: (event) => event,
+});
 
 /**
  * Returns the key with which all local actors sign. The first call creates it, and binds the system to `origin` permanently.
@@ -18,21 +26,18 @@ export async function loadServerKey(
   origin: string,
 ): Promise<{ privateKey: KeyObject; commit: number }> {
   if (siteKey === undefined) throw new ConfigError('--federation: set STARLING_SITE_KEY to the same value on every gateway');
-  for (;;) {
-    const { head, event } = await readLastEvent(systemStreams.log, serverIdentityStream, 'ServerKeyCreated');
-    if (event === undefined) {
-      await createServerKey(systemStreams, siteKey, origin, head);
-      continue;
-    }
-    if (event.origin !== origin)
-      throw new ConfigError(`--public-url: other servers know this site as ${event.origin}: use that URL, or start without --federation`);
-    const privateKey = openServerKey(siteKey, event);
-    if (privateKey === undefined)
-      throw new ConfigError(
-        '--federation: the signing key was encrypted with another site key: restore site.key or STARLING_SITE_KEY, or run "starling federation rekey" if it is lost',
-      );
-    return { privateKey, commit: (await findFirstCommit(systemStreams.log)) ?? event.commit };
-  }
+  const { value, commit } = await serverKeySetting.change(systemStreams, async (key) =>
+    key ? [] : [await createServerKey(siteKey, origin)],
+  );
+  const key = value!;
+  if (key.origin !== origin)
+    throw new ConfigError(`--public-url: other servers know this site as ${key.origin}: use that URL, or start without --federation`);
+  const privateKey = openServerKey(siteKey, key);
+  if (privateKey === undefined)
+    throw new ConfigError(
+      '--federation: the signing key was encrypted with another site key: restore site.key or STARLING_SITE_KEY, or run "starling federation rekey" if it is lost',
+    );
+  return { privateKey, commit: (await findFirstCommit(systemStreams.log)) ?? commit };
 }
 
 /** Replacing the key does not change when federation began. */
@@ -47,8 +52,8 @@ export function openServerKey(siteKey: SiteKey, { sealedKey }: ServerKeyCreated)
   return pem === undefined ? undefined : createPrivateKey(pem);
 }
 
-export async function createServerKey(ports: SystemStreamPorts, siteKey: SiteKey, origin: string, head: ExpectedVersion): Promise<void> {
+export async function createServerKey(siteKey: SiteKey, origin: string): Promise<ServerKeyCreated> {
   const { privateKey } = await promisify(generateKeyPair)('rsa', { modulusLength: 2_048 });
   const sealedKey = siteKey.seal(purpose, privateKey.export({ type: 'pkcs8', format: 'pem' }).toString());
-  await appendSystemEvent(ports, serverIdentityStream, head, { type: 'ServerKeyCreated', origin, sealedKey });
+  return { type: 'ServerKeyCreated', origin, sealedKey };
 }

@@ -1,6 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import type { FederationClient } from '../protocol/client.ts';
+import type { Jobs, JobServices } from '../../model/jobs/job.ts';
 
 /** The long-lived parts of federation in one gateway process. Features add theirs with `declare module`. */
 export interface Federation {
@@ -20,6 +21,12 @@ declare module '../../model/context.ts' {
 }
 
 export type FederatingServices = NetworkServices & { readonly federation: Federation };
+export type FederatingJobServices = FederatingServices & JobServices;
+
+/** Declares the jobs of a feature that runs only with `--federation`. */
+export function federationJobs(create: Jobs<FederatingJobServices>): Jobs {
+  return (services, config) => (services.federation ? create(services as FederatingJobServices, config) : []);
+}
 
 /** False while the site is members-only, which can change at any time. */
 export function isFederating(services: NetworkServices): services is FederatingServices {

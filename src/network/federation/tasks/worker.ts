@@ -2,9 +2,8 @@ import { limits } from '../../../config/limits.ts';
 import { hasCode } from '../../../gateway/errors.ts';
 import { createDeliveryQueue, type AttemptResult, type Lease, type QueueDefinition } from '../../instance/delivery/queue.ts';
 import { startDeliveryWorker, type DeliveryWorker } from '../../instance/delivery/worker.ts';
-import type { OutboundGate } from '../../instance/outbound/gate.ts';
 import { FetchFailed } from '../protocol/fetch-failed.ts';
-import type { FederatingServices } from '../server/services.ts';
+import type { FederatingJobServices } from '../server/services.ts';
 import { isTemporary, type Task } from './task.ts';
 
 interface Payload {
@@ -26,7 +25,7 @@ const definition: QueueDefinition = {
 /** Attempts after which a task gives up on a server that does not respond. */
 const attemptsMax = 30;
 
-export function startTaskWorker(services: FederatingServices, outbound: OutboundGate, tasks: readonly Task<unknown>[]): DeliveryWorker {
+export function startTaskWorker(services: FederatingJobServices, tasks: readonly Task<unknown>[]): DeliveryWorker {
   async function attempt({ name, input, attempts }: Payload & Lease): Promise<AttemptResult> {
     // A newer node may know the task.
     const task = tasks.find((each) => each.name === name);
@@ -43,10 +42,7 @@ export function startTaskWorker(services: FederatingServices, outbound: Outbound
 
   const queue = createDeliveryQueue<Payload>(services.database, definition);
   const prepare = async (): Promise<boolean> => !services.membersOnly.isOn;
-  const worker = startDeliveryWorker(
-    { ...services, outbound },
-    { queue, concurrency: 32, timeoutMs: limits.federationTimeoutMs, prepare, attempt },
-  );
+  const worker = startDeliveryWorker(services, { queue, concurrency: 32, timeoutMs: limits.federationTimeoutMs, prepare, attempt });
   services.federation.wakeUps.addEventListener('tasks', worker.wake);
   return worker;
 }

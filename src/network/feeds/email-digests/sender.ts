@@ -7,16 +7,18 @@ import { compose } from '../../instance/mail/compose.ts';
 import { defineMailQueue, type QueuedMail } from '../../instance/mail/queue.ts';
 import { createMailAttempt, type SenderPorts } from '../../instance/mail/sender.ts';
 import type { ReadMarkers } from '../notifications/read-markers.ts';
-import { collect, readModelWaitMs, type CollectPorts } from './collect.ts';
 import { findMissedConversations, findMissedPosts, type Digest } from './missed.ts';
 import { findSubscriber, hasDueDigests } from './queries.ts';
 import { digestMail } from './template.ts';
 import { unsubscribeTokenOf } from './unsubscribe-token.ts';
+import type { JobServices } from '../../model/jobs/job.ts';
 
 // A queued digest is only a user and a range of the log. Every attempt reads the content and the address again, so whatever was read,
 // deleted or blocked in the meantime is left out. Digests have their own queue, so they never delay a password reset.
 
-interface Ports extends SenderPorts, CollectPorts {
+const readModelWaitMs = 1_000;
+
+interface Ports extends SenderPorts, Pick<JobServices, 'log' | 'caughtUp'> {
   readonly about: Pick<AboutSite, 'read'>;
   readonly readMarkers: ReadMarkers;
 }
@@ -31,11 +33,6 @@ export function startDigestSender(ports: Ports, server: MailServer, publicUrl: s
     columns: 'user_id as "userId", first_place::float8 as "firstPlace", last_place::float8 as "lastPlace", since::float8',
   });
 
-  async function prepare(signal: AbortSignal): Promise<boolean> {
-    await collect(ports, signal);
-    return hasDueDigests(database);
-  }
-
   async function attempt(digest: Digest & Lease, signal: AbortSignal): Promise<AttemptResult> {
     const tail = await log.tail();
     if (tail && !(await caughtUp.waitFor(['network'], tail.position, readModelWaitMs))) return { type: 'retry' };
@@ -45,6 +42,7 @@ export function startDigestSender(ports: Ports, server: MailServer, publicUrl: s
     return signal.aborted ? { type: 'retry' } : send({ ...digest, ...mail }, signal);
   }
 
+  const prepare = (): Promise<boolean> => hasDueDigests(database);
   return startDeliveryWorker(ports, { queue, concurrency: 1, timeoutMs: server.timeoutMs, prepare, attempt });
 }
 

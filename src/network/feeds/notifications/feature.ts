@@ -7,6 +7,7 @@ import { notifications } from './table.ts';
 import { acceptedSenders } from './accepted-senders.ts';
 import { notificationCommands } from './commands.ts';
 import { notificationEvents } from './events.ts';
+import { clampPositions } from '../../model/recovery.ts';
 
 export const notificationsFeature: Feature<'notifications'> = {
   events: notificationEvents,
@@ -20,6 +21,7 @@ export const notificationsFeature: Feature<'notifications'> = {
         description: 'read markers of notifications',
         notInLogBecause: 'the log should not record when people read',
         backup: 'all',
+        onRecovery: clampPositions('place'),
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',
         onErasure: { skipBecause: 'it contains only ids and positions' },

@@ -1,6 +1,7 @@
 import type { Feature } from '../../model/feature.ts';
 import { webPushTables } from './tables.ts';
 import type { WebPush } from './web-push.ts';
+import { keepRows } from '../../model/recovery.ts';
 
 export const webPushFeature: Feature = {
   state: {
@@ -11,6 +12,7 @@ export const webPushFeature: Feature = {
         description: 'Web Push keys',
         notInLogBecause: 'they are secret, and only the current subscriptions need them',
         backup: 'all',
+        onRecovery: keepRows,
         onAccountDeletion: 'keep',
         expiry: 'never',
         onErasure: { skipBecause: 'it stores nothing about users' },
@@ -20,6 +22,7 @@ export const webPushFeature: Feature = {
         description: 'Web Push subscriptions',
         notInLogBecause: 'each belongs to a session',
         backup: { where: `subscription ? 'app'`, description: 'only those of apps; browsers renew theirs' },
+        onRecovery: keepRows,
         onAccountDeletion: 'by-feature',
         parent: { table: 'starling.sessions', key: 'token_hash', by: 'token_hash' },
         expiry: 'by-feature',
@@ -37,18 +40,17 @@ export const webPushFeature: Feature = {
         onErasure: 'rewrite',
         dependsOnPositions: true,
       },
-      {
-        name: 'starling.push_checkpoints',
-        description: 'the log position up to which Web Push notifications were queued',
-        notInLogBecause: 'a rebuild must not send anything twice',
-        backup: 'none',
-        onAccountDeletion: 'keep',
-        expiry: 'never',
-        onErasure: { skipBecause: 'it stores nothing about users' },
-        dependsOnPositions: true,
-      },
     ],
   },
+  consumers: [
+    {
+      name: 'Web Push notifications',
+      checkpoints: 'starling.push_checkpoints',
+      afterLostCheckpoint: 'start-at-end',
+      afterLostCommits: (db, firstLost) => db.query({ text: 'delete from starling.pushes where place >= $1', values: [firstLost] }),
+      steps: () => import('./collect.ts'),
+    },
+  ],
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it stores credentials' },
 };

@@ -75,3 +75,7 @@ export async function discardPushes(database: Queryable, tail: Position): Promis
   });
   await database.query({ text: 'delete from starling.pushes' });
 }
+
+export async function hasSubscriptions(database: Queryable): Promise<boolean> {
+  return (await database.query({ name: 'has-push-subscriptions', text: 'select from starling.push_subscriptions limit 1' })).length > 0;
+}

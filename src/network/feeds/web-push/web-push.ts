@@ -10,10 +10,9 @@ import { openAccessToken } from './apps/access-token.ts';
 import { buildAppPayload } from './apps/payload.ts';
 import type { Destinations } from '../../../platform/http/guarded-client.ts';
 import { buildDirectMessagePush } from '../../messaging/direct-messages/push.ts';
-import { collect } from './collect.ts';
 import { buildPushMessage, buildBrowserPayload, type Reads } from './message.ts';
 import { createOutcomeHandler, type OutcomePorts } from './outcomes.ts';
-import { cleanUp, enqueue, pushQueue, pushTimeoutMs, type QueuedPush } from './queue.ts';
+import { cleanUp, enqueue, pushQueue, pushTimeoutMs, hasSubscriptions, type QueuedPush } from './queue.ts';
 import type { PushSender } from './send.ts';
 import { readKeys } from './keys.ts';
 import type { PushNotifier } from '../../model/push-notifier.ts';
@@ -50,8 +49,8 @@ export function startWebPush(ports: Ports, destinations: Destinations): WebPush 
   let sender: PushSender | undefined;
   let cleanedAt = -Infinity;
 
-  async function prepare(signal: AbortSignal): Promise<boolean> {
-    const isUsed = await collect(ports, signal);
+  async function prepare(): Promise<boolean> {
+    const isUsed = await hasSubscriptions(database);
     if (isUsed && clock.monotonicMs() - cleanedAt > cleanUpIntervalMs) {
       cleanedAt = clock.monotonicMs();
       metrics.webPushes.inc({ outcome: 'expired' }, await cleanUp(database));

@@ -13,6 +13,7 @@ export const filtersFeature: Feature<'filters'> = {
   errors: filterErrors,
   tables: filterTables,
   rowMigrations: [wordGroupsMigration],
+  jobs: () => import('./jobs.ts'),
   resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };

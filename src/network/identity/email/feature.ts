@@ -4,6 +4,7 @@ import { emailCommands } from './commands.ts';
 import { emailEvents } from './events.ts';
 import { addressMigration } from './outbox.ts';
 import { addressesTable, addressOutbox, addressTrustColumn, emailAddresses } from './table.ts';
+import { isBy } from '../../model/recovery.ts';
 
 export const emailFeature: Feature<'email'> = {
   events: emailEvents,
@@ -19,6 +20,8 @@ export const emailFeature: Feature<'email'> = {
         description: 'changes of email addresses that are not in the event log yet',
         notInLogBecause: 'each row moves into the log within moments',
         backup: 'all',
+        // A row with a revision is a change that was still in progress.
+        onRecovery: (row, { time }) => (row['revision'] ? time === Infinity : isBy(row['trusted_since'], time)),
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'by-feature',
         onErasure: 'rewrite',
@@ -28,6 +31,8 @@ export const emailFeature: Feature<'email'> = {
         description: 'which email addresses the mail server has rejected',
         notInLogBecause: 'the next rejected email sets the mark again',
         backup: 'all',
+        // The mark may concern a later address. The next rejection restores it.
+        onRecovery: () => false,
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',
         onErasure: { skipBecause: 'it contains only ids' },

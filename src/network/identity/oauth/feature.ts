@@ -3,6 +3,7 @@ import { appNotesTable, legacyAppNotesIndex } from './app-state-table.ts';
 import { oauthEvents } from './events.ts';
 import { appMigration } from './outbox.ts';
 import { authorizedApps, oauthTables, appOutbox, idleAppColumns, codeRedemptionsTable } from './tables.ts';
+import { keepRows } from '../../model/recovery.ts';
 
 export const oauthFeature: Feature<'oauth'> = {
   events: oauthEvents,
@@ -16,6 +17,8 @@ export const oauthFeature: Feature<'oauth'> = {
         description: 'apps that no user has authorized yet',
         notInLogBecause: 'anonymous requests must not fill the log',
         backup: 'all',
+        // Anyone can register an app and get a token for it, so these grant nothing. The event that recorded an app may be omitted.
+        onRecovery: (row) => ({ ...row, recorded: null }),
         onAccountDeletion: 'keep',
         expiry: 'by-feature',
         onErasure: 'rewrite',
@@ -25,6 +28,7 @@ export const oauthFeature: Feature<'oauth'> = {
         description: 'client credentials tokens',
         notInLogBecause: 'apps can request new tokens',
         backup: 'all',
+        onRecovery: keepRows,
         onAccountDeletion: 'keep',
         expiry: 'by-feature',
         onErasure: { skipBecause: 'it stores nothing about users' },
@@ -43,6 +47,9 @@ export const oauthFeature: Feature<'oauth'> = {
         description: 'timeline markers and dismissed notifications of Mastodon apps',
         notInLogBecause: 'the log should not record when people read',
         backup: 'all',
+        onRecovery: (row, { numericId }) =>
+          !['marker', 'dismissed'].includes(row['kind'] as string) ||
+          (JSON.stringify(row).match(/\b\d{18}\b/g) ?? []).every((id) => id <= numericId),
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',
         onErasure: 'rewrite',

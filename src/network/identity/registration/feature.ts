@@ -7,6 +7,7 @@ import { invitationMigration } from './invitations/outbox.ts';
 import { invitationTables } from './invitations/tables.ts';
 import type { RegistrationModeStore } from './mode-store.ts';
 import { registrationTables, originColumns, applicationOrder } from './tables.ts';
+import { keepIfCreatedBy, isBy } from '../../model/recovery.ts';
 
 /** A refused application is kept only so that its applicant can see the refusal at login. */
 const clearRefusedNames = `update starling.applications set name = '', command = command || '{"name": ""}' where state = 'refused' and name <> ''`;
@@ -25,6 +26,7 @@ export const registrationFeature: Feature<'registration'> = {
         description: 'changes of invitations that are not in the event log yet',
         notInLogBecause: 'each row moves into the log within moments',
         backup: 'all',
+        onRecovery: keepIfCreatedBy('created_at'),
         onAccountDeletion: 'keep',
         expiry: 'by-feature',
         onErasure: 'rewrite',
@@ -34,12 +36,14 @@ export const registrationFeature: Feature<'registration'> = {
         description: 'applications for an account',
         notInLogBecause: 'applicants have no account yet, and anonymous requests must not fill the log',
         backup: 'all',
+        onRecovery: (row, { time }) => isBy(row['created_at'], time) && row['state'] !== 'approved',
         onAccountDeletion: 'keep',
         expiry: { epochMs: 'expires_at' },
         onErasure: { rewriteAfter: (database) => database.query({ text: clearRefusedNames }) },
       },
     ],
   },
+  jobs: () => import('./jobs.ts'),
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: "it is the staff's record" },
 };

@@ -5,7 +5,7 @@ import type { Random } from '../../../platform/random.ts';
 import type { StateTableSql } from '../../../projections/migrate.ts';
 import type { Database, Queryable } from '../../../projections/postgres/database.ts';
 import { msFromNow } from '../../instance/mail/tables.ts';
-import { readAppointments } from '../roles/appointments.ts';
+import { appointments } from '../roles/appointments.ts';
 
 // A link is valid only until the list of operators next changes. One append therefore both gives the role and uses up the link, along with
 // the links that other gateways printed, and no crash can separate the two.
@@ -31,7 +31,7 @@ create table if not exists starling.setup_links (
 /** Returns the link. Its secret is in the URL fragment, so proxies do not log it. */
 export async function createSetupLink({ log, database }: Ports, random: Random, publicUrl: string): Promise<string> {
   const token = Buffer.from(random.bytes(16)).toString('hex');
-  const { revision } = await readAppointments(log);
+  const { revision } = await appointments.read(log);
   await database.query({
     text: `insert into starling.setup_links values ($1, $2, ${msFromNow('$3')})`,
     values: [hash('sha256', token), revision, limits.setupLinkMs],
@@ -49,7 +49,7 @@ export async function checkSetupLink({ log, database }: Ports, token: string): P
     values: [hash('sha256', token)],
   });
   if (link === undefined) return 'INVALID';
-  return link.revision === (await readAppointments(log)).revision ? 'VALID' : 'USED';
+  return link.revision === (await appointments.read(log)).revision ? 'VALID' : 'USED';
 }
 
 /** Returns undefined if another request holds the lock. Waiting requests could take the connections that `work` needs. */

@@ -1,14 +1,11 @@
 import type { UserId } from '../../../events/ids.ts';
 import { plainArray, type Queryable } from '../../../projections/postgres/database.ts';
-import { appendSystemEvent, type SystemStreamPorts } from '../../model/system-stream.ts';
+import type { SystemStreamPorts } from '../../model/system-stream.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { deleteLinks } from '../email/links.ts';
 import { endInvitation, listInvitations } from '../registration/invitations/store.ts';
-import { readAppointments } from '../roles/appointments.ts';
+import { appointments } from '../roles/appointments.ts';
 import type { CommandLine } from '../roles/caller.ts';
-import { operatorsStream } from '../roles/events.ts';
-
-// Callers must check that every node supports `OperatorsChanged`.
 
 /** Records an event even if the user already has the role, because that event is what uses up a setup link. */
 export async function appointOperator(ports: SystemStreamPorts, userId: UserId): Promise<void> {
@@ -18,8 +15,8 @@ export async function appointOperator(ports: SystemStreamPorts, userId: UserId):
 }
 
 /** Also ends the invitations and reset links that the user issued, so that appointing them again does not revive any. */
-export async function removeOperator({ services }: CommandLine, ports: SystemStreamPorts, userId: UserId): Promise<void> {
-  await changeOperators(ports, (ids) => ids.filter((id) => id !== userId));
+export async function removeOperator({ services }: CommandLine, userId: UserId): Promise<void> {
+  await changeOperators(services.systemStreams, (ids) => ids.filter((id) => id !== userId));
   await services.database.query({ text: 'delete from starling.links where issuer_id = $1', values: [userId] });
   for (const { code, issuerId } of await listInvitations(services)) if (issuerId === userId) await endInvitation(services, code);
 }
@@ -32,8 +29,5 @@ export async function isAnyActive(database: Queryable, userIds: readonly UserId[
 }
 
 async function changeOperators(ports: SystemStreamPorts, change: (ids: readonly UserId[]) => readonly UserId[]): Promise<void> {
-  for (;;) {
-    const { operatorIds, head } = await readAppointments(ports.log);
-    if (await appendSystemEvent(ports, operatorsStream, head, { type: 'OperatorsChanged', operatorIds: change(operatorIds) })) return;
-  }
+  await appointments.change(ports, (ids) => [{ type: 'OperatorsChanged', operatorIds: change(ids) }]);
 }

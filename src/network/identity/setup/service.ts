@@ -41,8 +41,8 @@ async function appoint(context: Context, { account }: RedeemInput): Promise<Rede
     : { ok: true, userId: viewerOf(context) };
   if (!result.ok) return { ...result, error: { ...result.error, field: ['account', ...(result.error.field ?? [])] } };
   await appointOperator(services.systemStreams, result.userId);
-  // The client's next request needs the role. If this fails, the log subscription delivers it, and the client must still get its session.
-  await Promise.allSettled([services.appointments.load(), waitForLogTail(services)]);
+  // The client must get its session even if the read model lags.
+  await waitForLogTail(services).catch(() => undefined);
   return result;
 }
 

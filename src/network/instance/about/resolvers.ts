@@ -1,6 +1,6 @@
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import type { About } from './about.ts';
+import type { About } from './settings.ts';
 import { findLogoUrl, setSiteLogo } from './logo.ts';
 import { describeSite } from './service.ts';
 

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { limits } from '../../../config/limits.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { serverMessage } from '../../../i18n/server-message.ts';
@@ -6,18 +7,23 @@ import { rethrowAsApiError } from '../../model/append-failure.ts';
 import type { Context } from '../../model/context.ts';
 import { requireOperator } from '../../model/operators.ts';
 import { fail, type Result } from '../../model/result.ts';
-import type { About } from './about.ts';
+import { aboutSetting, type About } from './settings.ts';
 import type { Description } from './events.ts';
 import { parseLine, parseText } from './text-input.ts';
 
 type DescribeSiteInput = Omit<About, 'language'> & { readonly language: string };
 
 export async function describeSite(context: Context, input: DescribeSiteInput): Promise<Result> {
-  const { services } = context;
-  const operator = requireOperator(context);
+  const by = requireOperator(context);
   const description = parseDescription(input);
-  const isSaved = await services.about.describe(description, input.version, operator).catch(rethrowAsApiError);
-  return isSaved ? { ok: true } : fail('site-changed', 'version');
+  const isSaved = (about: About): boolean => isDeepStrictEqual(about, { ...description, version: about.version });
+  // A retry after a lost response finds its own description, and succeeds.
+  const { value } = await aboutSetting
+    .change(context.services.systemStreams, (about) =>
+      isSaved(about) || about.version !== input.version ? [] : [{ type: 'SiteDescribed', by, ...description }],
+    )
+    .catch(rethrowAsApiError);
+  return isSaved(value) ? { ok: true } : fail('site-changed', 'version');
 }
 
 function parseDescription(input: DescribeSiteInput): Description {

@@ -10,7 +10,7 @@ export interface Channel<Payload> {
   /** The most jobs that one gateway sends at the same time. */
   readonly concurrency: number;
   readonly timeoutMs: number;
-  /** Runs before the worker looks for due jobs, and may add some. Returns false if none are expected, which slows the polling down. */
+  /** Runs before the worker looks for due jobs. Returns false if none are expected, which slows the polling down. */
   prepare(signal: AbortSignal): Promise<boolean>;
   /** Must end soon after `signal` aborts, with a timeout or `WorkerStopping` as its reason. If it throws, the job is retried. */
   attempt(job: Payload & Lease, signal: AbortSignal): Promise<AttemptResult>;
@@ -19,7 +19,7 @@ export interface Channel<Payload> {
 export interface DeliveryWorker {
   /** Call it after committing a job, to send it without waiting for the next poll. */
   readonly wake: () => void;
-  stop(): Promise<void>;
+  readonly stop: () => Promise<void>;
 }
 
 /** The attempt was interrupted by this node, so its failure says nothing about the destination. */

@@ -1,9 +1,11 @@
 import type { Feature } from '../../model/feature.ts';
 import { erasureEvents } from './events.ts';
+import { scheduleSetting } from './schedule.ts';
 
 /** The schedule and the results of erasure. The job itself is in `operations/erase`. */
 export const erasureFeature: Feature<'erasure'> = {
   events: erasureEvents,
+  settings: [scheduleSetting],
   export: { noneBecause: 'it stores nothing about users' },
 };
 

@@ -1,8 +1,9 @@
 import { limits } from '../../../config/limits.ts';
 import { WrongExpectedVersion, type EventLog } from '../../../events/event-log.ts';
 import type { Clock } from '../../../platform/clock.ts';
-import { appendSystemEvent, readLastEvent, type SystemStreamPorts } from '../../model/system-stream.ts';
+import type { SystemStreamPorts } from '../../model/system-stream.ts';
 import { erasureStreams } from './events.ts';
+import { FollowedSetting } from '../../model/site-setting.ts';
 
 // The schedule is in the log, so that all nodes and the privacy page agree on it. A log of an earlier release has none.
 
@@ -20,10 +21,22 @@ const stream = erasureStreams.ErasureScheduled;
 /** A copy keeps its positions only if commits are numbered consecutively, which excludes EventStoreDB. */
 export const supportsOnlineErasure = (log: EventLog): boolean => log.dense;
 
+const none: ErasureSchedule = { intervalMs: null, graceMs: limits.erasureGraceMsDefault, setAt: null };
+
+export const scheduleSetting = new FollowedSetting({
+  stream,
+  events: ['ErasureScheduled'],
+  initial: none,
+  untilLoaded: none,
+  fromLast: ({ intervalMs, graceMs }, { time }) => ({ intervalMs, graceMs, setAt: time }),
+});
+
+/** A log that was copied into EventStoreDB keeps its schedule, but cannot follow it. */
+export const scheduleFor = (log: EventLog, stored: ErasureSchedule): ErasureSchedule => (supportsOnlineErasure(log) ? stored : none);
+
 /** @throws {LogUnavailable} */
 export async function readSchedule(log: EventLog): Promise<ErasureSchedule> {
-  const event = supportsOnlineErasure(log) ? (await readLastEvent(log, stream, 'ErasureScheduled')).event : undefined;
-  return { intervalMs: event?.intervalMs ?? null, graceMs: event?.graceMs ?? limits.erasureGraceMsDefault, setAt: event?.time ?? null };
+  return scheduleFor(log, (await scheduleSetting.read(log)).value);
 }
 
 /** Returns the number of days within which the schedule erases deleted content, or null if it is off. */
@@ -33,11 +46,11 @@ export function daysUntilErased({ intervalMs, graceMs }: ErasureSchedule): numbe
 
 /** Setting the same schedule again changes nothing, so a deployment script cannot postpone the next run. */
 export async function setSchedule(ports: SystemStreamPorts, intervalMs: number | null, graceMs: number): Promise<void> {
-  for (;;) {
-    const { head, event } = await readLastEvent(ports.log, stream, 'ErasureScheduled');
-    if (event?.intervalMs === intervalMs && event.graceMs === graceMs) return;
-    if (await appendSystemEvent(ports, stream, head, { type: 'ErasureScheduled', intervalMs, graceMs })) return;
-  }
+  await scheduleSetting.change(ports, (old) =>
+    old.setAt !== null && old.intervalMs === intervalMs && old.graceMs === graceMs
+      ? []
+      : [{ type: 'ErasureScheduled', intervalMs, graceMs }],
+  );
 }
 
 /** Gives an empty log the default schedule. */

@@ -1,22 +1,38 @@
 import { limits } from '../../../config/limits.ts';
 import type { EventLog } from '../../../events/event-log.ts';
-import { readLastEvent, type LastEvent } from '../../model/system-stream.ts';
-import { erasureStreams } from './events.ts';
+import { erasureStreams, type ErasureCompleted, type ErasureFailed, type ErasureStarted } from './events.ts';
 import { readSchedule, type ErasureSchedule } from './schedule.ts';
+import { SiteSetting } from '../../model/site-setting.ts';
+
+type Recorded<Event> = (Event & { readonly commit: number; readonly time: number }) | undefined;
+
+const lastAttempt = new SiteSetting({
+  stream: erasureStreams.ErasureStarted,
+  events: ['ErasureStarted', 'ErasureFailed'],
+  initial: undefined as Recorded<ErasureStarted | ErasureFailed>,
+  fromLast: (event, commit) => ({ ...event, ...commit }),
+});
+
+const lastCompletion = new SiteSetting({
+  stream: erasureStreams.ErasureCompleted,
+  events: ['ErasureCompleted'],
+  initial: undefined as Recorded<ErasureCompleted>,
+  fromLast: (event, commit) => ({ ...event, ...commit }),
+});
 
 export interface ErasureState {
   readonly schedule: ErasureSchedule;
-  readonly completed: LastEvent<'ErasureCompleted'>['event'];
+  readonly completed: Recorded<ErasureCompleted>;
   /** The latest run, if it is still running, has failed or was killed. */
-  readonly unfinished: LastEvent<'ErasureStarted' | 'ErasureFailed'>['event'];
+  readonly unfinished: Recorded<ErasureStarted | ErasureFailed>;
 }
 
 /** @throws {LogUnavailable} */
 export async function readErasureState(log: EventLog): Promise<ErasureState> {
-  const [schedule, { event: attempt }, { event: completed }] = await Promise.all([
+  const [schedule, { value: attempt }, { value: completed }] = await Promise.all([
     readSchedule(log),
-    readLastEvent(log, erasureStreams.ErasureStarted, 'ErasureStarted', 'ErasureFailed'),
-    readLastEvent(log, erasureStreams.ErasureCompleted, 'ErasureCompleted'),
+    lastAttempt.read(log),
+    lastCompletion.read(log),
   ]);
   return { schedule, completed, unfinished: attempt && attempt.commit > (completed?.commit ?? 0) ? attempt : undefined };
 }

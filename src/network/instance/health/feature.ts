@@ -1,5 +1,6 @@
 import type { Feature } from '../../model/feature.ts';
 import { dependencyHealthTable } from './table.ts';
+import type { DependencyHealth } from './health.ts';
 
 export const healthFeature: Feature = {
   state: {
@@ -18,3 +19,9 @@ export const healthFeature: Feature = {
   },
   export: { noneBecause: 'it stores nothing about users' },
 };
+
+declare module '../../model/jobs/job.ts' {
+  interface JobServices {
+    readonly health: DependencyHealth;
+  }
+}

@@ -10,6 +10,8 @@ export const uploadsState: StateTable = {
   description: 'unposted uploads and image checksums',
   notInLogBecause: 'unposted uploads expire, and checksums are computed from the files',
   backup: 'all',
+  // Gateways recreate the row of an image that was being deleted, if its files still exist.
+  onRecovery: (row, { images }) => images.has(row['id'] as string) && row['state'] !== 'going',
   onAccountDeletion: 'by-feature',
   expiry: 'by-feature',
   onErasure: 'rewrite',
@@ -41,6 +43,7 @@ export const mediaFeature: Feature<'media'> = {
       },
     ],
   },
+  jobs: () => import('./jobs.ts'),
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'images are exported with the posts, messages and profiles that show them' },
 };

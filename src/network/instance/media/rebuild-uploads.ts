@@ -5,10 +5,10 @@ import type { Variant } from '../../../media/image.ts';
 import type { MediaStore } from '../../../media/store/media-store.ts';
 import { readFiles } from '../../../media/store/read-files.ts';
 import { plainArray, type Database } from '../../../projections/postgres/database.ts';
-import { repeat } from '../../../platform/repeat.ts';
 import { live } from '../../model/live-schema.ts';
 import { imagesInEvent } from './images-in-event.ts';
 import { insertMissingUploads } from './uploads.ts';
+import type { PeriodicJob } from '../../model/jobs/job.ts';
 
 // If the database is lost, the log still describes every image that was ever posted, and the store still has the files. This job rebuilds
 // `uploads` from both. Images of deleted posts get a row too, because the sweeper deletes only files that have one.
@@ -21,16 +21,16 @@ interface Ports extends Pick<GatewayServices, 'database' | 'caughtUp' | 'clock' 
   readonly log: Pick<EventLog, 'id' | 'tail' | 'commitAt'>;
 }
 
-/** Returns a function that stops the job. */
-export function startRebuildingUploads(ports: Ports, store: MediaStore): () => Promise<void> {
+export function rebuildUploadsJob(ports: Ports, store: MediaStore): PeriodicJob {
   const failure = 'could not check the uploads table against the media store; retrying every hour';
-  return repeat(ports, { firstMs: 0, intervalMs: rebuildIntervalMs, failure }, async (signal) => {
+  async function run(signal: AbortSignal): Promise<number> {
     const end = (await ports.log.tail())?.position;
     if (end && !(await ports.caughtUp.waitFor(['network'], end, retryMs, true))) return retryMs;
     await scanStoreOnce(ports.database, store, signal);
     await completeRows(ports, store, signal);
     return rebuildIntervalMs;
-  });
+  }
+  return { name: 'rebuild of uploads', sends: false, firstMs: 0, intervalMs: rebuildIntervalMs, failure, run };
 }
 
 /** Listing a bucket is expensive, so this happens once for each database. */

@@ -8,10 +8,10 @@ import type { Metrics } from '../../../platform/metrics.ts';
 import { positionParameter } from '../../../events/position.ts';
 import type { Database, Queryable } from '../../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
-import { repeat } from '../../../platform/repeat.ts';
 import type { Images } from './images.ts';
 import { insertMissingUploads, newLease, wasUsed } from './uploads.ts';
 import { live } from '../../model/live-schema.ts';
+import type { PeriodicJob } from '../../model/jobs/job.ts';
 
 // Garbage-collects unused media. A post that uses an image may not have reached the log or the read model yet, so the order of steps
 // matters:
@@ -22,9 +22,6 @@ import { live } from '../../model/live-schema.ts';
 //
 // test/network/instance/media/sweeper-rule.test.ts checks every interleaving. Any number of sweepers may run, and each may crash at any
 // step.
-
-const firstSweepMs = 60_000;
-const sweepIntervalMs = 3_600_000;
 
 export interface SweeperPorts {
   readonly images: Pick<Images, 'uploads' | 'storage'>;
@@ -41,9 +38,15 @@ interface SweeperSettings {
   readonly sweepMax?: number | undefined;
 }
 
-export function startSweeper(ports: SweeperPorts, settings: SweeperSettings): { stop(): Promise<void> } {
-  const routine = { firstMs: firstSweepMs, intervalMs: sweepIntervalMs, failure: 'could not delete unused images; retrying every hour' };
-  return { stop: repeat(ports, routine, async (signal) => void (await sweep(ports, settings, signal))) };
+export function sweeperJob(ports: SweeperPorts, settings: SweeperSettings): PeriodicJob {
+  return {
+    name: 'sweeper of pictures',
+    sends: false,
+    firstMs: 60_000,
+    intervalMs: 3_600_000,
+    failure: 'could not delete unused images; retrying every hour',
+    run: async (signal) => void (await sweep(ports, settings, signal)),
+  };
 }
 
 export async function sweep(

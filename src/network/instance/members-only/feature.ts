@@ -1,9 +1,10 @@
 import type { Feature } from '../../model/feature.ts';
 import { membersOnlyEvents } from './events.ts';
-import type { MembersOnlyWatcher } from './watcher.ts';
+import { membersOnlySetting, type MembersOnly } from './setting.ts';
 
 export const membersOnlyFeature: Feature<'membersOnly'> = {
   events: membersOnlyEvents,
+  settings: [membersOnlySetting],
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it stores nothing about users' },
 };
@@ -16,6 +17,6 @@ declare module '../../model/feature.ts' {
 
 declare module '../../model/context.ts' {
   interface NetworkServices {
-    readonly membersOnly: MembersOnlyWatcher;
+    readonly membersOnly: MembersOnly;
   }
 }

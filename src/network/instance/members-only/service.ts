@@ -5,7 +5,5 @@ import { writeMembersOnly } from './setting.ts';
 
 export async function setMembersOnly(context: Context, isOn: boolean): Promise<void> {
   requireOperator(context);
-  const { systemStreams, membersOnly } = context.services;
-  const setting = await writeMembersOnly(systemStreams, isOn).catch(rethrowAsApiError);
-  await membersOnly.broadcast(setting);
+  await writeMembersOnly(context.services.systemStreams, isOn).catch(rethrowAsApiError);
 }

@@ -1,29 +1,32 @@
-import type { EventLog, ExpectedVersion } from '../../../events/event-log.ts';
-import { appendSystemEvent, readLastEvent, type SystemStreamPorts } from '../../model/system-stream.ts';
+import type { CurrentSettings } from '../../model/current-settings.ts';
+import { FollowedSetting, type Stored } from '../../model/site-setting.ts';
+import type { SystemStreamPorts } from '../../model/system-stream.ts';
 import { membersOnlyStream } from './events.ts';
 
-export interface MembersOnlySetting {
+export const membersOnlySetting = new FollowedSetting({
+  stream: membersOnlyStream,
+  events: ['MembersOnlyEnabled', 'MembersOnlyDisabled'],
+  initial: false,
+  untilLoaded: true,
+  fromLast: ({ type }) => type === 'MembersOnlyEnabled',
+});
+
+export function writeMembersOnly(ports: SystemStreamPorts, wanted: boolean): Promise<Stored<boolean>> {
+  const type = wanted ? 'MembersOnlyEnabled' : 'MembersOnlyDisabled';
+  return membersOnlySetting.change(ports, (isOn) => (isOn === wanted ? [] : [{ type }]));
+}
+
+export interface MembersOnly {
   readonly isOn: boolean;
-  /** The number of the commit that stored this value, or 0 for the default. */
-  readonly commit: number;
+  /** Calls `listener` whenever the site becomes members-only. Returns a function that removes it. */
+  onEnabled(listener: () => void): () => void;
 }
 
-/**
- * Reads the setting from the log. Code that runs in a gateway uses `services.membersOnly` instead.
- * @throws {LogUnavailable}
- */
-export async function readMembersOnly(log: EventLog): Promise<MembersOnlySetting & { readonly head: ExpectedVersion }> {
-  const { head, event } = await readLastEvent(log, membersOnlyStream, 'MembersOnlyEnabled', 'MembersOnlyDisabled');
-  return { isOn: event?.type === 'MembersOnlyEnabled', commit: event?.commit ?? 0, head };
-}
-
-/** @throws as `EventLog.append` does. */
-export async function writeMembersOnly(ports: SystemStreamPorts, isOn: boolean): Promise<MembersOnlySetting> {
-  const type = isOn ? 'MembersOnlyEnabled' : 'MembersOnlyDisabled';
-  for (;;) {
-    const { head, ...current } = await readMembersOnly(ports.log);
-    if (current.isOn === isOn) return current;
-    const position = await appendSystemEvent(ports, membersOnlyStream, head, { type });
-    if (position) return { isOn, commit: position.commit };
-  }
+export function membersOnlyOf(settings: CurrentSettings): MembersOnly {
+  return {
+    get isOn() {
+      return settings.current(membersOnlySetting);
+    },
+    onEnabled: (listener) => settings.onChange(membersOnlySetting, (isOn) => isOn && listener()),
+  };
 }

@@ -1,5 +1,6 @@
 import type { Feature } from '../../model/feature.ts';
 import { outboundEvents } from './events.ts';
+import type { OutboundGate } from './gate.ts';
 
 export const outboundFeature: Feature<'outbound'> = {
   events: outboundEvents,
@@ -9,5 +10,11 @@ export const outboundFeature: Feature<'outbound'> = {
 declare module '../../model/feature.ts' {
   interface FeatureTypes {
     outbound: { events: typeof outboundEvents };
+  }
+}
+
+declare module '../../model/jobs/job.ts' {
+  interface JobServices {
+    readonly outbound: OutboundGate;
   }
 }

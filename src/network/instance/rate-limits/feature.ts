@@ -20,6 +20,7 @@ export const rateLimitsFeature: Feature<'rateLimits'> = {
         description: 'the rate limit exemption of accounts that predate rate limits',
         notInLogBecause: 'the row is a cache, which the next start restores from the log',
         backup: 'all',
+        onRecovery: (row) => !row['in_log'],
         onAccountDeletion: 'keep',
         expiry: 'never',
         onErasure: { skipBecause: 'it stores nothing about users' },

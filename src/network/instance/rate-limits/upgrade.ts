@@ -6,14 +6,22 @@ import { streamOwner } from '../../../events/ids.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import type { Queryable } from '../../../projections/postgres/database.ts';
 import type { Position } from '../../../events/position.ts';
-import { readLastEvent } from '../../model/system-stream.ts';
 import { upgradeExemptionStream } from './events.ts';
+import { SiteSetting } from '../../model/site-setting.ts';
 
 // Bots that were written before Starling had rate limits do not expect them. An upgrade from such a release therefore exempts the existing accounts until
 // the operator sets --rates. Data does not record which release wrote it, so the first start looks for traces of a later one and stores the result.
 // That happens before the node may append, so the result is a row first. `upgrade-migration.ts` records it, and the row remains as a cache.
 
 const firstGenerationWithRateLimits = 4;
+
+/** Undefined while nothing is recorded. */
+export const recordedExemption = new SiteSetting({
+  stream: upgradeExemptionStream,
+  events: ['UpgradeExemptionSet'],
+  initial: undefined as { readonly exemptBefore: number | null } | undefined,
+  fromLast: (event) => event,
+});
 
 interface Ports {
   readonly database: Queryable;
@@ -42,10 +50,10 @@ export async function updateUpgradeExemption(
     text: 'select exempt_before::float8 as "exemptBefore", in_log as "inLog" from starling.rate_limit_upgrade',
   });
   if (row?.exemptBefore === null && row.inLog) return;
-  const { event } = await readLastEvent(log, upgradeExemptionStream, 'UpgradeExemptionSet');
-  if (event) {
-    const exemptBefore = ratesAreSet || row?.exemptBefore === null ? null : event.exemptBefore;
-    return saveExemption(database, exemptBefore, exemptBefore === event.exemptBefore);
+  const { value: recorded } = await recordedExemption.read(log);
+  if (recorded) {
+    const exemptBefore = ratesAreSet || row?.exemptBefore === null ? null : recorded.exemptBefore;
+    return saveExemption(database, exemptBefore, exemptBefore === recorded.exemptBefore);
   }
   if (row?.exemptBefore) return saveExemption(database, row.exemptBefore, false);
   const looksOld = await predatesRateLimits(log, eventTypes);

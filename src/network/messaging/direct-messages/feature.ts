@@ -5,6 +5,7 @@ import { messageEvents, type MessageId } from './events.ts';
 import { conversationMarksTable, legacyMarksIndex } from './state-tables.ts';
 import { messageTables } from './tables.ts';
 import type { MessageWatchers } from './watchers.ts';
+import { clampPositions } from '../../model/recovery.ts';
 
 export const directMessagesFeature: Feature<'directMessages'> = {
   events: messageEvents,
@@ -19,6 +20,7 @@ export const directMessagesFeature: Feature<'directMessages'> = {
         description: 'read markers of conversations',
         notInLogBecause: 'the log should not record when people read',
         backup: 'all',
+        onRecovery: clampPositions('read', 'shown', 'archived'),
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',
         onErasure: { skipBecause: 'it contains only ids and positions' },

@@ -1,6 +1,7 @@
 import type { Feature } from '../../model/feature.ts';
 import { moderationStateTables } from './state-tables.ts';
 import type { AccountStatusWatchers } from './watchers.ts';
+import { clampPositions } from '../../model/recovery.ts';
 
 /** Lets users see and appeal moderation decisions about them. The API calls this `standing`. */
 export const accountStatusFeature: Feature = {
@@ -12,6 +13,7 @@ export const accountStatusFeature: Feature = {
         description: 'read markers of moderation notices',
         notInLogBecause: 'the log should not record when people read',
         backup: 'all',
+        onRecovery: clampPositions('place'),
         onAccountDeletion: { deleteBy: 'user_id' },
         expiry: 'never',
         onErasure: { skipBecause: 'it contains only ids and positions' },

@@ -12,6 +12,7 @@ export const decisionsFeature: Feature<'decisions'> = {
   commands: [moderationCommands],
   errors: decisionErrors,
   tables: [limitations, temporaryMeasures, openAppeals],
+  jobs: () => import('./jobs.ts'),
   export: { noneBecause: "it is the staff's record" },
 };
 

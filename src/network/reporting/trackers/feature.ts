@@ -6,6 +6,7 @@ import { trackersMigration } from './legacy-rows.ts';
 import type { Source, SourceRef } from './message.ts';
 import type { TrackerStore } from './store.ts';
 import { inLogColumn, trackerDefinitions, trackerTables } from './tables.ts';
+import { clampPositions, isBy, keepIfCreatedBy } from '../../model/recovery.ts';
 
 export const trackersFeature: Feature<'trackers'> = {
   events: trackerEvents,
@@ -21,6 +22,7 @@ export const trackersFeature: Feature<'trackers'> = {
         description: 'cursors of tracker sources',
         notInLogBecause: 'they change with every batch of messages',
         backup: 'all',
+        onRecovery: (row, point) => row['type'] !== 'STARLING' || clampPositions('cursor')(row, point),
         onAccountDeletion: 'keep',
         expiry: 'never',
         onErasure: 'rewrite',
@@ -30,6 +32,8 @@ export const trackersFeature: Feature<'trackers'> = {
         description: 'counters of trackers',
         notInLogBecause: 'they change with every batch of messages; the log defines the trackers',
         backup: 'all',
+        // The worker recreates a missing row from the log, but never restarts a stopped tracker.
+        onRecovery: (row, { time, omitted }) => isBy(row['launched_at'], time) && !omitted.trackers.has(row['id'] as string),
         onAccountDeletion: 'by-feature',
         owner: 'owner',
         expiry: 'never',
@@ -40,6 +44,7 @@ export const trackersFeature: Feature<'trackers'> = {
         description: 'messages collected by trackers',
         notInLogBecause: "they are copies of other people's posts",
         backup: 'all',
+        onRecovery: keepIfCreatedBy('kept_at'),
         onAccountDeletion: 'by-feature',
         parent: { table: 'trackers.trackers', key: 'id', by: 'tracker' },
         expiry: 'by-feature',
@@ -47,6 +52,7 @@ export const trackersFeature: Feature<'trackers'> = {
       },
     ],
   },
+  projectionNodeJobs: () => import('./jobs.ts'),
   resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: "trackers collect other people's messages" },
 };

@@ -1,10 +1,10 @@
-import type { EventLog, ExpectedVersion } from '../../../events/event-log.ts';
+import type { EventLog } from '../../../events/event-log.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
-import type { Projection } from '../../../projections/projection.ts';
 import { Cursors } from '../event-feed/cursor.ts';
 import { webhookStream } from './events.ts';
 import { insertCheckpoint, markRecorded, readWebhookRow, replaceCheckpoint } from './queries.ts';
-import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
+import type { SystemStreamPorts } from '../../model/system-stream.ts';
+import { SiteSetting } from '../../model/site-setting.ts';
 
 // The checkpoint is a row, because it moves with every request. But an empty database looks like a new webhook, which starts at the end of
 // the log. The cursor is therefore also recorded in the log: at the first start, after a seek, and occasionally during delivery. Losing the
@@ -12,15 +12,22 @@ import { appendSystemEvent, readLastEvent } from '../../model/system-stream.ts';
 
 export interface CheckpointPorts extends Pick<GatewayServices, 'database' | 'clock' | 'logger'> {
   readonly log: EventLog;
-  readonly projections: readonly Projection[];
+  readonly systemStreams: SystemStreamPorts;
 }
+
+export const recordedCursor = new SiteSetting({
+  stream: webhookStream,
+  events: ['WebhookCheckpointed'],
+  initial: undefined as string | undefined,
+  fromLast: ({ cursor }) => cursor,
+});
 
 /** Creates the row if it is missing, and returns its cursor. `fallback` is a cursor or `now`, and applies if the log has no checkpoint. */
 export async function ensureCheckpoint(ports: CheckpointPorts, fallback: string): Promise<string> {
   const { database, log } = ports;
   const row = await readWebhookRow(database);
   if (row) return row.cursor;
-  const cursor = (await readRecorded(log)).cursor ?? (await resolveCursor(log, fallback));
+  const cursor = (await recordedCursor.read(log)).value ?? (await resolveCursor(log, fallback));
   await insertCheckpoint(database, cursor);
   await tryToRecord(ports);
   return cursor;
@@ -42,21 +49,14 @@ export async function seekCheckpoint(
 }
 
 /** Copies the row's cursor to the log. */
-export async function recordCheckpoint({ log, database, clock, projections }: CheckpointPorts): Promise<void> {
-  for (;;) {
-    // Reading the head before the row ensures that a stale cursor is never appended after that of a concurrent seek.
-    const { head, cursor } = await readRecorded(log);
-    const row = await readWebhookRow(database);
-    if (row === undefined) return;
-    if (row.cursor === cursor) return markRecorded(database, row);
-    const event = { type: 'WebhookCheckpointed', cursor: row.cursor } as const;
-    if (await appendSystemEvent({ log, database, clock, projections }, webhookStream, head, event)) return markRecorded(database, row);
-  }
-}
-
-export async function readRecorded(log: EventLog): Promise<{ readonly head: ExpectedVersion; readonly cursor?: string }> {
-  const { head, event } = await readLastEvent(log, webhookStream, 'WebhookCheckpointed');
-  return { head, ...(event && { cursor: event.cursor }) };
+export async function recordCheckpoint({ systemStreams, database }: CheckpointPorts): Promise<void> {
+  let row: Awaited<ReturnType<typeof readWebhookRow>>;
+  await recordedCursor.change(systemStreams, async (cursor) => {
+    // Reading the row after the stream ensures that a stale cursor is never appended after that of a concurrent seek.
+    row = await readWebhookRow(database);
+    return row === undefined || row.cursor === cursor ? [] : [{ type: 'WebhookCheckpointed', cursor: row.cursor }];
+  });
+  if (row) await markRecorded(database, row);
 }
 
 /** After a failure, the copy remains due, and the holder of the lease retries it. */

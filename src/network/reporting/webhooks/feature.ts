@@ -1,6 +1,7 @@
 import type { Feature } from '../../model/feature.ts';
 import { webhookEvents } from './events.ts';
 import { webhookTable } from './table.ts';
+import { parseCursor } from '../event-feed/cursor.ts';
 
 export const webhooksFeature: Feature<'webhooks'> = {
   events: webhookEvents,
@@ -12,6 +13,10 @@ export const webhooksFeature: Feature<'webhooks'> = {
         description: "the webhook's latest checkpoint",
         notInLogBecause: 'it changes with every delivery; the log has a recent copy',
         backup: 'all',
+        // The other columns get their defaults, which ends the lease and starts a new epoch.
+        onRecovery: (row, { commit, cursor }) => ({
+          cursor: parseCursor(row['cursor'] as string).commit > commit ? cursor : row['cursor'],
+        }),
         onAccountDeletion: 'keep',
         expiry: 'never',
         onErasure: { skipBecause: 'it stores nothing about users' },
@@ -19,6 +24,8 @@ export const webhooksFeature: Feature<'webhooks'> = {
       },
     ],
   },
+  jobs: () => import('./jobs.ts'),
+  runsIf: ({ webhook }) => webhook !== undefined,
   export: { noneBecause: 'it stores nothing about users' },
 };
 

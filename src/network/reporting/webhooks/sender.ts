@@ -7,7 +7,7 @@ import type { DependencyHealth } from '../../instance/health/health.ts';
 import { FeedError } from '../event-feed/feed-error.ts';
 import type { EventFeed } from '../event-feed/feed.ts';
 import { readBatch } from './batch.ts';
-import { readRecorded, type CheckpointPorts } from './checkpoint.ts';
+import { recordedCursor, type CheckpointPorts } from './checkpoint.ts';
 import { updateCheckpoint } from './queries.ts';
 import { postBatch, type Failure } from './request.ts';
 import type { Checkpoint, PendingBatch } from './table.ts';
@@ -89,7 +89,7 @@ export function startSender(ports: SenderPorts, settings: WebhookSettings, holde
   /** If the log has lost its latest commits, the row can be ahead of it. The checkpoint in the log itself never is. */
   async function rewindIfLost(error: unknown): Promise<Failure | undefined> {
     if (!(error instanceof FeedError && error.code === 'CURSOR_INVALID')) throw error;
-    const { cursor = checkpoint.cursor } = await readRecorded(log);
+    const { value: cursor = checkpoint.cursor } = await recordedCursor.read(log);
     if (cursor === checkpoint.cursor)
       return { reason: 'the checkpoint is not in this event log; choose where to continue with "starling webhook seek"' };
     logger.warn({ from: checkpoint.cursor, to: cursor }, "the webhook's checkpoint is not in the event log; resuming from an earlier one");

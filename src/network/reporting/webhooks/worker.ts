@@ -1,41 +1,32 @@
 import type { WebhookSettings } from '../../../config/addresses/webhook.ts';
 import { limits } from '../../../config/limits.ts';
-import type { Siblings } from '../../../gateway/siblings.ts';
 import { settlesWithin } from '../../../platform/clock.ts';
 import type { Random } from '../../../platform/random.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import { ensureCheckpoint, recordCheckpoint } from './checkpoint.ts';
 import { releaseLease, takeLease } from './queries.ts';
 import { startSender, type Sender, type SenderPorts } from './sender.ts';
-import { measureLag } from './status.ts';
-import type { OutboundGate } from '../../instance/outbound/gate.ts';
 
 // Gateways compete for a lease, and its holder runs the sender. This is not a projection, because a replay would resend everything. Nor does
 // it use the delivery queue, whose jobs are unordered: the event log already is the queue.
 
 export interface WebhookPorts extends SenderPorts {
   readonly random: Random;
-  readonly outbound: OutboundGate;
-  readonly siblings?: Siblings;
 }
 
 const renewMs = 1_000;
 /** An interrupted request would be sent again, so a gateway that is stopping waits briefly. */
 const stopGraceMs = 2_000;
 
-/** Call this before the gateway accepts requests, so that a new webhook misses none of their events. Returns a function that stops it. */
-export async function startWebhook(ports: WebhookPorts, settings: WebhookSettings): Promise<() => Promise<void>> {
-  const { database, log, clock, random, siblings } = ports;
-  let knownCursor = await ensureCheckpoint(ports, 'now');
-  if (siblings?.isFirst === false) return async () => undefined;
-
+/** Returns a function that stops it. `knownCursor` is where delivery resumes if the database is emptied. */
+export function startWebhook(ports: WebhookPorts, settings: WebhookSettings, knownCursor: string): () => Promise<void> {
+  const { database, log, clock, random } = ports;
   const holder = Buffer.from(random.bytes(8)).toString('hex');
   const { origin } = new URL(settings.url);
   let sender: Sender | undefined;
   let cancelExpiry: (() => void) | undefined;
 
   async function renew(): Promise<void> {
-    if (!(await ports.outbound.isOpen())) return;
     // A gateway that is cut off from the log must leave the lease to one that can read it.
     await log.tail();
     const expiresAt = clock.monotonicMs() + limits.webhookLeaseMs;
@@ -58,9 +49,7 @@ export async function startWebhook(ports: WebhookPorts, settings: WebhookSetting
 
   const failure = "could not update the webhook's lease or checkpoint; retrying every second";
   const stopRenewing = repeat(ports, { firstMs: 0, intervalMs: renewMs, failure }, renew);
-  const stopMeasuring = measureLag(ports);
   return async () => {
-    stopMeasuring();
     await stopRenewing();
     await sender?.stop(stopGraceMs);
     cancelExpiry?.();

@@ -1,11 +1,12 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { systemClock } from '../../../../src/platform/clock.ts';
-import { endDuePolls } from '../../../../src/network/content/polls/expiry.ts';
+import { pollExpiry } from '../../../../src/network/content/polls/jobs.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
 import { signUp, type UserClient } from '../../../support/user-client.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { upload } from '../../../support/images.ts';
+import { runOnce } from '../../../support/run-job.ts';
 
 let system: WholeSystem;
 let number = 0;
@@ -35,7 +36,7 @@ async function countEditNotifications(user: UserClient): Promise<number> {
 async function endPollsDueIn(ms: number): Promise<void> {
   await system.caughtUp();
   const clock = { ...systemClock, now: () => Date.now() + ms };
-  await endDuePolls({ ...system.node, database: system.node.readSide!.database, clock }, job.signal);
+  await runOnce(pollExpiry({ ...system.services, clock }));
   await system.caughtUp();
 }
 

@@ -126,7 +126,7 @@ test('a scheduled post gets its preview when it is published', async () => {
   await finishJobs();
   expect(requestsFor('scheduled')).toEqual([]);
   const { services } = site.system;
-  await new Publisher(services, { isOpen: async () => true }).publishDue(later);
+  await new Publisher(services).publishDue(later);
   await expect.poll(() => homeOf(ann)).toMatchObject([{ node: { linkPreview: { title: 'scheduled' } } }]);
 });
 

@@ -12,6 +12,8 @@ import { tempDir } from '../../../support/temp-dir.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { readZip } from '../../../support/zip.ts';
 import { gql } from '../../../support/graphql-client.ts';
+import { jobs } from '../../../../src/network/content/scheduled-posts/jobs.ts';
+import { readConfig } from '../../../../src/config/config.ts';
 
 const hourMs = 3_600_000;
 const start = Date.now();
@@ -45,9 +47,9 @@ async function change(action: 'update' | 'cancel', input: string, user = author)
 }
 
 /** Runs a publisher as if the hours had passed. */
-async function publishAt(hours: number, overrides: Partial<NetworkServices> = {}, isOpen = true): Promise<void> {
+async function publishAt(hours: number, overrides: Partial<NetworkServices> = {}): Promise<void> {
   await system.caughtUp();
-  const publisher = new Publisher({ ...system.services, ...overrides }, { isOpen: async () => isOpen });
+  const publisher = new Publisher({ ...system.services, ...overrides });
   while ((await publisher.publishDue(start + hours * hourMs)) === 0);
 }
 
@@ -140,10 +142,8 @@ describe('publishing', () => {
     expect(await published(reader)).toHaveLength(1);
   });
 
-  test('a recovered copy publishes nothing', async () => {
-    await schedule();
-    await publishAt(1, {}, false);
-    expect(await published()).toEqual([]);
+  test('waits for the outbound gate, so that a recovered copy publishes nothing', async () => {
+    expect(await jobs(system.services, readConfig({}, {}, false))).toMatchObject([{ sends: true }]);
   });
 });
 

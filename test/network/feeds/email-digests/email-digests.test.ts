@@ -1,17 +1,19 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { readConfig } from '../../../../src/config/config.ts';
 import { limits } from '../../../../src/config/limits.ts';
-import { collect } from '../../../../src/network/feeds/email-digests/collect.ts';
+import { steps } from '../../../../src/network/feeds/email-digests/collect.ts';
 import { startDigestSender } from '../../../../src/network/feeds/email-digests/sender.ts';
 import { createAddressBook } from '../../../../src/network/identity/email/address-book.ts';
 import { startDependencyHealth } from '../../../../src/network/instance/health/health.ts';
-import { createOutboundGate } from '../../../../src/network/instance/outbound/gate.ts';
 import type { JobName } from '../../../../src/operations/control/protocol.ts';
 import { createTown } from '../../../../src/operations/demo/town.ts';
 import { startSmtpServer, type ReceivedMail, type SmtpServer } from '../../../support/smtp-server.ts';
 import { signUp, type UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
+import { runOnce } from '../../../support/run-job.ts';
+import { consumerJob } from '../../../../src/network/model/jobs/consume.ts';
+import { emailDigestsFeature } from '../../../../src/network/feeds/email-digests/feature.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 let system: WholeSystem;
@@ -31,7 +33,6 @@ afterAll(async () => {
 const run = (job: JobName, args = {}) => system.runJob({ job, arguments: args }, quiet);
 const sql = (text: string) => system.services.database.query({ text });
 const addressOf = ({ handle }: UserClient) => `${handle}@example.org`;
-const portsOf = () => ({ ...system.services, log: system.node.log });
 
 async function subscriber(handle: string, language = 'en'): Promise<UserClient> {
   const [user] = await signUp(system.urls[0], handle);
@@ -49,7 +50,8 @@ async function message(from: UserClient, to: UserClient): Promise<{ id: string; 
 
 async function queue(): Promise<void> {
   await system.caughtUp();
-  await Promise.all([collect(portsOf(), quiet.signal), collect(portsOf(), quiet.signal)]);
+  const job = consumerJob(emailDigestsFeature.consumers![0]!, await steps(system.services), system.services);
+  await Promise.all([runOnce(job), runOnce(job)]);
 }
 
 /** Skips the hour, and lets two senders compete. Those of the gateways would take until their next poll. */
@@ -57,7 +59,7 @@ async function deliver(user: UserClient): Promise<ReceivedMail[]> {
   await queue();
   await sql('update starling.digests set due_at = now()');
   const health = startDependencyHealth(system.services);
-  const ports = { ...portsOf(), health, outbound: createOutboundGate(system.node.log), addressBook: createAddressBook(portsOf()) };
+  const ports = { ...system.services, health, addressBook: createAddressBook(system.services) };
   const senders = [1, 2].map(() => startDigestSender(ports, readConfig(smtp.settings, {}, false).mail!, smtp.settings.publicUrl));
   try {
     await eventually(async () => {

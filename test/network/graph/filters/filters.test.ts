@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { limits } from '../../../../src/config/limits.ts';
-import { startMuteExpiry } from '../../../../src/network/graph/filters/expiry.ts';
+import { muteExpiry } from '../../../../src/network/graph/filters/jobs.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { hexToNumericId } from '../../../../src/network/model/numeric-ids.ts';
 import { systemClock } from '../../../../src/platform/clock.ts';
@@ -15,6 +15,7 @@ import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
 import { readZip } from '../../../support/zip.ts';
 import { storeWordGroups } from '../../../support/legacy-rows.ts';
+import { startJob } from '../../../support/run-job.ts';
 
 let system: WholeSystem;
 let pushService: PushService;
@@ -211,7 +212,7 @@ describe('filters in the format of version 0.2.0', () => {
       now: () => Date.now() + 700_000,
       sleep: (_: number, signal?: AbortSignal) => systemClock.sleep(20, signal),
     };
-    onTestFinished(startMuteExpiry({ ...system.services, clock }));
+    onTestFinished(startJob(muteExpiry({ ...system.services, clock }), clock));
     const text = `select from ${live}.muted_words where word = 'frost'`;
     await eventually(async () => (await system.node.readSide!.database.query({ text })).length === 0, 'the muted word has ended');
     expect([await reader.get(v2), await sees(reader, await author.say('frost'))]).toEqual([before, false]);

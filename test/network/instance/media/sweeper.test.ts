@@ -1,7 +1,7 @@
 import { mkdir, utimes, writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { UserId } from '../../../../src/events/ids.ts';
-import { startSweeper, sweep } from '../../../../src/network/instance/media/sweeper.ts';
+import { sweeperJob, sweep } from '../../../../src/network/instance/media/sweeper.ts';
 import { download, formOf, sample } from '../../../support/images.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startMediaSystem, type MediaUser, type MediaSystem } from './system.ts';
@@ -9,6 +9,7 @@ import { loadSavedSessions } from '../../../../src/operations/backup/saved-sessi
 import { openDataDirectory } from '../../../../src/platform/disk/data-directory.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
+import { startJob } from '../../../support/run-job.ts';
 
 let system: MediaSystem;
 let ada: MediaUser;
@@ -33,10 +34,10 @@ test('deletes an unused upload after a day, along with the temporary files of a 
   await passHours(1);
   for (const name of ['old', 'new']) await mkdir(`${system.folder}/incoming/starling-upload-${name}`);
   await utimes(`${system.folder}/incoming/starling-upload-old`, 0, 0);
-  const sweepers = [startSweeper(system.services, {}), startSweeper(system.services, {})];
+  const sweepers = [1, 2].map(() => startJob(sweeperJob(system.services, {}), system.clock));
   await system.clock.advance(60_000);
   await eventually(async () => (await filesOf(id)) === 0, 'the files are deleted');
-  await Promise.all(sweepers.map((sweeper) => sweeper.stop()));
+  await Promise.all(sweepers.map((stop) => stop()));
   expect(await sql('select from starling.uploads')).toEqual([]);
   expect(await system.filesIn('incoming')).toEqual(['starling-upload-new']);
 });

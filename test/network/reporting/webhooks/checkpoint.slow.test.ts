@@ -12,6 +12,7 @@ import { signUp } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startReceiver } from '../../../support/webhook-receiver.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
+import { systemStreamsOf } from '../../../../src/operations/jobs/system-streams.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };
 
@@ -126,7 +127,7 @@ test('a lost or invalid checkpoint repeats recent events, and never skips any', 
 test('asks for a seek if no checkpoint matches the log', async () => {
   const [data, receiver] = [await freshData('webhook'), await startReceiver()];
   let system = await start({ data });
-  const ports = { ...system.node, ...system.node.readSide! };
+  const ports = { ...system.node, ...system.node.readSide!, systemStreams: systemStreamsOf(system.node) };
   await ensureCheckpoint(ports, 'now');
 
   // A copy that renumbers the commits has the same effect.

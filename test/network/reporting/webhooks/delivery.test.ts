@@ -5,7 +5,6 @@ import { limits } from '../../../../src/config/limits.ts';
 import { openEventFeed } from '../../../../src/network/event-feed.ts';
 import { startDependencyHealth } from '../../../../src/network/instance/health/health.ts';
 import { startWebhook } from '../../../../src/network/reporting/webhooks/worker.ts';
-import { projections } from '../../../../src/network/tables.ts';
 import { systemClock, type Clock } from '../../../../src/platform/clock.ts';
 import { silentLogger } from '../../../../src/platform/logger.ts';
 import { openDatabase } from '../../../../src/projections/postgres/pg-database.ts';
@@ -17,7 +16,7 @@ import { signUp, type UserClient } from '../../../support/user-client.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startReceiver, webhookSecret, type WebhookReceiver, type WebhookRequest } from '../../../support/webhook-receiver.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
-import { createOutboundGate } from '../../../../src/network/instance/outbound/gate.ts';
+import { ensureCheckpoint } from '../../../../src/network/reporting/webhooks/checkpoint.ts';
 
 // The system has no webhook. Each test starts its own workers, so that it can choose their settings and clocks.
 
@@ -74,19 +73,9 @@ async function startWorker(settings: RawSettings = {}, offsetMs = 0) {
   const database = await openDatabase((await findEmbeddedPostgres(node.directory.inside(postgresFolder)))!, { logger: silentLogger });
   const shared = { ...node, ...node.readSide! };
   const [eventFeed, health] = [openEventFeed(shared), startDependencyHealth(shared)];
-  const stop = await startWebhook(
-    {
-      ...node,
-      outbound: createOutboundGate(node.log),
-      database,
-      eventFeed,
-      health,
-      clock,
-      projections,
-      logger: { ...silentLogger, warn },
-    },
-    readConfig({ ...receiver.settings, ...settings }, {}).webhook!,
-  );
+  const systemStreams = { ...system.services.systemStreams, database };
+  const ports = { ...node, database, eventFeed, health, clock, systemStreams, logger: { ...silentLogger, warn } };
+  const stop = startWebhook(ports, readConfig({ ...receiver.settings, ...settings }, {}).webhook!, await ensureCheckpoint(ports, 'now'));
   onTestFinished(async () => {
     await stop();
     await eventFeed.close();

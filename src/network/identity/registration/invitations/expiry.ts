@@ -1,22 +1,21 @@
-import { repeat } from '../../../../platform/repeat.ts';
 import type { NetworkServices } from '../../../model/context.ts';
 import { hasValidIssuer, isByFormerOperator } from '../../accounts/issuers.ts';
 import { currentInvitations } from './outbox.ts';
 import { endInvitation } from './store.ts';
+import type { PeriodicJob } from '../../../model/jobs/job.ts';
 
 // Queries already reject an invitation that has expired or lost its issuer. This job records its end, so that its code and note get erased.
 
 const intervalMs = 600_000;
 const retryMs = 1_000;
 
-/** Returns a function that stops the job. */
-export function startInvitationExpiry(services: NetworkServices): () => Promise<void> {
+export function invitationExpiry(services: NetworkServices): PeriodicJob {
   const { caughtUp, clock, operators, logger } = services;
   // As for links (see `applyOperatorChanges`), a gateway applies its list of operators once, unless it is empty.
   let mustApplyOperators = operators.isComplete;
   const failure = 'could not end expired invitations; retrying in ten minutes';
 
-  return repeat(services, { firstMs: 0, intervalMs, failure }, async (signal) => {
+  async function run(signal: AbortSignal): Promise<number> {
     const end = await services.logTail();
     if (end === undefined) return intervalMs;
     if (!(await caughtUp.waitFor(['network'], end, retryMs, true))) return retryMs;
@@ -26,7 +25,9 @@ export function startInvitationExpiry(services: NetworkServices): () => Promise<
       logger.warn({ invitations }, 'invitations were revoked because --operators has changed: every gateway needs the same list');
     await endAll(services, `expires_at <= $1 or not ${hasValidIssuer('invitations', '$2')}`, [clock.now(), null], signal);
     return intervalMs;
-  });
+  }
+
+  return { name: 'expiry of invitations', sends: false, firstMs: 0, intervalMs, failure, run };
 }
 
 /** Ends the invitations that match an SQL condition, and returns their number. */

@@ -1,0 +1,16 @@
+import type { Jobs } from '../../model/jobs/job.ts';
+import { intervalMs, Publisher } from './publisher.ts';
+
+export const jobs: Jobs = (services) => {
+  const publisher = new Publisher(services);
+  return [
+    {
+      name: 'scheduled posts',
+      // A recovered copy may contain posts that their authors have since canceled.
+      sends: true,
+      intervalMs,
+      failure: 'could not publish scheduled posts; retrying',
+      run: (signal) => publisher.publishDue(services.clock.now(), signal),
+    },
+  ];
+};
